@@ -42,7 +42,7 @@ public record RankProcess(
             return !group.isEmpty();
         }
 
-        /** Ignores the sequence number, in which gloo also counts each rank's sends. */
+        /** Ignores the sequence number, which is unknown for a rank's usual operation. */
         boolean isLike(Operation other) {
             return isCollective() && group.equals(other.group) && name.equals(other.name);
         }

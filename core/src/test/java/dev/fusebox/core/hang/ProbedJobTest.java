@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two members with two ranks each, from their samples to the report. A hang burns after 60 s, a wait of all after 30 s. */
 class ProbedJobTest {
@@ -35,6 +37,7 @@ class ProbedJobTest {
     private List<Integer> ranksInBusyGroup = List.of();
     private boolean mainThreadsMove;
     private int postingMembers = 2;
+    private int samplingMembers = 2;
     private long nowMillis;
     private long delayMillis;
     private boolean burnt;
@@ -82,7 +85,7 @@ class ProbedJobTest {
                 Fate.NOTIFY,
                 false);
         long nanos = Nanos.ofMillis(nowMillis);
-        for (int m = 0; m < 2; m++) {
+        for (int m = 0; m < samplingMembers; m++) {
             Optional<Sample.Step> step =
                     Optional.of(new Sample.Step(steps[m], nanos, 0, 0)).filter(s -> s.number() >= 0);
             members.get(m)
@@ -127,7 +130,9 @@ class ProbedJobTest {
     @Test
     void jobInWhichAllWaitGetsAHintAndBurnsAfterItsOwnSetting() {
         train(10);
-        pause(29, ALL_WAIT);
+        pause(4, ALL_WAIT);
+        assertThat(report()).isEmpty();
+        pause(25, ALL_WAIT);
         assertThat(progress.state()).isEqualTo(Progress.State.NO_MEMBER_NAMED);
         assertThat(report())
                 .endsWith(
@@ -230,10 +235,11 @@ class ProbedJobTest {
         assertThat(progress.state()).isEqualTo(Progress.State.PROGRESSING);
     }
 
-    @Test
-    void probesOverruleTheLowestStep() {
+    @ParameterizedTest
+    @ValueSource(strings = {ALL_WAIT, ALL_COMPUTE})
+    void probesOverruleTheLowestStep(String ranks) {
         stepUntilFirstMemberIsBehind(() -> train(1));
-        pause(10, ALL_WAIT);
+        pause(10, ranks);
 
         assertThat(progress.state()).isEqualTo(Progress.State.NO_MEMBER_NAMED);
     }
@@ -244,6 +250,8 @@ class ProbedJobTest {
         pause(6, "moving moving moving moving");
 
         assertThat(report()).contains("1 member waits for trainer-0");
+        pause(60, "moving moving moving moving");
+        assertThat(burnt).isTrue();
     }
 
     @Test
@@ -300,5 +308,75 @@ class ProbedJobTest {
         pause(10, ALL_COMPUTE);
         assertThat(report()).isEmpty();
         assertThat(burnt).isFalse();
+    }
+
+    @Test
+    void burnWaitsUntilEveryMemberHasConfirmedThePause() {
+        train(10);
+        pause(59, HUNG);
+        samplingMembers = 1;
+        pause(3, HUNG);
+
+        assertThat(burnt).isFalse();
+    }
+
+    @Test
+    void burnIsNoLongerDueOnceItsEvidenceIsGone() {
+        train(10);
+        pause(60, HUNG);
+        pause(1, ALL_COMPUTE);
+
+        assertThat(detector.isBurnDue()).isFalse();
+    }
+
+    @Test
+    void reportFromAnEarlierPauseNamesNoRank() {
+        train(10);
+        pause(1, ALL_COMPUTE);
+        samplingMembers = 1;
+        train(1);
+        pause(3, HUNG);
+
+        assertThat(report()).isEmpty();
+    }
+
+    @Test
+    void movementBetweenTwoLateReportsEndsThePause() {
+        train(10);
+        pause(20, HUNG);
+        Arrays.fill(movedMillis, nowMillis - 1_000);
+        pause(1, HUNG);
+
+        assertThat(progress.state()).isEqualTo(Progress.State.PROGRESSING);
+    }
+
+    @Test
+    void newProcessesInTheSameEpochAreAtTheirStartAgain() {
+        train(10);
+        RankSample first = posted[0];
+        posted[0] = posted[1];
+        posted[1] = first;
+        sample();
+
+        assertThat(progress.state()).isEqualTo(Progress.State.LEARNING);
+    }
+
+    @Test
+    void textFollowsANamedRankOnlyEveryTenSeconds() {
+        train(10);
+        pause(3, HUNG);
+        pause(3, HUNG.replace("working", "stopped"));
+        assertThat(report()).contains("data.py:88");
+        pause(7, HUNG.replace("working", "stopped"));
+        assertThat(report()).contains("is stopped");
+    }
+
+    @Test
+    void spareMemberInTheRendezvousOfARunningJobIsNotReported() {
+        train(10);
+        posted[0] = new RankSample(Nanos.ofMillis(nowMillis), 0, 90_000, List.of());
+        sample();
+
+        assertThat(report()).isEmpty();
     }
 }

@@ -30,6 +30,8 @@ class RankFindingTest {
             skipped, and waits in another group         | a@world#5 a@world#9 b@pair!a a@world      | DIVERGED   | [2]
             alone, because its partner has skipped      | a@world a@world b@pair a@world!b          | ALL_WAIT   | []
             alone, without a history                    | a@world a@world b@pair a@world            | ALL_WAIT   | []
+            unusual, but where the others are           | a@world a@world b@pair a@world!a          | ALL_WAIT   | []
+            two have gone another way together          | a@world a@world b@pair!a b@pair!a         | ALL_WAIT   | []
             two do something new                        | a@world a@world b@pair!a a@world!b        | ALL_WAIT   | []
             hangs with a receive open                   | a@world elsewhere:recv a@world a@world    | ABSENT     | [1]
             polls the collective of the others          | a@world elsewhere:a@world a@world a@world | UNCLEAR    | []

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -119,5 +120,17 @@ class RankHangTest {
                         .formatted(members, duration, sideGroup, cause);
 
         assertThat(run(yaml, 1)).singleElement().asString().startsWith("Rank 19 (");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, 1", "9, 0"})
+    void ranksAreNamedInAtMostEightMembers(int hung, int reports) {
+        List<String> members =
+                IntStream.range(0, hung).mapToObj(member -> "m" + member).toList();
+        String yaml =
+                "{members: 10, duration: 20s, job: {ranks: {queue: 12}, pauses: [{at: 8s, members: %s, cause: Stopped}]}}"
+                        .formatted(members);
+
+        assertThat(run(yaml, 1)).hasSize(reports);
     }
 }
