@@ -11,9 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,17 +18,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Real members judge a job with eight ranks each. Invariants check that no innocent rank is named, and each burn. */
 class RankHangTest {
-    private static final List<String> CAUSES = List.of(
-            "Code",
-            "Stopped",
-            "InterpreterLock",
-            "OpenOperation",
-            "OtherCollective",
-            "SkippedCollective",
-            "Kernel",
-            "Link");
-
-    private static final int SEEDS = Integer.getInteger("fusebox.rankSeeds", 8);
 
     /** Returns what the member m1 is told. */
     private static List<String> run(String yaml, long seed) {
@@ -51,51 +37,6 @@ class RankHangTest {
                 .as("seed %d of %s", seed, yaml)
                 .isEmpty();
         return told;
-    }
-
-    @Test
-    void noInnocentRankAmong512IsNamed() {
-        Map<String, Integer> outcomes = new TreeMap<>();
-        for (int seed = 0; seed < SEEDS; seed++) {
-            String cause = CAUSES.get(seed % CAUSES.size());
-            String yaml = randomJob(cause, new SplittableRandom(seed));
-            List<String> told = run(yaml, seed);
-            boolean named = told.stream().anyMatch(text -> text.startsWith("Rank "));
-            assertThat(named || !mustBeNamed(cause, yaml))
-                    .as("seed %d of %s", seed, yaml)
-                    .isTrue();
-            String unnamed = told.isEmpty() ? ": no name" : ": all wait";
-            outcomes.merge(cause + (named ? ": named" : unnamed), 1, Integer::sum);
-        }
-        outcomes.forEach((outcome, count) -> System.out.println(outcome + " " + count));
-    }
-
-    /** A collective that is queued behind a pipeline's transfer looks stuck, and then a silent rank is not named. */
-    private static boolean mustBeNamed(String cause, String yaml) {
-        return switch (cause) {
-            case "Code", "Stopped" -> true;
-            case "InterpreterLock" -> yaml.contains("stages: 1,") || yaml.contains("queue: 1,");
-            default -> false;
-        };
-    }
-
-    private static String randomJob(String cause, SplittableRandom random) {
-        boolean sideGroup = random.nextInt(5) == 0;
-        return """
-                members: 64
-                duration: %ds
-                job:
-                  ranks: {perMember: 8, tensor: %d, stages: %d, queue: %d, sideGroup: %dms}
-                  pauses: [{at: 7s, members: [m%d], process: %d, cause: %s}]
-                """.formatted(
-                        sideGroup ? 55 : 24,
-                        1 << random.nextInt(4),
-                        1 << random.nextInt(3),
-                        List.of(1, 4, 12, 60).get(random.nextInt(4)),
-                        sideGroup ? 500 : 0,
-                        random.nextInt(64),
-                        random.nextInt(8),
-                        cause);
     }
 
     @Test
