@@ -34,7 +34,9 @@ record Rollback(ClusterAccess access, EarlierRelease earlier, PrintStream out) {
     }
 
     private void setNewFields(String refusedTimeout, String allWait, String forceDelete) {
-        patch("{\"spec\":{\"detection\":{\"refusedTimeoutMilliseconds\":" + refusedTimeout + ",\"hang\":{\"burnWhenAllWaitAfterSeconds\":" + allWait + "}},\"remediation\":{\"forceDelete\":" + forceDelete + "}}}");
+        patch("{\"spec\":{\"detection\":{\"refusedTimeoutMilliseconds\":" + refusedTimeout
+                + ",\"hang\":{\"burnWhenAllWaitAfterSeconds\":" + allWait + "}},\"remediation\":{\"forceDelete\":"
+                + forceDelete + "}}}");
     }
 
     private void patch(String patch) {
@@ -54,7 +56,8 @@ record Rollback(ClusterAccess access, EarlierRelease earlier, PrintStream out) {
     private boolean isStatusCurrent() {
         GenericKubernetesResource group = earlier.holdersObject();
         Object observed = group.get("status", "observedGeneration");
-        return observed instanceof Number number && number.longValue() == group.getMetadata().getGeneration();
+        return observed instanceof Number number
+                && number.longValue() == group.getMetadata().getGeneration();
     }
 
     private Stream<Pod> operators() {
