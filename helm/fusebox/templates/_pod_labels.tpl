@@ -72,7 +72,7 @@ timeoutSeconds: {{ ternary 2 60 . }}
 - name: wrapper
   expression: >-
     ['/var/run/fusebox/bin/fusebox-run'] + (variables.labels['fusebox.dev/run'] == 'torchrun' ? ['--torchrun', '--watch-ranks'] : []) +
-    ['--restarts=3', '--grace=' + string([0, [int(object.spec.?terminationGracePeriodSeconds.orValue(30)), 86400].min()].max()) + 's'] +
+    ['--agent-wait=5m', '--restarts=3', '--grace=' + string([0, [int(object.spec.?terminationGracePeriodSeconds.orValue(30)), 86400].min()].max()) + 's'] +
     (object.spec.?restartPolicy.orValue('Always') == 'Always' ? [] : ['--wait-for-all', '--wait=24h']) + ['--']
 {{- end }}
 

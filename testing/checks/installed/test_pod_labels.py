@@ -108,7 +108,7 @@ def test_own_group_label_adds_the_agent_on_the_host_network_and_wraps_nothing(ad
 def test_job_is_wrapped_once_with_its_pods_grace_and_keeps_its_arguments(admit: Admission) -> None:
     torchrun = "containers: [{name: app, command: [torchrun, --nproc-per-node=8], args: [$(SCRIPT)]}]"
     pod = admit(WRAP, torchrun + ", restartPolicy: Never, terminationGracePeriodSeconds: 90", namespace="training")
-    options = "--torchrun --watch-ranks --restarts=3 --grace=90s --wait-for-all --wait=24h"
+    options = "--torchrun --watch-ranks --agent-wait=5m --restarts=3 --grace=90s --wait-for-all --wait=24h"
     assert commands(pod) == [f"{RUN} {options} -- torchrun --nproc-per-node=8"]
     assert pod["spec"]["containers"][0]["args"] == ["$(SCRIPT)"]
 
@@ -116,7 +116,7 @@ def test_job_is_wrapped_once_with_its_pods_grace_and_keeps_its_arguments(admit: 
 @pytest.mark.parametrize(("period", "grace"), [("null", 30), ("0", 0), ("1000000", 86400)])
 def test_server_is_wrapped_with_a_grace_of_at_most_a_day(admit: Admission, period: str, grace: int) -> None:
     pod = admit("fusebox.dev/group: serving, fusebox.dev/run: plain", f"{APP}, terminationGracePeriodSeconds: {period}")
-    assert commands(pod) == [f"{RUN} --restarts=3 --grace={grace}s -- work"]
+    assert commands(pod) == [f"{RUN} --agent-wait=5m --restarts=3 --grace={grace}s -- work"]
 
 
 @pytest.mark.parametrize(("default", "wrapped"), [("b", [False, True]), ("unknown", [True, False])])
