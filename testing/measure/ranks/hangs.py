@@ -73,7 +73,7 @@ def _watch(job: WatchedJob, rank: int, began: float) -> tuple[str, float, str]:
         if not seconds and all(named(view) == right for view in views):
             seconds = time.time() - began
         time.sleep(0.1)
-    return ("right", seconds, report) if seconds else ("nobody", _GIVE_UP_SECONDS, report)
+    return ("right", seconds, report) if seconds else ("unnamed", _GIVE_UP_SECONDS, report)
 
 
 def summarize(results: list[Result]) -> bool:
@@ -81,11 +81,11 @@ def summarize(results: list[Result]) -> bool:
     rows: dict[str, list[Result]] = {}
     for name, result in [(each.program, each) for each in results] + [(each.kind, each) for each in results]:
         rows.setdefault(name, []).append(result)
-    print("| hangs | right | nobody | wrong | the job ended | median | slowest |\n|---|---|---|---|---|---|---|")
+    print("| hangs | right | unnamed | wrong | the job ended | median | slowest |\n|---|---|---|---|---|---|---|")
     for name, row in (rows | {"all": results}).items():
         counts = Counter(each.outcome for each in row)
         times = [each.seconds for each in row if each.outcome == "right"] or [float("nan")]
-        cells = " | ".join(str(counts[outcome]) for outcome in ("right", "nobody", "wrong", "ended"))
+        cells = " | ".join(str(counts[outcome]) for outcome in ("right", "unnamed", "wrong", "ended"))
         print(f"| {name} | {cells} | {statistics.median(times):.1f} s | {max(times):.1f} s |")
     outcomes, median = Counter(each.outcome for each in results), statistics.median(each.seconds for each in results)
     return outcomes["right"] >= 0.95 * len(results) and not outcomes["wrong"] and median <= 4
