@@ -105,7 +105,7 @@ data:
         began = time.monotonic()
         while not (names := named()) and time.monotonic() - began < 60:
             time.sleep(0.2)
-        who = "; ".join("rank %d, process %d" % name for name in names) or "nobody"
+        who = "; ".join("rank %d, process %d" % name for name in names) or "no rank"
         result = "right" if names == [(rank, pid)] else "WRONG" if names else "MISSED"
         rows.append((f"rank {rank} {how}", who, f"{time.monotonic() - began:.1f} s", result))
         time.sleep(3)  # for the other pod to see the report too

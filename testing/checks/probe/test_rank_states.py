@@ -60,9 +60,9 @@ class Process:
         entry |= {"collective_seq_id": count, "p2p_seq_id": 0, "op_id": count, "thread_id": str(MAIN)}
         self.entries.append(entry | {"retired": True, "state": "scheduled", "time_created_ns": 100} | fields)
 
-    def after(self, seconds, meanwhile=lambda: None):
+    def after(self, seconds, each_tick=lambda: None):
         for _ in range(int(2 * seconds)):
-            meanwhile()
+            each_tick()
             self.now += 0.5
             report = self._rank.sample(self.now)
         return report

@@ -13,7 +13,7 @@ final class RankJudge {
 
     /** By this time of a pause, the probes have looked at their processes, and their reports have arrived. */
     private static final long LOOK_MILLIS = 5_000;
-    /** A report outlasts a gap in its evidence of this length, as on a starved node, but burns nothing meanwhile. */
+    /** A report outlasts a gap in its evidence of this length, as on a starved node, but the gap burns nothing. */
     private static final long HOLD_MILLIS = 10_000;
     /** A rank in a loop is at another line in each report. The text follows it only this often. */
     private static final long DESCRIBE_MILLIS = 10_000;
