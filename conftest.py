@@ -1,11 +1,13 @@
 """Fixtures for all pytest cases. Each one builds or starts what it provides, so that any case can run alone."""
 
+import functools
 import os
 import shlex
 import shutil
 import subprocess
 from pathlib import Path
 
+import headless_browser
 import pytest
 
 ROOT = Path(__file__).resolve().parent
@@ -121,3 +123,28 @@ def cluster(image_archives):
     finally:
         if not was_up:
             output_of(launcher, "cluster", "down")
+
+
+@pytest.fixture(scope="session")
+def node_modules():
+    """The folder with the page's linters and axe."""
+    return Path(output_of(ROOT / "tools/node-environment"))
+
+
+@pytest.fixture(scope="module")
+def browser():
+    """Headless Chromium. It ends with the module, because Playwright's event loop would break a later asyncio.run."""
+    with headless_browser.chromium() as started:
+        yield started
+
+
+@pytest.fixture
+def page(browser):
+    with headless_browser.checked_page(browser) as tab:
+        yield tab
+
+
+@pytest.fixture(scope="session")
+def axe(node_modules):
+    """axe(page) fails on a serious finding about accessibility."""
+    return functools.partial(headless_browser.assert_accessible, node_modules)
