@@ -73,6 +73,12 @@ def fusebox_run():
 
 
 @pytest.fixture(scope="session")
+def kubectl_fusebox():
+    """The built kubectl plugin."""
+    return Path(output_of(ROOT / "plugin/build"))
+
+
+@pytest.fixture(scope="session")
 def torch_environment(pytestconfig):
     """The folder of a Python environment with PyTorch."""
     return Path(output_of(ROOT / "tools/torch-environment", pytestconfig.getoption("torch")))
