@@ -67,6 +67,7 @@ def _parser() -> argparse.ArgumentParser:
         verbs, "load", commands.load, "import an image archive into all nodes; use it with imagePullPolicy: Never"
     )
     load.add_argument("archive", type=Path, metavar="IMAGE.tar")
+    _verb(verbs, "pytorch", commands.pytorch, "give the nodes a PyTorch image, and shared volumes for checkpoints")
     _add_faults(verbs)
     api = _verb(verbs, "api", commands.api, "stop or start the API server; etcd, controllers and nodes run on")
     api.add_argument("verb", choices=("stop", "start"))

@@ -67,6 +67,20 @@ def load(options: Namespace) -> int:
     return 0
 
 
+def pytorch(_: Namespace) -> int:
+    from . import binaries, pytorch_image, volumes
+
+    with lock.exclusive():
+        cluster = _cluster()
+        programs = binaries.Binaries(Path(cluster.binaries))
+        aliases = pytorch_image.load(programs, cluster.nodes)
+        volumes.provide(programs)
+    print(f"loaded into {cluster.node_count} nodes: {pytorch_image.NAME}")
+    print(f"it also stands in for the {len(aliases)} images of Python and PyTorch that deploy/samples names")
+    print(f"{volumes.FREE} shared volumes are free for claims without a storage class")
+    return 0
+
+
 def fault(options: Namespace) -> int:
     from .faults import inject
 
