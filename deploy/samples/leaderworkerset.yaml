@@ -1,6 +1,5 @@
 # A LeaderWorkerSet (leaderworkerset.x-k8s.io): one leader and two workers that live and die together.
-# Fusebox needs only the two labels on the pod template. docs/guides/controllers.md explains the other settings, and
-# how to allow the repair of a lost node.
+# Fusebox needs only the two labels on the pod template. docs/workloads/leaderworkerset.md explains the other settings.
 #   kubectl create namespace jobs
 #   kubectl -n jobs apply -f deploy/samples/leaderworkerset.yaml
 #   kubectl -n jobs logs -l leaderworkerset.sigs.k8s.io/name=serve -f --prefix

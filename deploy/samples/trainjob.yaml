@@ -1,6 +1,5 @@
 # A TrainJob of Kubeflow Trainer (trainer.kubeflow.org) whose three pods live and die together.
-# Fusebox needs only the two labels on the pod template. docs/guides/controllers.md explains the other settings, and
-# how to allow the repair of a lost node.
+# Fusebox needs only the two labels on the pod template. docs/workloads/kubeflow.md explains the other settings.
 #   kubectl create namespace jobs
 #   kubectl -n jobs apply -f deploy/samples/trainjob.yaml
 #   kubectl -n jobs logs -l jobset.sigs.k8s.io/jobset-name=train -f --prefix
@@ -65,6 +64,7 @@ metadata:
 data:
   train.py: |
     # Stands for a training program: the ranks meet at rank 0, and make steps together for a quarter of an hour.
+    # `touch /tmp/fail` in a pod makes its rank fail once.
     import os, signal, socket, sys, time
 
     RANK, SIZE = int(os.environ["RANK"]), int(os.environ["WORLD_SIZE"])
@@ -92,6 +92,9 @@ data:
     print(f"rank {RANK} of {SIZE} runs", flush=True)
     for step in range(900):
         time.sleep(1)
+        if os.path.exists("/tmp/fail"):
+            os.remove("/tmp/fail")
+            raise RuntimeError("a bad batch")
         exchange(peers)
     print(f"rank {RANK} is done", flush=True)
 ---

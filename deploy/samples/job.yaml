@@ -1,0 +1,49 @@
+# An Indexed Job under torchrun. It needs tutorial/train.py in the ConfigMap train; see docs/workloads/job.md.
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: checkpoints
+spec:
+  accessModes: [ReadWriteMany]
+  resources:
+    requests: {storage: 1Gi}
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: train
+spec:
+  completionMode: Indexed
+  completions: 2
+  parallelism: 2
+  backoffLimit: 6
+  # An evicted pod does not count against backoffLimit.
+  podFailurePolicy:
+    rules:
+    - action: Ignore
+      onPodConditions: [{type: DisruptionTarget, status: "True"}]
+  template:
+    metadata:
+      labels:
+        fusebox.dev/group: training
+        fusebox.dev/run: torchrun
+    spec:
+      restartPolicy: Never
+      # The program's time to end, also before a restart. Raise it above your slowest save.
+      terminationGracePeriodSeconds: 10
+      containers:
+      - name: train
+        image: pytorch.test/pytorch:cpu
+        command: [torchrun, --nproc-per-node=1, /program/train.py]
+        env:
+        - {name: STEPS, value: "300"}
+        resources:
+          requests: {cpu: 100m, memory: 512Mi}
+        volumeMounts:
+        - {name: program, mountPath: /program}
+        - {name: checkpoints, mountPath: /checkpoints}
+      volumes:
+      - name: program
+        configMap: {name: train}
+      - name: checkpoints
+        persistentVolumeClaim: {claimName: checkpoints}

@@ -1,0 +1,31 @@
+# A queued JobSet. Apply it through `kubectl fusebox inject`, so that Kueue counts the agents.
+apiVersion: jobset.x-k8s.io/v1alpha2
+kind: JobSet
+metadata:
+  name: train
+  labels:
+    kueue.x-k8s.io/queue-name: jobs
+spec:
+  failurePolicy:
+    maxRestarts: 3
+  replicatedJobs:
+  - name: workers
+    template:
+      spec:
+        completions: 2
+        parallelism: 2
+        backoffLimit: 0
+        template:
+          metadata:
+            labels:
+              fusebox.dev/group: training
+              fusebox.dev/run: torchrun
+          spec:
+            restartPolicy: Never
+            terminationGracePeriodSeconds: 10
+            containers:
+            - name: train
+              image: python:3.13-slim
+              command: [sh, -c, 'echo "rank $RANK of $WORLD_SIZE runs"; exec sleep 3600']
+              resources:
+                requests: {cpu: 20m, memory: 32Mi}

@@ -1,0 +1,14 @@
+# The profile of docs/start/tutorial.md, for pods with the label fusebox.dev/group: restart-hangs.
+apiVersion: fusebox.dev/v1alpha1
+kind: FailureGroupProfile
+metadata:
+  name: restart-hangs
+spec:
+  detection:
+    # These three are the settings of the built-in profile "training".
+    suspicionTimeoutMilliseconds: 10000
+    unresponsiveTimeoutMilliseconds: 60000
+    refusedTimeoutMilliseconds: 0
+    hang:
+      burnAfterSeconds: 300              # one rank hangs
+      burnWhenAllWaitAfterSeconds: 600   # all ranks wait, as after a stuck link
