@@ -8,6 +8,7 @@ import dev.fusebox.agent.health.AgentMetrics;
 import dev.fusebox.agent.health.DetectionLatency;
 import dev.fusebox.agent.health.DualStack;
 import dev.fusebox.agent.health.HealthApi;
+import dev.fusebox.agent.health.ViewRoute;
 import dev.fusebox.agent.http.HttpEndpoint;
 import dev.fusebox.agent.identity.CertificateEnrolment;
 import dev.fusebox.agent.identity.CertificateFiles;
@@ -214,6 +215,9 @@ final class Agent {
                 .map(folder -> new GroupStatusFiles(folder, self, loop::view, delayed, fileWriter));
         files.ifPresent(listeners::add);
         listeners.add(latency);
+        ViewRoute view =
+                new ViewRoute(self, loop::observerViews, pod.application().epochSteps(), System::nanoTime);
+        listeners.add(view);
         listeners.add(new TransitionLog(loop::rosters, loop::cannotConnect, pod.scheduler(), LOG::log));
         EffectHandlers handlers = new EffectHandlers(
                 peers,
@@ -224,6 +228,7 @@ final class Agent {
 
         HealthApi health = new HealthApi(
                 new AgentMetrics(Version.current(), counts, latency),
+                view,
                 new HealthView(
                         loop,
                         operator,

@@ -44,6 +44,18 @@ class WholeAgentTest {
     }
 
     @Test
+    void viewOnTheHealthPortShowsTheCrashOfAMemberFromARosterFile() throws Exception {
+        RunningAgent agent = fromFile();
+        try (Response events = agent.events()) {
+            agent.lifeline().close();
+            events.event("fuse-burnt");
+        }
+        try (Response view = new Response(agent.healthPort, "GET /v1/view")) {
+            assertThat(view.await("{")).contains("\"fuse\":\"Burnt\"", "\"how\":\"Crashed\"");
+        }
+    }
+
+    @Test
     void applicationCrashAfterAnEarlierLeaveBurnsTheFuse() throws Exception {
         RunningAgent agent = fromFile();
         try (Response events = agent.events()) {

@@ -18,6 +18,9 @@ import java.util.function.LongFunction;
  * failed check until it succeeds. A leave lasts until the next life; the preStop hook is final. On the loop's thread.
  */
 public final class ApplicationHealth implements NoticeListener {
+    /** The reason of a failure that is the end of a process, and no failed check. */
+    public static final String LIFELINE_CLOSED = "lifeline closed";
+
     private static final Input TERMINATES = new Input.Leaving("the pod terminates");
 
     private final Environment environment;
@@ -25,6 +28,7 @@ public final class ApplicationHealth implements NoticeListener {
     private final PlannedExits exits;
     private final ProcessSteps steps = new ProcessSteps();
 
+    private final EpochSteps epochSteps = new EpochSteps();
     private Optional<Leave> latestLeave = Optional.empty();
     private long progress;
     private RankSample ranks = RankSample.NONE;
@@ -75,7 +79,7 @@ public final class ApplicationHealth implements NoticeListener {
 
     public ApplicationHealth(Environment environment) {
         this.environment = environment;
-        this.exits = new PlannedExits(environment, () -> fail("lifeline closed"), this::reportIfWell);
+        this.exits = new PlannedExits(environment, () -> fail(LIFELINE_CLOSED), this::reportIfWell);
     }
 
     /** Returns whether the application has ever opened a lifeline. */
@@ -120,6 +124,12 @@ public final class ApplicationHealth implements NoticeListener {
     public void progressed(String process, long number) {
         progressed();
         steps.record(process, number, environment.nowNanos());
+        epochSteps.record(number, environment.nowNanos());
+    }
+
+    /** Returns the first and last steps of the epochs. */
+    public EpochSteps epochSteps() {
+        return epochSteps;
     }
 
     /** Returns the lowest step of the live processes, if one has reported since the previous call. */
@@ -267,6 +277,7 @@ public final class ApplicationHealth implements NoticeListener {
     @Override
     public void onNotice(Notice notice, long nowNanos) {
         exits.onNotice(notice);
+        epochSteps.onNotice(notice);
     }
 
     private void closed(Lifelines.Lifeline lifeline) {
@@ -303,6 +314,7 @@ public final class ApplicationHealth implements NoticeListener {
     private void beginLife(Caller caller, boolean restarted) {
         if (left || restarted) {
             steps.clear();
+            epochSteps.restarted();
 
             // Misses during a leave are no failure, and progress needs an epoch first.
             environment.resetChecks(!left);

@@ -9,9 +9,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code /healthz}, {@code /readyz}, {@code /metrics} and {@code /prestop}. On the loop's thread. */
+/** {@code /healthz}, {@code /readyz}, {@code /metrics}, {@code /v1/view} and {@code /prestop}. On the loop's thread. */
 public final class HealthApi implements RequestHandler {
     private final AgentMetrics metrics;
+    private final ViewRoute view;
     private final Agent agent;
 
     /** The agent's state and callbacks that the endpoints use. */
@@ -50,8 +51,9 @@ public final class HealthApi implements RequestHandler {
         void onPrestop();
     }
 
-    public HealthApi(AgentMetrics metrics, Agent agent) {
+    public HealthApi(AgentMetrics metrics, ViewRoute view, Agent agent) {
         this.metrics = metrics;
+        this.view = view;
         this.agent = agent;
     }
 
@@ -63,10 +65,12 @@ public final class HealthApi implements RequestHandler {
             readyz(request.query().getOrDefault("awaitGroup", "0"), responder);
         } else if (request.is("GET", "metrics")) {
             responder.answer(200, "text/plain; version=0.0.4; charset=utf-8", metrics.page(agent));
+        } else if (request.is("GET", "v1", "view")) {
+            view.answer(responder);
         } else if (request.is("GET", "prestop")) {
             prestop(responder);
         } else {
-            responder.error(404, "unknown path: use /healthz, /readyz or /metrics");
+            responder.error(404, "unknown path: use /healthz, /readyz, /metrics or /v1/view");
         }
     }
 

@@ -56,8 +56,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest message) {
-        if (!isIdle()) {
-            // The previous response is streaming or deferred, so this request cannot be answered.
+        if (!isIdle() || !context.channel().isWritable()) {
+            // Earlier responses are streaming, deferred or piling up unread, so this request cannot be answered.
             context.close();
             return;
         }

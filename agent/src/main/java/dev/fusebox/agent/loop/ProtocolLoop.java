@@ -8,6 +8,7 @@ import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Member;
 import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.member.Notice;
+import dev.fusebox.core.member.ObserverView;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
@@ -96,6 +97,11 @@ public final class ProtocolLoop {
     /** Returns the current views of this member's groups. On the loop's thread. */
     public List<GroupView> views() {
         return member.views(clock.getAsLong());
+    }
+
+    /** Returns what the member sees at first hand. Cheap, unlike {@link #views}. On the loop's thread. */
+    public List<ObserverView> observerViews() {
+        return member.observerViews(clock.getAsLong());
     }
 
     /** Returns the current rosters. Cheap, unlike {@link #views}. On the loop's thread. */

@@ -2,6 +2,7 @@ package dev.fusebox.agent.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.agent.application.EpochSteps;
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.http.HttpResponder;
@@ -11,6 +12,7 @@ import dev.fusebox.agent.restart.RestartOutcome;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.roster.GroupEpoch;
+import dev.fusebox.core.roster.MemberId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +24,10 @@ class HealthApiTest {
     private final TestingAgent agent = new TestingAgent();
     private final List<String> answers = new ArrayList<>();
     private final AgentCounters counts = new AgentCounters();
-    private final HealthApi api = new HealthApi(new AgentMetrics("1", counts, new DetectionLatency()), agent);
+    private final HealthApi api = new HealthApi(
+            new AgentMetrics("1", counts, new DetectionLatency()),
+            new ViewRoute(new MemberId("self"), List::of, new EpochSteps(), () -> 0),
+            agent);
 
     private void get(String path) {
         api.handle(new Request("GET", List.of(path), Map.of(), Map.of(), ""), new HttpResponder() {

@@ -167,6 +167,18 @@ public final class Member {
         return groups.all().stream().map(g -> view(g, atNanos)).toList();
     }
 
+    /** Returns what this member sees of its groups at first hand. Changes no state. */
+    public List<ObserverView> observerViews(long atNanos) {
+        return groups.all().stream()
+                .map(g -> new ObserverView(
+                        g.fuse().roster(),
+                        g.fuse().state(),
+                        g.subjects(clock.at(atNanos)),
+                        hangs.progress(g, atNanos),
+                        hangs.ownActivity(g, atNanos)))
+                .toList();
+    }
+
     /** Returns the rosters of this member's groups. */
     public List<Roster> rosters() {
         return groups.all().stream().map(g -> g.fuse().roster()).toList();

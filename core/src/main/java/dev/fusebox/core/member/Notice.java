@@ -6,6 +6,7 @@ import dev.fusebox.core.hang.Hang;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import java.util.List;
+import java.util.Optional;
 
 /** A notification for the application and the operator. */
 public sealed interface Notice {
@@ -69,8 +70,15 @@ public sealed interface Notice {
      *
      * @param detectionNanos time from this member's first suspicion of a subject of the cause until now; 0 if it had
      *     none
+     * @param contact present if the cause is an unreachable member that this one observes
      */
-    record FuseBurnt(GroupEpoch groupEpoch, BurnCause cause, long detectionNanos) implements Notice {}
+    record FuseBurnt(GroupEpoch groupEpoch, BurnCause cause, long detectionNanos, Optional<Contact> contact)
+            implements Notice {
+        /** Creates the notice of a member that has not observed the failure. */
+        public FuseBurnt(GroupEpoch groupEpoch, BurnCause cause, long detectionNanos) {
+            this(groupEpoch, cause, detectionNanos, Optional.empty());
+        }
+    }
 
     /**
      * This member is no longer in the group. {@link RemovalReason#POD_ENDING} is followed by a second notice if the pod

@@ -15,6 +15,7 @@ import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.member.Notice;
+import dev.fusebox.core.member.ObserverView;
 import dev.fusebox.core.member.OwnState;
 import dev.fusebox.core.member.peer.Peer;
 import dev.fusebox.core.member.peer.PeerConnections;
@@ -135,7 +136,7 @@ public final class GroupProtocol {
     }
 
     public GroupView view(long nowNanos) {
-        return new GroupViewBuilder(fuse, members, verdicts, monitors).at(nowNanos);
+        return views().at(nowNanos);
     }
 
     /**
@@ -150,13 +151,13 @@ public final class GroupProtocol {
                 .toList();
     }
 
-    /** Returns the time since this member first suspected one of the cause's subjects; 0 if it did not. */
-    long detectionNanos(BurnCause cause, long nowNanos) {
-        return cause.subjects().stream()
-                .flatMap(subject -> verdicts.find(subject).stream())
-                .mapToLong(s -> s.notices.suspectedForNanos(nowNanos))
-                .max()
-                .orElse(0);
+    /** Returns the members that this one observes. */
+    public List<ObserverView.Subject> subjects(long nowNanos) {
+        return views().subjects(nowNanos);
+    }
+
+    GroupViewBuilder views() {
+        return new GroupViewBuilder(fuse, members, verdicts, monitors);
     }
 
     // ---- roster and joins ----

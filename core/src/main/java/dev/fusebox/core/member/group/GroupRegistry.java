@@ -314,12 +314,10 @@ public final class GroupRegistry implements GroupCallbacks {
                         .ifPresent(g -> g.onAdvertised(believed.peer(), believed.epoch(), nowNanos));
             case FuseEffect.NotifyIntact notification ->
                 find(notification.groupEpoch()).ifPresent(g -> g.intact(notification.revision()));
-            case FuseEffect.NotifyBurnt notification -> {
-                long detection = find(notification.groupEpoch())
-                        .map(g -> g.detectionNanos(notification.cause(), nowNanos))
-                        .orElse(0L);
-                out.publish(new Notice.FuseBurnt(notification.groupEpoch(), notification.cause(), detection));
-            }
+            case FuseEffect.NotifyBurnt notification ->
+                out.publish(find(notification.groupEpoch())
+                        .map(g -> g.views().burnt(notification.cause(), nowNanos))
+                        .orElseGet(() -> new Notice.FuseBurnt(notification.groupEpoch(), notification.cause(), 0)));
             case FuseEffect.ForwardBurn passOn -> {
                 Burn burn = new Burn(passOn.groupEpoch(), passOn.cause());
                 find(passOn.groupEpoch())

@@ -4,17 +4,21 @@ import dev.fusebox.core.cut.Verdict;
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.EpochFuse;
+import dev.fusebox.core.member.Contact;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.GroupView.MemberState;
 import dev.fusebox.core.member.GroupView.MemberView;
+import dev.fusebox.core.member.Notice;
+import dev.fusebox.core.member.ObserverView;
 import dev.fusebox.core.member.peer.SubjectMonitor;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.RosterMember;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Builds {@link GroupView} snapshots. */
+/** Builds snapshots of what a member sees in one epoch. */
 record GroupViewBuilder(
         EpochFuse fuse, MembershipView members, VerdictEvaluator verdicts, Map<MemberId, SubjectMonitor> monitors) {
     GroupView at(long nowNanos) {
@@ -22,6 +26,46 @@ record GroupViewBuilder(
                 .map(member -> view(member, nowNanos))
                 .toList();
         return new GroupView(fuse.groupEpoch(), members.roster().revision(), fuse.state(), fuse.cause(), all);
+    }
+
+    List<ObserverView.Subject> subjects(long nowNanos) {
+        List<ObserverView.Subject> subjects = new ArrayList<>();
+        monitors.forEach((id, monitor) -> members.roster()
+                .member(id)
+                .ifPresent(member ->
+                        subjects.add(new ObserverView.Subject(view(member, nowNanos), contact(monitor, nowNanos)))));
+        return subjects;
+    }
+
+    /** Returns the notice of a burn, with what this member has seen of its subjects. */
+    Notice.FuseBurnt burnt(BurnCause cause, long nowNanos) {
+        long detectionNanos = cause.subjects().stream()
+                .flatMap(subject -> verdicts.find(subject).stream())
+                .mapToLong(s -> s.notices.suspectedForNanos(nowNanos))
+                .max()
+                .orElse(0);
+        Optional<Contact> contact = cause.verdict()
+                .filter(VerdictKind.UNREACHABLE::equals)
+                .flatMap(kind -> cause.subjects().stream().findFirst())
+                .map(monitors::get)
+                .map(monitor -> contact(monitor, nowNanos));
+        return new Notice.FuseBurnt(fuse.groupEpoch(), cause, detectionNanos, contact);
+    }
+
+    private static Contact contact(SubjectMonitor monitor, long nowNanos) {
+        Contact.Link link =
+                switch (monitor.reachability()) {
+                    case REACHABLE -> Contact.Link.DIRECT;
+                    case INDIRECT_ONLY -> Contact.Link.INDIRECT;
+                    case UNRESPONSIVE -> Contact.Link.UNRESPONSIVE;
+                    case SILENT ->
+                        switch (monitor.cause()) {
+                            case REFUSED -> Contact.Link.REFUSED;
+                            case STALLED -> Contact.Link.UNRESPONSIVE;
+                            case BAD_LINK, UNKNOWN -> Contact.Link.SILENT;
+                        };
+                };
+        return new Contact(link, Math.max(0, nowNanos - monitor.lastAliveNanos()));
     }
 
     private MemberView view(RosterMember member, long nowNanos) {

@@ -86,6 +86,13 @@ final class HangProtocol {
         return progress.after(Math.max(0, Nanos.toMillis(clockNanos) - statusMillis));
     }
 
+    /** Returns the latest sample of this member's application, if it shows anything about the intact epoch. */
+    Optional<Activity> ownActivity(long clockNanos) {
+        return fuse.state() == FuseState.INTACT && own.hasEvidence()
+                ? Optional.of(own.report(pauses, Diagnosis.NONE, clockNanos))
+                : Optional.empty();
+    }
+
     /** Returns whether the operator needs this member's view: it is the coordinator, or knows why there is none. */
     boolean informsOperator() {
         return status.isPresent() ? isCoordinator() : progress.state() != Progress.State.NO_TRAFFIC;

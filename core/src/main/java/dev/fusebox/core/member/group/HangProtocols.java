@@ -13,6 +13,7 @@ import dev.fusebox.core.time.LoopClock;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Keeps one {@link HangProtocol} for each of a member's groups, and replaces it with each epoch. Not thread-safe. */
@@ -71,6 +72,13 @@ public final class HangProtocols {
     public Progress progress(GroupProtocol group, long clockNanos) {
         Entry entry = byGroup.get(group.groupEpoch().group());
         return entry != null && entry.group().equals(group) ? entry.protocol().progress(clockNanos) : Progress.UNKNOWN;
+    }
+
+    /** Returns the activity of this member's application in the group's current epoch, if it is known. */
+    public Optional<Activity> ownActivity(GroupProtocol group, long clockNanos) {
+        return Optional.ofNullable(byGroup.get(group.groupEpoch().group()))
+                .filter(entry -> entry.group().equals(group))
+                .flatMap(entry -> entry.protocol().ownActivity(clockNanos));
     }
 
     /** Returns the progress of the epochs about which this member informs the operator. */
