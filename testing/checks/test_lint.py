@@ -17,6 +17,7 @@ TYPED_SOURCES = {
     "probe": ["run/internal/rankwatch/python"],
     "test runner": ["tools/test"],
     "release": ["tools/release"],
+    "site": ["tools/site"],
     "tools": ["tools/image/join", "tools/image/parts", "tools/mutation", "tools/record-demo"],
     "cost measurement": ["testing/measure/cost/run", "testing/measure/cost/flood", "testing/measure/cluster.py"],
     "framework measurement": ["testing/measure/frameworks/run", "testing/measure/frameworks/warm"],

@@ -1,0 +1,138 @@
+# The manual as a site. tools/site/build writes it to target/site.
+site_name: Fusebox
+site_description: When one pod of a distributed job fails, every other pod knows within about a second.
+site_dir: target/site
+strict: true
+
+validation:
+  omitted_files: warn
+  absolute_links: warn
+  unrecognized_links: warn
+  anchors: warn
+
+hooks:
+- tools/site/repository_links.py
+not_in_nav: /repository/
+
+theme:
+  name: material
+  # The site loads nothing from other hosts.
+  font: false
+  favicon: images/logo.svg
+  logo: images/logo.svg
+  features: [content.code.copy, navigation.footer, navigation.tabs, navigation.sections, search.highlight]
+  palette:
+  - media: "(prefers-color-scheme: light)"
+    scheme: default
+    primary: black
+    toggle: {icon: material/weather-night, name: Switch to dark colours}
+  - media: "(prefers-color-scheme: dark)"
+    scheme: slate
+    primary: black
+    toggle: {icon: material/weather-sunny, name: Switch to light colours}
+
+markdown_extensions:
+- pymdownx.highlight
+- pymdownx.superfences
+- sane_lists
+- toc:
+    permalink: true
+    # The same anchors as on GitHub.
+    slugify: !!python/object/apply:pymdownx.slugs.slugify {kwds: {case: lower}}
+
+nav:
+- Start:
+  - Home: README.md
+  - start/overview.md
+  - start/install.md
+  - start/tutorial.md
+  - start/limits.md
+  - start/comparison.md
+  - start/faq.md
+- Workloads:
+  - workloads/README.md
+  - workloads/job.md
+  - workloads/jobset.md
+  - workloads/kubeflow.md
+  - workloads/leaderworkerset.md
+  - workloads/kueue.md
+  - workloads/outside-kubernetes.md
+  - guides/controllers.md
+  - guides/frameworks.md
+- Guides:
+  - guides/labels.md
+  - guides/add-fusebox.md
+  - guides/dashboard.md
+  - guides/training.md
+  - guides/hangs.md
+  - guides/drains.md
+  - guides/faster-restarts.md
+  - guides/application-checks.md
+  - guides/react.md
+  - guides/repairs.md
+  - guides/tuning.md
+- Operate:
+  - On call:
+    - operate/stop.md
+    - operate/monitoring.md
+    - operate/runbooks.md
+    - operate/troubleshooting.md
+    - operate/nodes.md
+  - Lifecycle:
+    - operate/upgrade.md
+    - operate/uninstall.md
+    - operate/gitops.md
+    - operate/registries.md
+  - Cluster:
+    - operate/sizing.md
+    - operate/tenants.md
+    - operate/network.md
+    - operate/platforms.md
+- Concepts:
+  - concepts/lifecycle.md
+  - concepts/protocol.md
+  - concepts/restarts.md
+  - concepts/identity.md
+  - repository/SECURITY.md
+  - concepts/performance.md
+  - concepts/glossary.md
+- Reference:
+  - Kubernetes:
+    - reference/failuregroup.md
+    - reference/profiles.md
+    - reference/pod-labels.md
+    - reference/status.md
+    - reference/judgement.md
+    - reference/kubectl.md
+    - Chart values: repository/helm/fusebox/values.yaml.md
+  - Applications:
+    - reference/run.md
+    - reference/first-error.md
+    - reference/warm.md
+    - reference/clients.md
+    - reference/agent-api.md
+    - reference/agent.md
+  - Releases:
+    - reference/public.md
+    - repository/CHANGELOG.md
+- Develop:
+  - develop/README.md
+  - repository/ARCHITECTURE.md
+  - repository/CONTRIBUTING.md
+  - develop/releasing.md
+  - Design:
+    - develop/protocol.md
+    - develop/who-watches-whom.md
+    - develop/hang-detection.md
+    - develop/agent.md
+    - repository/operator/DESIGN.md
+    - develop/acting.md
+  - Tests:
+    - develop/simulator.md
+    - develop/fuse-model.md
+    - develop/fuzzing.md
+    - develop/security-tests.md
+  - Studies:
+    - develop/detectors.md
+    - develop/threshold-and-interval.md
+    - develop/lab-cut.md
