@@ -1,15 +1,14 @@
 """Runs the commands of the README and the guides as printed, on the embedded cluster. Each case follows one page."""
 
 import json
-import re
 import subprocess
-import textwrap
 from pathlib import Path
 
 import cluster as embedded
 import pytest
 import yaml
 from cluster_client import TIMEOUT, WAIT_SECONDS, failure_group, until
+from printed_page import Page, until_prints
 
 pytestmark = pytest.mark.long
 
@@ -31,35 +30,6 @@ while True:
     following.sendall(bytes(16384))
     previous.recv(16384, socket.MSG_WAITALL)
 """
-
-
-class Page:
-    def __init__(self, kube, name):
-        self.kube, self.name = kube, name
-        text = (kube.root / name).read_text(encoding="utf-8")
-        # Fenced blocks become indented ones.
-        self.text = re.sub(r"^ *```.*?^ *```", lambda block: textwrap.indent(block[0], "    "), text, flags=re.M | re.S)
-
-    def printed(self, start):
-        """The first line of code that starts so, with the lines that are indented below it."""
-        found = re.search(rf"^( {{4,}}){re.escape(start)}.*\n(\1 .*\n)*", self.text, re.MULTILINE)
-        assert found, f"{self.name} has no code that starts with {start}; adapt the test to the page"
-        return textwrap.dedent(found[0]).strip()
-
-    def run(self, start, prefix="", **placeholders):
-        """Runs one command of the page, which must succeed, and returns its output."""
-        command = self.printed(start)
-        for name, value in placeholders.items():
-            command = re.sub(rf"\b{name}\b", value, command)
-        return self.kube.output("bash", "-eo", "pipefail", "-c", prefix + command)
-
-    def patch_group(self, name):
-        """Applies the page's example of a spec to a group in the namespace ml."""
-        return self.kube.kubectl("-n", "ml", "patch", "fgrp", name, "--type=merge", "-p", self.printed("spec:"))
-
-
-def until_prints(kube, command, pattern):
-    until(f"{command} to print {pattern}", lambda: re.search(pattern, kube.run("sh", "-c", command).stdout, re.DOTALL))
 
 
 def await_rollout(kube, namespace, deployment):
@@ -99,11 +69,14 @@ def test_readme_installs_the_sample_and_one_failure_is_told_to_all_six_pods(kube
     assert "FuseBurnt" in page.run(demo + "describe")
 
 
-def test_repairs_guide_sets_the_mode_grants_the_right_and_adds_the_restart_rule(kube):
+def test_repairs_guide_sets_the_mode_grants_the_right_and_adds_the_restart_rule(kube, tmp_path):
     kube.install()
     kube.start_sample()
     page = Page(kube, "docs/guides/repairs.md")
-    assert "patched" in page.run("kubectl -n fusebox-demo patch")
+    kube.kubectl("create", "namespace", "ml")
+    assert "created" in page.apply(tmp_path)
+    page.run("kubectl -n ml get events")
+    assert "patched" in page.run("kubectl -n ml patch")
     assert DEPLOYED in page.run("helm upgrade")
     assert "patched" in page.run(SNIPPET)
     await_rollout(kube, "fusebox-demo", "trainer")
@@ -120,23 +93,26 @@ def test_pod_failure_policy_of_the_repairs_guide_is_accepted_in_a_job(kube):
 
 
 @pytest.mark.usefixtures("busybox")
-def test_guides_add_the_agent_and_a_check_to_a_deployment_and_curl_sees_the_check_fail(kube):
+def test_guides_add_the_agent_and_a_check_to_a_deployment_and_curl_sees_the_check_fail(kube, tmp_path):
     page, api = Page(kube, "docs/guides/add-fusebox.md"), Page(kube, "docs/reference/agent-api.md")
     kube.install()
     kube.kubectl("create", "namespace", "ml")
     deploy(kube, "train", "sh", "-c", "cd /dev/shm; touch healthz; exec /usr/bin/python3 -m http.server 8080")
     assert "patched" in page.run(SNIPPET)
-    assert "created" in page.run("echo")
+    assert "created" in page.apply(tmp_path)
     assert "condition met" in page.run("kubectl -n ml wait")
     await_rollout(kube, "ml", "train")
-    assert "patched" in Page(kube, "docs/guides/application-checks.md").patch_group("train")
+    page.await_output("FUSE", page.printed("kubectl -n ml get"))
+    checks = Page(kube, "docs/guides/application-checks.md")
+    assert "configured" in checks.apply(tmp_path)
+    assert "patched" in Page(kube, "docs/guides/tuning.md").run("kubectl -n ml patch")
 
     until_prints(kube, "kubectl -n ml get pods --no-headers | wc -l", r"\A3\n")
     pod = kube.kubectl("-n", "ml", "get", "pods", "--output=name").split()[0]
     inside = f"kubectl -n ml exec {pod} -c app -- "
     group = json.loads(api.run("curl http", prefix=inside))
     assert "ml/train" in group.values()
-    assert "train" in kube.output("sh", "-c", inside + "curl -fs -X POST http://127.0.0.1:7117/v1/groups/train/signal")
+    assert "Burnt" in Page(kube, "docs/guides/react.md").run("curl -H", prefix=inside)
     until("the next epoch", lambda: json.loads(api.run("curl http", prefix=inside))["epoch"] > group["epoch"])
     until_prints(kube, f"kubectl -n ml logs {pod} -c app", '/healthz HTTP/1.1" 200')
 
@@ -149,10 +125,11 @@ def test_guides_add_the_agent_and_a_check_to_a_deployment_and_curl_sees_the_chec
             assert any("ApplicationFailed" in line for line in stream.stdout)
         finally:
             stream.terminate()
+    checks.await_output("ApplicationFailed", checks.printed("kubectl -n ml get"))
 
 
 @pytest.mark.usefixtures("busybox")
-def test_hangs_guide_names_the_hung_member_as_printed_and_cost_counts_the_restart(kube):
+def test_hangs_guide_names_the_hung_member_from_tcp_traffic_and_cost_counts_the_restart(kube):
     if kube.minor_version() < 36:
         pytest.skip("injection by label needs Kubernetes 1.36")
     page, inside = Page(kube, "docs/guides/hangs.md"), "kubectl -n ml exec deploy/trainer -c app -- "
@@ -161,15 +138,12 @@ def test_hangs_guide_names_the_hung_member_as_printed_and_cost_counts_the_restar
     assert "labeled" in Page(kube, "docs/guides/add-fusebox.md").run("kubectl label")
     kube.apply("ml", failure_group("trainer", selector={"matchLabels": {"app": "trainer"}}, minMembers=3))
     deploy(kube, "trainer", "/var/run/fusebox/bin/fusebox-run", "--", "/usr/bin/python3", "-c", RING)
-    assert "patched" in page.patch_group("trainer")
+    assert "patched" in page.run("kubectl -n ml patch", GROUP="trainer")
     kube.kubectl("-n", "ml", "wait", "fgrp/trainer", "--for=condition=ApplicationProgressing", TIMEOUT)
     until_prints(kube, inside + "cat /var/run/fusebox/trainer/fuse", "Intact")
 
     kube.output(*inside.split(), "touch", "/dev/shm/hang")
-    # The numbers and the pod's name differ from those on the page.
-    report = re.sub(r"\d+", r"\\d+", re.escape(page.printed("MemberHangs:"))).replace(r"trainer\-\d+", r"trainer-\S+")
-    why = page.printed("$ kubectl fusebox why").removeprefix("$ ")
-    until_prints(kube, f"{why} -n ml", page.printed("whether the job") + r"\s+" + report)
+    page.await_output("members wait", "kubectl fusebox why trainer -n ml")
 
     kube.run(*inside.split(), "busybox", "killall", "-9", "python3")
     until_prints(kube, "kubectl fusebox cost -n ml", r"ml/trainer +[1-9]")
@@ -185,7 +159,7 @@ def test_emergency_stop_pauses_with_and_without_the_plugin_and_stops_the_operato
     kube.apply("ml", failure_group("trainer", selector={"matchLabels": {"app": "trainer"}}))
     assert "trainer" in page.run("kubectl fusebox pause")
     assert len(pauses()) == 1
-    assert "trainer" in kube.kubectl("fusebox", "resume", "--all")
+    assert "trainer" in page.run("kubectl fusebox resume")
     assert pauses() == []
     assert "patched" in page.run("kubectl -n NAMESPACE", NAMESPACE="ml", NAME="trainer")
     assert len(pauses()) == 1

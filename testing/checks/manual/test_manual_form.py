@@ -1,9 +1,11 @@
-"""The pages can be found, describe today's product, and keep their tables short."""
+"""The pages can be found, describe today's product, fence their code, and keep their tables short."""
 
+import posixpath
 import re
 from itertools import pairwise
 
-from repository_text import LINK, PAGES, USER_PAGES, read, section, table_rows
+from markdown_it import MarkdownIt
+from repository_text import LINK, PAGES, USER_PAGES, read, table_rows
 
 MANUAL = [page for page in PAGES if re.match(r"README|CHANGELOG|SECURITY|docs/", page)]
 MAX_WORDS_IN_CELL = 20
@@ -13,9 +15,19 @@ GENERATED = "docs/reference/failuregroup.md"
 COMMIT_HASH = re.compile(r"(?<![\w-])(?=[a-f]*\d)(?=\d*[a-f])[0-9a-f]{7,40}(?![\w-])")
 
 
-def test_readme_links_to_every_page_for_users():
-    linked = {target.partition("#")[0] for target in LINK.findall(section("README.md", "Documentation"))}
-    assert {page for page in USER_PAGES if not page.endswith("README.md")} - linked == set()
+def test_home_page_of_the_manual_links_to_every_page_for_users():
+    linked = {posixpath.normpath("docs/" + target.partition("#")[0]) for target in LINK.findall(read("docs/README.md"))}
+    assert set(USER_PAGES) - linked == {"README.md", "docs/README.md"}
+
+
+def test_all_code_is_fenced_and_names_its_language():
+    mistakes = [
+        f"{page}:{token.map[0] + 1}"
+        for page in PAGES
+        for token in MarkdownIt().parse(read(page))
+        if token.type in ("code_block", "fence") and not token.info
+    ]
+    assert not mistakes, "\n".join(mistakes)
 
 
 def test_no_table_cell_on_a_page_for_users_has_more_than_twenty_words():
