@@ -21,7 +21,7 @@ var (
 	styleTag        = regexp.MustCompile(`<link rel="stylesheet" href="([^"]+)" />\s*`)
 )
 
-// WriteReport writes the page as one HTML file that shows message, a Message of static/model/facts.js.
+// WriteReport writes the page as one HTML file that shows message, a Message of types.d.ts.
 // The file's policy allows its own script and style by their hashes, and no request.
 func WriteReport(w io.Writer, message any) error {
 	facts, err := json.Marshal(message) // Marshal escapes "<", so no text can end the script element.

@@ -1,0 +1,97 @@
+// All groups at a glance: their order, and where time was lost.
+
+import { gapsOf, lostMilliseconds, lostText } from "./life.js";
+import { findingsOf, TONES } from "./summary.js";
+import { compareNames, count, duration, number } from "./text.js";
+
+/**
+ * @import { Finding } from "./summary.js"
+ * @typedef {{key: string, group: Group, status: Status, finding: Finding, lost: number}} Row
+ * @typedef {{name: string, milliseconds: number, time: string, note: string}} Loss
+ */
+
+const LOSSES_SHOWN = 5;
+const NOT_THE_NODES_FAULT = ["Left", "Joined", "Unclear"];
+
+/**
+ * Worst first, then by time lost, then by name.
+ * @param {Map<string, Group>} groups
+ * @param {number} now
+ * @returns {Row[]}
+ */
+export function rowsOf(groups, now) {
+  return [...groups]
+    .map(([key, group]) => {
+      const status = group.status ?? {};
+      const finding = findingsOf(status, now).reduce((worst, next) => (byTone(next, worst) < 0 ? next : worst));
+      return { key, group, status, finding, lost: lostMilliseconds(status, now) };
+    })
+    .sort((a, b) => byTone(a.finding, b.finding) || b.lost - a.lost || compareNames(a.key, b.key));
+}
+
+/** @param {Finding} a @param {Finding} b */
+function byTone(a, b) {
+  return TONES.indexOf(a.tone) - TONES.indexOf(b.tone);
+}
+
+/** @param {Row[]} rows @param {string} filter */
+export function matching(rows, filter) {
+  const wanted = filter.trim().toLowerCase();
+  return rows.filter(({ key, finding }) =>
+    `${key} ${finding.state} ${finding.sentence}`.toLowerCase().includes(wanted),
+  );
+}
+
+/** @param {Row[]} rows @returns {Finding} */
+export function overallFinding(rows) {
+  const [bad = 0, warn = 0, past = 0] = TONES.map((tone) => rows.filter((row) => row.finding.tone === tone).length);
+  const troubled = bad + warn;
+  const detail = past
+    ? `${count(past, troubled ? "other group" : "group")} had an incident in the last five minutes.`
+    : "";
+  if (troubled === 0) return { tone: "good", state: "Calm", sentence: "No group needs attention.", detail };
+  const sentence = `${number(troubled)} of ${count(rows.length, "group")} ${troubled === 1 ? "needs" : "need"} attention.`;
+  return { tone: bad ? "bad" : "warn", state: "Attention", sentence, detail };
+}
+
+/** @param {Row[]} rows @param {number} now */
+export function lossesByJob(rows, now) {
+  return largest(
+    rows.flatMap(({ key, status, lost }) => {
+      const times = (status.timeLost?.interruptions ?? 0) + (status.timeLost?.ongoing ? 1 : 0);
+      const loss = { name: key, milliseconds: lost, time: lostText(status, now), note: count(times, "interruption") };
+      return times || lost ? [loss] : [];
+    }),
+  );
+}
+
+/**
+ * Nodes that fail together share an incident's time, as in the operator's metrics.
+ * @param {Row[]} rows
+ * @param {number} now
+ */
+export function lossesByNode(rows, now) {
+  /** @type {Map<string, {milliseconds: number, incidents: number}>} */
+  const sums = new Map();
+  for (const { incident, start, end } of rows.flatMap((row) => gapsOf(row.status, now))) {
+    if (NOT_THE_NODES_FAULT.includes(incident.how ?? "")) continue;
+    const nodes = new Set(incident.members?.flatMap((member) => member.node || []));
+    for (const node of nodes) {
+      const { milliseconds = 0, incidents = 0 } = sums.get(node) ?? {};
+      sums.set(node, { milliseconds: milliseconds + (end - start) / nodes.size, incidents: incidents + 1 });
+    }
+  }
+  return largest(
+    [...sums].map(([name, { milliseconds, incidents }]) => ({
+      name,
+      milliseconds,
+      time: duration(milliseconds),
+      note: count(incidents, "incident"),
+    })),
+  );
+}
+
+/** @param {Loss[]} losses */
+function largest(losses) {
+  return losses.sort((a, b) => b.milliseconds - a.milliseconds || compareNames(a.name, b.name)).slice(0, LOSSES_SHOWN);
+}

@@ -1,0 +1,122 @@
+// An incident with its timeline and first error, and a hang that lasts.
+
+import { failureOf } from "../model/failure.js";
+import { duration, nameList, number, timestamp } from "../model/text.js";
+import { repeatedSteps, spanOf, waterfall } from "../model/timeline.js";
+import { h } from "./dom.js";
+import { card, output, row, table } from "./parts.js";
+
+/** @import { Facts } from "../model/facts.js" */
+
+/**
+ * @param {Facts} facts
+ * @param {string} key
+ * @param {Incident | undefined} incident
+ * @param {string} wanted The id in the address.
+ */
+export function incidentCard(facts, key, incident, wanted) {
+  const status = facts.groups.get(key)?.status;
+  const href = `report?${new URLSearchParams({ group: key, incident: incident?.id ?? "" })}`;
+  const save = facts.source?.report && h("a.button", { id: "save", href, download: "" }, "Save as HTML");
+  if (!incident) {
+    return card(
+      {},
+      "No incident",
+      status?.hang && save,
+      h("p.muted", {}, "When the fuse burns, the timeline and the first error appear here."),
+    );
+  }
+  const earlier = incident !== status?.incidents?.[0] || (status.hang && status.fuse === "Intact");
+  const nodes = [...new Set(incident.members?.flatMap(({ node }) => node || []))];
+  const steps = repeatedSteps(incident);
+  return card(
+    { id: "incident", "data-incident": incident.id },
+    `${earlier ? "Earlier incident" : "Incident"} ${incident.id}`,
+    [h("span.muted", {}, timestamp(Date.parse(incident.at))), save],
+    wanted &&
+      wanted !== incident.id &&
+      h("p.muted", {}, `The status no longer has incident ${wanted}. This is the newest one.`),
+    h(
+      "p",
+      {},
+      h("strong", {}, failureOf(incident).sentence),
+      nodes.length > 0 && h("span.muted", {}, ` On ${nameList(nodes)}.`),
+    ),
+    incident.timeline?.length
+      ? timeline(incident)
+      : h("p.note", {}, "The operator recorded no timeline for this incident."),
+    steps && h("p.note", {}, steps),
+    incident.firstError && firstError(incident.firstError),
+    (incident.message || incident.cause) &&
+      h(
+        "details.record",
+        { open: incident.timeline ? undefined : "" },
+        h("summary", {}, "The record in the status"),
+        output([incident.cause || [], incident.message || []].flat()),
+      ),
+  );
+}
+
+/** @param {Incident} incident */
+function timeline(incident) {
+  const { start, burn, end } = spanOf(incident);
+  return [
+    h(
+      "ol.timeline",
+      {},
+      waterfall(incident).map(({ event, label, milliseconds, from, to, phase }) =>
+        h(
+          "li",
+          { key: event, "data-event": event },
+          h("span.clip", {}, label),
+          h("span.offset", {}, `${number(milliseconds)} ms`),
+          h("span.track", { "--from": from, "--to": to }, h(`span.${phase}`)),
+        ),
+      ),
+    ),
+    h(
+      "ul.legend",
+      {},
+      burn > start && h("li", {}, h("span.swatch.detection"), `Detection: ${duration(burn - start)}`),
+      end > burn && h("li", {}, h("span.swatch.restart"), `From the burn to the last event: ${duration(end - burn)}`),
+    ),
+  ];
+}
+
+/** @param {NonNullable<Incident["firstError"]>} error */
+function firstError({ pod, exitCode, step, errorLines }) {
+  const origin = [
+    pod && nameList([pod]),
+    exitCode !== undefined && `exit code ${exitCode}`,
+    step !== undefined && `step ${number(step)}`,
+  ];
+  return h(
+    "div",
+    { id: "first-error" },
+    h("h3", {}, "First error ", h("span.muted", {}, origin.filter(Boolean).join(" · "))),
+    output(errorLines) || h("p.muted", {}, "No error lines were recorded."),
+  );
+}
+
+/** @param {Status} status */
+export function hangCard({ hang, fuse }) {
+  if (!hang || fuse !== "Intact") return undefined;
+  const ranks = (hang.processes ?? []).map(({ member, rank = 0, pid, location }) =>
+    row(`${member} ${rank}`, String(rank), member, String(pid ?? ""), h("code", {}, location ?? "unknown")),
+  );
+  const [errors, diagnosis] = [output(hang.errorLines), output(hang.output)];
+  return card(
+    { id: "hang" },
+    "Hang",
+    h("span.muted", {}, "not over yet"),
+    h("p", {}, h("strong", {}, `The job waits for ${nameList(hang.pods ?? []) || "a member"}.`)),
+    ranks.length > 0 && table(["Rank", "Member", "Process", "Where it is"], ranks),
+    errors && [h("h3", {}, "Last lines of its standard error"), errors],
+    diagnosis && [h("h3", {}, "Output of --on-hang"), diagnosis],
+    h(
+      "p.note",
+      {},
+      "A hang becomes an incident, and counts as time lost, only if hang.burnAfterSeconds burns the fuse.",
+    ),
+  );
+}

@@ -1,0 +1,158 @@
+// Nodes as boxes and members as tiles, or as the cells of a heat map.
+
+import { byNode, notable } from "../model/members.js";
+import { count, number, shorten } from "../model/text.js";
+import { h } from "./dom.js";
+import { icon } from "./icons.js";
+import { moveFocus } from "./keyboard.js";
+import { lineKeys, linesLayer } from "./lines.js";
+import { memberDetails } from "./member.js";
+import { card } from "./parts.js";
+
+/**
+ * @import { Facts } from "../model/facts.js"
+ * @import { Bundle } from "../model/lines.js"
+ * @import { Member } from "../model/members.js"
+ * @import { Attributes } from "./dom.js"
+ * @import { Controls } from "./page.js"
+ */
+
+const MOST_TILES = 64;
+const MOST_NOTABLE_TILES = 7;
+const FEWEST_CELLS_PER_BOX = 4;
+
+/** @param {Facts} facts @param {Member[]} members @param {Bundle[]} bundles @param {Controls} controls */
+export function membersCard(facts, members, bundles, controls) {
+  const heat = members.length > MOST_TILES;
+  const selected = members.find(({ name }) => name === controls.member);
+  const nodes = new Set(members.flatMap(({ node }) => node || [])).size;
+  const unplaced = facts.source?.kind === "demo" ? "this machine" : "no known node";
+  return card(
+    { id: "members" },
+    facts.source?.kind === "report" ? "Members at the time of the report" : "Members",
+    nodes > 0 && h("span.muted", {}, `on ${count(nodes, "node")}`),
+    heat &&
+      h(
+        "div.notable",
+        {},
+        notable(members)
+          .slice(0, MOST_NOTABLE_TILES)
+          .map((member) => tile(member, selectable(member, controls))),
+      ),
+    members.length === 0 && h("p.note", {}, "There are no members to show."),
+    h(
+      "div.board",
+      {
+        role: "group",
+        "aria-label": "Use the arrow keys to move between members",
+        "data-heat": heat,
+        onkeydown: moveFocus,
+      },
+      boxes(members, heat, unplaced, controls),
+      !heat && linesLayer(bundles),
+    ),
+    h(
+      "ul.legend",
+      {},
+      lineKeys(bundles, !heat),
+      heat && cellKeys(members),
+      members.some(({ live }) => live) && h("li", {}, h("span.scale"), "Suspicion (phi), from calm to its threshold"),
+    ),
+    selected && memberDetails(selected),
+  );
+}
+
+/** @param {Member[]} members @param {boolean} heat @param {string} unplaced @param {Controls} controls */
+function boxes(members, heat, unplaced, controls) {
+  const nodes = byNode(members);
+  // The board is one stop for the tab key, however many members it has.
+  const stop = members.find(({ name }) => name === controls.member) ?? nodes[0]?.[1][0];
+  /** @param {Member} member */
+  const draw = (member) =>
+    (heat ? cell : tile)(member, {
+      ...selectable(member, controls),
+      "data-member": member.name,
+      "data-phi": member.live?.phi,
+      tabindex: member === stop ? 0 : -1,
+    });
+  if (heat && members.length < FEWEST_CELLS_PER_BOX * nodes.length) {
+    return [
+      h(
+        "div.tiles",
+        {},
+        nodes.flatMap(([, onNode]) => onNode.map(draw)),
+      ),
+    ];
+  }
+  const rows = nodes.length > 2 ? 3 : 2;
+  return nodes.map(([node, onNode]) =>
+    h(
+      "div.node",
+      {
+        key: node,
+        "data-node": node,
+        role: "group",
+        "aria-label": node || unplaced,
+        "--columns": Math.ceil(onNode.length / rows),
+      },
+      h("span.node-name.clip", { title: node }, node || unplaced),
+      h("div.tiles", {}, onNode.map(draw)),
+    ),
+  );
+}
+
+/** @param {Member} member @param {Controls} controls @returns {Attributes} */
+function selectable({ name, node, state, label, note, live }, controls) {
+  const pressed = name === controls.member;
+  return {
+    key: name,
+    title: `${name}${node && ` on ${node}`}: ${label}${note ? `, ${note}` : ""}`,
+    "data-state": state,
+    "aria-pressed": pressed,
+    "--suspicion": live?.suspicion.toFixed(2),
+    onclick: () => controls.set({ member: pressed ? "" : name, target: name }),
+  };
+}
+
+/** @param {Member} member @param {Attributes} attributes */
+function tile({ name, state, label, how, note, live }, attributes) {
+  // A verdict by refused connections leaves phi low, which would only puzzle on a failed tile.
+  const phi = state === "failed" ? undefined : live?.phi;
+  return h(
+    "button.tile",
+    attributes,
+    h("strong.clip", {}, shorten(name, 17)),
+    h("span.state", {}, icon(how, state), h("span.clip", {}, label)),
+    note
+      ? h("small.state", {}, state === "back" && icon("back"), note)
+      : phi !== undefined && h("small.state", { "aria-hidden": true }, h("span.meter"), `phi ${phi.toFixed(1)}`),
+  );
+}
+
+/** @param {Member} member @param {Attributes} attributes */
+function cell(member, attributes) {
+  return h("button.cell", { ...attributes, "aria-label": attributes.title }, cellIcon(member));
+}
+
+/** @param {Member} member */
+function cellIcon({ state, how }) {
+  return state !== "healthy" && icon(state === "back" ? state : how, state);
+}
+
+/** @param {Member[]} members */
+function cellKeys(members) {
+  /** @type {Map<string, {example: Member, total: number}>} */
+  const kinds = new Map();
+  for (const member of members) {
+    const label = member.state === "back" ? "Back" : member.label;
+    kinds.set(label, { example: member, total: (kinds.get(label)?.total ?? 0) + 1 });
+  }
+  return [...kinds].map(([label, { example, total }]) =>
+    h(
+      "li",
+      { key: label },
+      h("span.cell", { "data-state": example.state }, cellIcon(example)),
+      `${label}: ${number(total)}`,
+    ),
+  );
+}

@@ -1,0 +1,119 @@
+// What a server sends to the page. Any field of a status may be absent, as under an older operator.
+
+/** One event of the stream, or the whole content of a report. An absent key means "unchanged". */
+interface Message {
+  /** The server's time in RFC 3339, sent at least every 5 s. The browser's own date is never used. */
+  now: string;
+  /** True in a connection's first message: all earlier facts are void. */
+  reset?: boolean;
+  source?: Source;
+  /** By NAMESPACE/NAME, like pods and views. Null removes the entry. */
+  groups?: Record<string, Group | null> | null;
+  pods?: Record<string, Pod[] | null> | null;
+  views?: Record<string, AgentView[] | null> | null;
+  notices?: Notice[] | null;
+}
+
+interface Source {
+  kind: "cluster" | "demo" | "report";
+  context?: string;
+  /** Empty for all namespaces. */
+  namespace?: string;
+  /** Whether the server answers GET report. */
+  report?: boolean;
+  /** The only group of a demo or a report. */
+  group?: string;
+  incident?: string;
+  /** The faults that the demo accepts at POST fault. */
+  actions?: string[];
+  /** Why the demo accepts no fault now. */
+  busy?: string;
+}
+
+/** Something that the server cannot read. static/model/notices.js lists the codes. */
+interface Notice {
+  code: string;
+  detail?: string;
+}
+
+interface Pod {
+  name: string;
+  node?: string;
+  phase?: string;
+  terminating?: boolean;
+}
+
+/** A FailureGroup: see docs/reference/failuregroup.md. */
+interface Group {
+  metadata?: { ownerReferences?: { kind: string; name: string }[] };
+  spec?: { remediation?: { mode?: string; pauseRequests?: string[] } };
+  status?: Status;
+}
+
+interface Status {
+  epoch?: number;
+  fuse?: string;
+  step?: number;
+  members?: { selected?: number; healthy?: number };
+  conditions?: Condition[];
+  incidents?: Incident[];
+  suspects?: Suspect[];
+  hang?: Hang;
+  runTime?: { since?: string; seconds?: number; earlierLostSeconds?: number };
+  timeLost?: { interruptions?: number; seconds?: number; ongoing?: { since?: string } };
+}
+
+interface Condition {
+  type: string;
+  status: string;
+  reason?: string;
+  message?: string;
+  lastTransitionTime?: string;
+}
+
+interface Incident {
+  id: string;
+  epoch?: number;
+  at: string;
+  cause?: string;
+  message?: string;
+  how?: string;
+  members?: { name: string; node?: string }[];
+  timeline?: { event: string; milliseconds?: number }[];
+  lastStep?: number;
+  resumedStep?: number;
+  firstError?: { pod?: string; exitCode?: number; step?: number; errorLines?: string[] | string };
+}
+
+interface Suspect {
+  podName: string;
+  nodeName?: string;
+  epoch?: number;
+  verdict?: string;
+  votes?: number;
+  observers?: number;
+  action?: string;
+  blockedBy?: string;
+}
+
+interface Hang {
+  pods?: string[];
+  processes?: { member: string; rank?: number; pid?: number; location?: string }[];
+  errorLines?: string[] | string;
+  output?: string[] | string;
+}
+
+/** An agent's answer to GET /v1/view: see docs/reference/agent.md. */
+interface AgentView {
+  self?: { name: string; node?: string };
+  groups?: GroupView[];
+}
+
+interface GroupView {
+  group: string;
+  epoch?: number;
+  threshold?: number;
+  subjects?: { name: string; node?: string; state?: string; phi?: number; link?: string }[];
+  step?: number;
+  idleMilliseconds?: number;
+}
