@@ -15,6 +15,8 @@ func Run(ctx context.Context, version string, args []string, streams genericioop
 	s := &session{IOStreams: streams, version: version, flags: genericclioptions.NewConfigFlags(true)}
 	root := newRoot(s)
 	root.AddCommand(
+		newDashboard(s),
+		newReport(s),
 		newVersion(s),
 	)
 	root.SetArgs(args)

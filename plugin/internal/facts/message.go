@@ -1,0 +1,61 @@
+// Package facts trims Kubernetes objects to what the page shows. The page derives all sentences from them.
+package facts
+
+import (
+	"encoding/json"
+	"time"
+)
+
+// Message is one event of the page's stream, or the content of a report. An absent field means "unchanged".
+// The keys of the maps are NAMESPACE/NAME.
+type Message struct {
+	Now time.Time `json:"now"`
+	// Reset makes the page forget all earlier messages.
+	Reset  bool   `json:"reset,omitzero"`
+	Source Source `json:"source,omitzero"`
+	// Groups has nil for a group that was deleted.
+	Groups  map[string]*Group            `json:"groups,omitempty"`
+	Pods    map[string][]Pod             `json:"pods,omitempty"`
+	Views   map[string][]json.RawMessage `json:"views,omitempty"`
+	Notices []Notice                     `json:"notices,omitzero"`
+}
+
+// HasNews is false if the message carries only the time.
+func (m Message) HasNews() bool {
+	return m.Source != Source{} || len(m.Groups)+len(m.Pods)+len(m.Views) > 0 || m.Notices != nil
+}
+
+// Source says where the facts come from.
+type Source struct {
+	// Kind is "cluster" or "report".
+	Kind    string `json:"kind"`
+	Context string `json:"context,omitempty"`
+	// Namespace is empty for all namespaces.
+	Namespace string `json:"namespace"`
+	// Report is true if the server can write reports.
+	Report   bool   `json:"report,omitzero"`
+	Group    string `json:"group,omitempty"`
+	Incident string `json:"incident,omitempty"`
+}
+
+// Notice says why some facts are missing. The zero value means that none is.
+type Notice struct {
+	Code   Code   `json:"code"`
+	Detail string `json:"detail,omitempty"`
+}
+
+// Code selects the sentence that the page shows for a notice.
+type Code string
+
+// The codes for which the page has a sentence.
+const (
+	NoCRD              Code = "NoCRD"
+	GroupsForbidden    Code = "GroupsForbidden"
+	Unauthorized       Code = "Unauthorized"
+	ClusterUnreachable Code = "ClusterUnreachable"
+	PodsForbidden      Code = "PodsForbidden"
+	ViewsForbidden     Code = "ViewsForbidden"
+	ViewsUnsupported   Code = "ViewsUnsupported"
+	ViewsUnreachable   Code = "ViewsUnreachable"
+	ViewsSampled       Code = "ViewsSampled"
+)
