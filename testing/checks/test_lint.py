@@ -22,10 +22,11 @@ TYPED_SOURCES = {
     "cost measurement": ["testing/measure/cost/run", "testing/measure/cost/flood", "testing/measure/cluster.py"],
     "framework measurement": ["testing/measure/frameworks/run", "testing/measure/frameworks/warm"],
     "rank measurement": ["testing/measure/ranks/run"],
+    "comparison": ["testing/measure/rivals/run"],
     "client": ["client/python/src/fusebox", "client/python/measure_guard.py"],
 }
 MODULE_PATH = "testing/cluster:testing/measure:testing/measure/cost:testing/measure/frameworks:client/python/src"
-MODULE_PATH += ":testing/measure/ranks"
+MODULE_PATH += ":testing/measure/ranks:testing/measure/rivals"
 
 
 def run(*command, cwd=ROOT, **variables):
@@ -86,6 +87,10 @@ def test_training_job_and_its_checker_pass_mypy_without_pytorch_installed(mypy_c
 
 def test_programs_of_the_rank_measurement_pass_mypy_without_pytorch_installed(mypy_cache):
     mypy(mypy_cache, "--ignore-missing-imports", "--allow-subclassing-any", "testing/measure/ranks/programs")
+
+
+def test_programs_of_the_comparison_pass_mypy_without_pytorch_installed(mypy_cache):
+    mypy(mypy_cache, "--ignore-missing-imports", "testing/measure/rivals/programs")
 
 
 def test_helpers_of_the_controller_tests_pass_mypy(mypy_cache):

@@ -1,0 +1,92 @@
+"""Makes the tables of docs/start/comparison.md, and writes them between the page's markers."""
+
+import math
+import re
+import statistics
+from pathlib import Path
+
+import comparison_chart
+import records
+from setups import FAULTS, Setup
+from summary import Summary, lines_changed, seconds_text
+
+PUBLISHED = Path(__file__).resolve().with_name("results.jsonl")
+PAGE = PUBLISHED.parents[3] / "docs/start/comparison.md"
+CHART = PUBLISHED.parents[3] / "docs/images/comparison.svg"
+
+
+def _table(header: list[str], rows: list[list[str]]) -> str:
+    first, *rest = (f"| {' | '.join(cells)} |" for cells in [header, *rows])
+    return "\n".join([first, "|---" * len(header) + "|", *rest])
+
+
+def _time(summary: Summary, setup: Setup, fault: str) -> str:
+    times = summary.times(setup, fault)
+    if not times:
+        return "–"
+    median, least, most = map(seconds_text, (summary.median(setup, fault), times[0], times[-1]))
+    return median if least == most else f"{median} ({least}–{most})"
+
+
+def _share(count: int, runs: list[records.Record]) -> str:
+    return f"{count} of {len(runs)}" if runs else "–"
+
+
+def _ratio(summary: Summary, setup: Setup, rival: Setup, fault: str) -> str:
+    if not summary.runs(setup, fault):
+        return "–"
+    ours, theirs = summary.median(setup, fault), summary.median(rival, fault)
+    return "no recovery" if math.isinf(ours) else f"{ours / theirs:.2f}"
+
+
+def _ratios(summary: Summary, among: list[Setup]) -> str:
+    ours = [setup for setup in summary.setups if setup.tool == "Fusebox"]
+    rows = [
+        [title, rival.title, *(_ratio(summary, setup, rival, fault) for setup in ours)]
+        for fault, title in FAULTS.items()
+        if (rival := summary.best_rival(fault, among))
+    ]
+    return _table(["fault", "best rival", *(setup.title for setup in ours)], rows)
+
+
+def _load(summary: Summary) -> str:
+    timed = [run for run in summary.records if run.seconds is not None and run.fault != "pause"]
+    if not timed:
+        return ""
+    return (
+        f"During the {len(timed)} timed runs, a median of {statistics.median(run.busy_cores for run in timed):.1f}"
+        f" cores was busy, the measured job included.\nIn {sum(run.overlap_seconds > 1 for run in timed)} of them,"
+        " the time reserved for another job overlapped with the restart by more than a second."
+    )
+
+
+def tables(results: list[records.Record]) -> dict[str, str]:
+    """The generated parts of the page, by the names of their markers."""
+    summary = Summary(results)
+    times, named = [], []
+    for setup in summary.setups:
+        restarts = _share(summary.false_restarts(setup), summary.runs(setup, "pause"))
+        cells = [_time(summary, setup, fault) for fault in FAULTS]
+        times.append([setup.title, *cells, restarts, str(lines_changed(setup.program))])
+        if any(by_fault := [summary.runs(setup, fault) for fault in FAULTS]):
+            named.append([setup.title, *(_share(sum(run.named for run in runs), runs) for runs in by_fault)])
+    return {
+        "times": _table(["setup", *FAULTS.values(), "false restarts", "lines changed"], times),
+        "ratios": _ratios(summary, summary.setups),
+        "ratios without torchft": _ratios(summary, [setup for setup in summary.setups if setup.tool != "torchft"]),
+        "named": _table(["culprit named by", *FAULTS.values()], named),
+        "load": _load(summary),
+    }
+
+
+def filled(page: str, results: list[records.Record]) -> str:
+    parts = tables(results)
+    between_markers = r"(?s)(<!-- generated: (.+?) -->).*?(<!-- end -->)"
+    return re.sub(between_markers, lambda found: f"{found[1]}\n\n{parts[found[2]]}\n\n{found[3]}", page)
+
+
+def publish(file: Path) -> None:
+    results = records.read(file)
+    PUBLISHED.write_bytes(file.read_bytes())
+    PAGE.write_text(filled(PAGE.read_text(encoding="utf-8"), results), encoding="utf-8")
+    CHART.write_text(comparison_chart.draw(Summary(results)), encoding="utf-8")
