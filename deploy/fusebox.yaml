@@ -32,6 +32,24 @@ metadata:
     app.kubernetes.io/part-of: fusebox
     app.kubernetes.io/version: "0.3.0"
 data:
+  # What kubectl fusebox inject needs besides the patches below.
+  inject.yaml: |
+    groupsByLabel: true
+    wraps: true
+    watchNamespaces: []
+    imagePullSecrets: []
+    readinessProbe:
+      httpGet: {path: "/readyz", port: 7118}
+      periodSeconds: 1
+      failureThreshold: 1
+      timeoutSeconds: 60
+    servingReadinessProbe:
+      httpGet: {path: "/readyz?awaitGroup=10", port: 7118}
+      periodSeconds: 1
+      failureThreshold: 1
+      timeoutSeconds: 2
+    warmPostStart:
+      exec: {command: [/fusebox/bin/probe, --install, /var/run/fusebox]}
   sidecar-guaranteed.yaml: |
     spec:
       template:

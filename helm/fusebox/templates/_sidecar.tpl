@@ -22,6 +22,11 @@
 {{- toYaml (dict "requests" $limits "limits" $limits) }}
 {{- end }}
 
+{{/* The hook that replaces the startup probe in a pod under fusebox-run --warm. */}}
+{{- define "fusebox.warmPostStart" -}}
+exec: {command: [/fusebox/bin/probe, --install, /var/run/fusebox]}
+{{- end }}
+
 {{- define "fusebox.sidecar" -}}
 {{- $agent := required "the value agent is missing: upgrade with --reset-then-reuse-values instead of --reuse-values" .Values.agent -}}
 spec:

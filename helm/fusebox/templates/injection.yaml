@@ -8,7 +8,7 @@
 {{- $_ := set $agent "securityContext" (fromYaml (include "fusebox.restricted" .)) }}
 {{- /* An image of another version may lack the hook's command, and a hook that fails ends the agent. */}}
 {{- $version := include "fusebox.agentVersion" . }}
-{{- $install := dict "exec" (dict "command" (list "/fusebox/bin/probe" "--install" "/var/run/fusebox")) }}
+{{- $install := fromYaml (include "fusebox.warmPostStart" .) }}
 {{- $resources := .Values.agent.resources | default dict }}
 {{- $guaranteed := fromYaml (include "fusebox.guaranteedResources" .) }}
 {{- $limited := merge (deepCopy $resources) (dict "limits" (dict "cpu" $guaranteed.limits.cpu)) }}

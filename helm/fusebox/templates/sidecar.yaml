@@ -6,6 +6,19 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels: {{- include "fusebox.labels" . | nindent 4 }}
 data:
+  # What kubectl fusebox inject needs besides the patches below.
+  inject.yaml: |
+    groupsByLabel: {{ not (empty (include "fusebox.groupsByLabel" .)) }}
+    wraps: {{ empty (include "fusebox.agentIsOld" .) }}
+    watchNamespaces: {{ toJson .Values.watchNamespaces }}
+    imagePullSecrets: {{ toJson .Values.imagePullSecrets }}
+    {{- if include "fusebox.agentHasReadiness" . }}
+    readinessProbe: {{- include "fusebox.readinessProbe" false | nindent 6 }}
+    servingReadinessProbe: {{- include "fusebox.readinessProbe" true | nindent 6 }}
+    {{- end }}
+    {{- if eq (include "fusebox.agentVersion" .) .Chart.AppVersion }}
+    warmPostStart: {{- include "fusebox.warmPostStart" . | nindent 6 }}
+    {{- end }}
   {{- $guaranteed := fromYaml (include "fusebox.sidecar" .) }}
   {{- $_ := set (first $guaranteed.spec.template.spec.initContainers) "resources" (fromYaml (include "fusebox.guaranteedResources" .)) }}
   sidecar-guaranteed.yaml: |

@@ -10,13 +10,24 @@ import (
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 )
 
+// The exit code that shells give a program after Ctrl-C.
+const interrupted = 130
+
 // Run carries out a command line, and returns the exit code: 1 for a failure, and 2 for a wrong command line.
 func Run(ctx context.Context, version string, args []string, streams genericiooptions.IOStreams) int {
 	s := &session{IOStreams: streams, version: version, flags: genericclioptions.NewConfigFlags(true)}
 	root := newRoot(s)
 	root.AddCommand(
+		newStatus(s),
+		newWhy(s),
+		newCost(s),
+		newMatrix(s),
 		newDashboard(s),
 		newReport(s),
+		newPause(s),
+		newResume(s),
+		newInject(s),
+		newCheck(s),
 		newVersion(s),
 	)
 	root.SetArgs(args)
@@ -26,6 +37,9 @@ func Run(ctx context.Context, version string, args []string, streams genericioop
 	}
 	if code, ok := errors.AsType[exitCode](err); ok {
 		return int(code)
+	}
+	if ctx.Err() != nil && errors.Is(err, context.Canceled) {
+		return interrupted
 	}
 	s.note("%s", describe(err))
 	if _, ok := errors.AsType[usageError](err); ok {

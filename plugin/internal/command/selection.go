@@ -1,0 +1,55 @@
+package command
+
+import (
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"fusebox.dev/plugin/internal/cluster"
+	"fusebox.dev/plugin/internal/summary"
+	"fusebox.dev/plugin/internal/terminal"
+)
+
+// selection holds the groups that a command line covers.
+type selection struct {
+	client *cluster.Client
+	scope  cluster.Scope
+	groups []summary.Group
+}
+
+// withGroups makes a command read its groups before it runs.
+func (s *session) withGroups(cmd *cobra.Command, run func(selection) error) *cobra.Command {
+	cmd.ValidArgsFunction = s.completeGroup
+	cmd.RunE = func(_ *cobra.Command, args []string) error {
+		client, scope, err := s.connect(args)
+		if err != nil {
+			return err
+		}
+		askedForAll := scope.All
+		if all, _ := cmd.Flags().GetBool("all-namespaces"); all && !askedForAll {
+			return usagef("-A covers all namespaces, so it does not go with a group or -n")
+		}
+		objects, err := client.Groups(cmd.Context(), &scope)
+		if err != nil {
+			return err
+		}
+		if askedForAll && !scope.All {
+			s.note("your account may not list groups in all namespaces, so this covers only the current one")
+		}
+		groups, err := summary.Read(objects)
+		if err != nil {
+			return err
+		}
+		return run(selection{client, scope, groups})
+	}
+	return cmd
+}
+
+func acceptAllNamespaces(cmd *cobra.Command) {
+	cmd.Flags().BoolP("all-namespaces", "A", false, "cover all namespaces, as without a group and -n")
+}
+
+func (s *session) view(scope cluster.Scope) summary.View {
+	width, _ := terminal.Size(s.Out)
+	return summary.View{Now: time.Now(), Namespace: scope.ListNamespace(), Name: scope.Name, Width: width}
+}

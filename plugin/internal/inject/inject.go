@@ -1,0 +1,163 @@
+// Package inject adds the agent and fusebox-run to pod templates, by the rules of the chart's admission policy.
+//
+// The agent's container comes from the chart. The rules stand here and in the chart's injection.yaml, and
+// testing/checks/installed/test_pod_labels.py compares the results of both on a real API server.
+package inject
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"fusebox.dev/plugin/internal/manifest"
+)
+
+const (
+	agentName   = "fusebox-agent"
+	injectLabel = "fusebox.dev/inject"
+	groupLabel  = "fusebox.dev/group"
+	runLabel    = "fusebox.dev/run"
+	notInjected = "fusebox.dev/not-injected"
+	notWrapped  = "fusebox.dev/not-wrapped"
+)
+
+// Injector changes workloads. Group and Run are empty, or the values for the labels of these names.
+type Injector struct {
+	Settings   *Settings
+	Group, Run string
+	// Namespace is that of objects that name none, or empty if it is not known.
+	Namespace string
+	// FindNamespace returns a Namespace object, or nil if it is not known. The empty name is the current namespace.
+	FindNamespace func(name string) (manifest.Object, error)
+}
+
+// Inject changes the pod templates of one object, and returns a line about each.
+func (in *Injector) Inject(workload manifest.Object) ([]string, error) {
+	metadata := field[object](workload, "metadata")
+	name := strings.TrimSpace(field[string](workload, "kind") + " " +
+		cmp.Or(field[string](metadata, "name"), field[string](metadata, "generateName")))
+	if workload["kind"] == "TrainJob" {
+		return []string{name + ": " + aboutTrainJob(workload)}, nil
+	}
+	var lines []string
+	for _, found := range findTemplates(workload) {
+		subject := name
+		if found.role != "" {
+			subject += " (" + found.role + ")"
+		}
+		outcome, err := in.injectTemplate(workload, found)
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", subject, err)
+		}
+		lines = append(lines, subject+": "+outcome)
+	}
+	return lines, nil
+}
+
+func aboutTrainJob(job object) string {
+	command := field[[]any](job, "spec", "trainer", "command")
+	if len(command) > 0 && command[0] != runProgram {
+		return "unchanged: its command replaces that of its runtime, and with it fusebox-run; move the command to the runtime"
+	}
+	return "unchanged: its pod template is in its runtime"
+}
+
+func (in *Injector) injectTemplate(workload object, found template) (string, error) {
+	labels := field[object](found.value, "metadata", "labels")
+	asks := labels[injectLabel] == "true" || has(labels, groupLabel)
+	kind, known := kindOf(workload)
+	namespace := cmp.Or(field[string](workload, "metadata", "namespace"), in.Namespace)
+	watched := field[[]any](in.Settings.chart, "watchNamespaces")
+	switch {
+	case labels[injectLabel] == "false":
+		return "unchanged: it has the label fusebox.dev/inject=false", nil
+	case !known && !asks:
+		return "unchanged: this kind is not known; to add the agent, label its pod template fusebox.dev/inject=true", nil
+	case namespace != "" && len(watched) > 0 && !slices.Contains(watched, any(namespace)):
+		return "unchanged: the operator does not watch namespace " + namespace + "; add it to watchNamespaces", nil
+	}
+	p := &pod{template: found, kind: kind, settings: in.Settings}
+	err := p.read()
+	if err == nil {
+		p.namespace, err = in.FindNamespace(namespace)
+	}
+	if err != nil {
+		return "", err
+	}
+	// A wrapped command never runs without a group, so a Deployment beside the job must not get the labels.
+	if in.Group == "" || p.canJoin(in.Group) {
+		p.label(groupLabel, in.Group)
+		p.label(runLabel, in.Run)
+	} else if !asks {
+		return "unchanged: the profile " + in.Group + " makes no group for this kind; leave out --group to add the agent", nil
+	}
+	p.inject()
+	return p.outcome(), nil
+}
+
+// pod is a template on its way through the rules. They read the typed fields, and write to the template's value.
+type pod struct {
+	template
+	kind
+	corev1.PodTemplateSpec
+	settings  *Settings
+	namespace object
+	// changes and remarks make the line for the user.
+	changes, remarks []string
+}
+
+func (p *pod) read() error {
+	if err := convert(p.value, &p.PodTemplateSpec); err != nil {
+		return err
+	}
+	if len(p.Spec.Containers) == 0 || !every(p.Spec.Containers, func(c corev1.Container) bool {
+		return named(field[[]any](p.value, "spec", "containers"), c.Name) != nil
+	}) {
+		return errors.New("spec.containers must list containers with names")
+	}
+	if len(p.OwnerReferences) > 0 {
+		p.owner = p.OwnerReferences[0].Kind
+	}
+	return nil
+}
+
+func (p *pod) inject() {
+	if agent := agentOf(p.spec()); agent != nil {
+		p.keepAgent(agent)
+	} else if reason := p.skipReason(); reason != "" {
+		p.annotations()[notInjected] = reason
+		p.remarks = append(p.remarks, "it gets no agent: "+reason)
+	} else {
+		p.addAgent()
+		p.wrap()
+		p.addReadinessProbe()
+	}
+}
+
+// keepAgent handles a template with an agent, which may have been adapted by hand.
+func (p *pod) keepAgent(agent object) {
+	if agent["image"] == p.settings.agent["image"] {
+		p.remarks = append(p.remarks, "it already has the agent")
+		if p.wrap(); len(p.changes) > 0 {
+			p.addReadinessProbe()
+		}
+	} else {
+		p.remarks = append(p.remarks, fmt.Sprintf("it keeps its command and its agent %v; to get %v, remove the container %s",
+			agent["image"], p.settings.agent["image"], agentName))
+	}
+	if has(agent, restartRules) && !has(p.settings.agent, restartRules) && !p.settings.areDefaults {
+		removeRestartRule(agent)
+		p.changes = append(p.changes, "removed the rule for restarts in place, which this cluster does not have")
+	}
+}
+
+func (p *pod) outcome() string {
+	if len(p.changes) == 0 {
+		return strings.Join(p.remarks, "; ")
+	}
+	return strings.Join(append([]string{strings.Join(p.changes, ", ")}, p.remarks...), "; ")
+}

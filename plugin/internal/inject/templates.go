@@ -1,0 +1,92 @@
+package inject
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
+)
+
+// kind holds what admission would see in a pod, but only its controller puts there.
+type kind struct {
+	// owner is the kind of the pod's owner.
+	owner string
+	// ends is true if the controller gives the pod a restartPolicy other than Always.
+	ends             bool
+	jobSet, mpi, ray bool
+}
+
+var jobSet = kind{owner: "Job", ends: true, jobSet: true}
+
+// Templates in other kinds need a label of Fusebox, because a policy or a patch can look like a template.
+var kinds = map[string]kind{
+	"Pod":                   {},
+	"PodTemplate":           {},
+	"ReplicationController": {},
+	"Deployment.apps":       {owner: "ReplicaSet"},
+	"ReplicaSet.apps":       {owner: "ReplicaSet"},
+	"DaemonSet.apps":        {owner: "DaemonSet"},
+	"StatefulSet.apps":      {owner: "StatefulSet"},
+	"Job.batch":             {owner: "Job", ends: true},
+	"CronJob.batch":         {owner: "Job", ends: true},
+
+	"JobSet.jobset.x-k8s.io":                      jobSet,
+	"TrainingRuntime.trainer.kubeflow.org":        jobSet,
+	"ClusterTrainingRuntime.trainer.kubeflow.org": jobSet,
+	"LeaderWorkerSet.leaderworkerset.x-k8s.io":    {owner: "StatefulSet"},
+	"PyTorchJob.kubeflow.org":                     {owner: "PyTorchJob", ends: true},
+	"MPIJob.kubeflow.org":                         {mpi: true},
+	"Job.batch.volcano.sh":                        {},
+	"RayCluster.ray.io":                           {ray: true},
+	"RayJob.ray.io":                               {ray: true},
+	"RayService.ray.io":                           {ray: true},
+}
+
+func kindOf(workload object) (kind, bool) {
+	name := schema.FromAPIVersionAndKind(field[string](workload, "apiVersion"), field[string](workload, "kind"))
+	found, known := kinds[name.GroupKind().String()]
+	return found, known
+}
+
+// template is a pod template within a workload, or a Pod.
+type template struct {
+	value object
+	// role tells the templates of one workload apart: the name of a replicated job, or a key such as Worker.
+	role string
+	// restartPolicy stands beside the template in Kubeflow's replica specs, and replaces the template's.
+	restartPolicy string
+}
+
+func findTemplates(workload object) []template {
+	switch workload["kind"] {
+	case "Pod":
+		return []template{{value: workload}}
+	case "PodTemplate":
+		return templatesBelow(workload, "")
+	default:
+		return templatesBelow(field[object](workload, "spec"), "")
+	}
+}
+
+func templatesBelow(parent object, role string) []template {
+	var found []template
+	for _, key := range slices.Sorted(maps.Keys(parent)) {
+		for _, item := range field[[]any](parent, key) {
+			item, _ := item.(object)
+			name := cmp.Or(field[string](item, "name"), field[string](item, "groupName"), role)
+			found = append(found, templatesBelow(item, name)...)
+		}
+		value, inner := field[object](parent, key), strings.TrimSuffix(key, "Template")
+		if key == "template" || key == "spec" || key == "jobTemplate" {
+			inner = role
+		}
+		if strings.HasSuffix(strings.ToLower(key), "template") && has(field[object](value, "spec"), "containers") {
+			found = append(found, template{value, inner, field[string](parent, "restartPolicy")})
+		} else {
+			found = append(found, templatesBelow(value, inner)...)
+		}
+	}
+	return found
+}

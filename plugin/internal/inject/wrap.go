@@ -1,0 +1,124 @@
+package inject
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+)
+
+const (
+	runProgram      = "/var/run/fusebox/bin/fusebox-run"
+	maxGraceSeconds = 86400
+)
+
+var namesRunProgram = regexp.MustCompile(`(^|[\s/"'])fusebox-run($|[\s"'])`)
+
+func (p *pod) isSupervised() bool {
+	return slices.ContainsFunc(p.Spec.Containers, func(c corev1.Container) bool {
+		return slices.ContainsFunc(slices.Concat(c.Command, c.Args), namesRunProgram.MatchString)
+	})
+}
+
+// Only the application's container is wrapped: the end of a log shipper must not end the job.
+func (p *pod) application() *corev1.Container {
+	return &p.Spec.Containers[max(0, slices.IndexFunc(p.Spec.Containers, func(c corev1.Container) bool {
+		return c.Name == p.Annotations["kubectl.kubernetes.io/default-container"]
+	}))]
+}
+
+// wrap puts fusebox-run in front of the command, if the label asks for it.
+func (p *pod) wrap() {
+	if !has(p.Labels, runLabel) || p.isSupervised() {
+		return
+	}
+	application := p.application()
+	if reason := p.notWrappedReason(application); reason != "" {
+		p.annotations()[notWrapped] = reason
+		p.remarks = append(p.remarks, "its command is not wrapped: "+reason)
+		return
+	}
+	delete(field[object](p.value, "metadata", "annotations"), notWrapped)
+	p.mountFiles(application)
+	application.Command = append(p.wrapper(), application.Command...)
+	var words []any
+	for _, word := range application.Command {
+		words = append(words, word)
+	}
+	p.container(application.Name)["command"] = words
+	p.changes = append(p.changes, "wrapped the command of "+application.Name)
+	if p.profile() == "" {
+		p.remarks = append(p.remarks, "the command waits for a group, so write a FailureGroup or add --group")
+	}
+}
+
+// After a burn, the program has as long to save as when its pod is deleted. The ranks of a job end together, and a long
+// wait for a free node must not fail it.
+func (p *pod) wrapper() []string {
+	words := []string{runProgram}
+	if p.Labels[runLabel] == "torchrun" {
+		words = append(words, "--torchrun", "--watch-ranks")
+	}
+	grace := int64(corev1.DefaultTerminationGracePeriodSeconds)
+	if period := p.Spec.TerminationGracePeriodSeconds; period != nil {
+		grace = max(0, min(*period, maxGraceSeconds))
+	}
+	words = append(words, "--agent-wait=5m", "--restarts=3", fmt.Sprintf("--grace=%ds", grace))
+	if p.isJob() {
+		words = append(words, "--wait-for-all", "--wait=24h")
+	}
+	return append(words, "--")
+}
+
+func (p *pod) isJob() bool {
+	switch p.restartPolicy {
+	case "Always":
+		return false
+	case "Never", "OnFailure", "ExitCode":
+		return true
+	default:
+		return p.ends || p.Spec.RestartPolicy != "" && p.Spec.RestartPolicy != corev1.RestartPolicyAlways
+	}
+}
+
+func (p *pod) notWrappedReason(application *corev1.Container) string {
+	const remedy = "; remove the label fusebox.dev/run"
+	role := cmp.Or(p.Labels["jobset.sigs.k8s.io/replicatedjob-name"], p.role)
+	switch {
+	case !p.settings.GroupsByLabel():
+		return "the installed chart has no groups by label; set its value groupsByLabel.enabled"
+	case !field[bool](p.settings.chart, "wraps"):
+		return "the agent is older than 0.3.0; remove agentImage.tag from the values of the chart"
+	case p.Labels[runLabel] != "torchrun" && p.Labels[runLabel] != "plain":
+		return "the label fusebox.dev/run must be torchrun or plain"
+	case p.mpi || strings.HasPrefix(p.Labels["training.kubeflow.org/operator-name"], "mpi") ||
+		len(application.Command) > 0 && path.Base(application.Command[0]) == "sshd":
+		return "the launcher of an MPI job starts the ranks" + remedy
+	case p.ray || has(p.Labels, "ray.io/cluster"):
+		return "Ray restarts its own workers" + remedy
+	case role == "dataset-initializer" || role == "model-initializer":
+		return "an initializer runs before the other pods, so it cannot wait for them" + remedy
+	case (p.jobSet || has(p.Labels, "jobset.sigs.k8s.io/jobset-name")) && slices.ContainsFunc(p.allContainers(), restartsPod):
+		return "the in-place restart of JobSet has its own barrier" + remedy
+	case len(application.Command) == 0:
+		return "container " + application.Name + " has no command; copy the entry point of its image there"
+	case !canMountFiles(application) && !slices.ContainsFunc(application.VolumeMounts, isFilesMount):
+		return "container " + application.Name + " cannot get the mount /var/run/fusebox; move the mount that is in the way"
+	default:
+		return ""
+	}
+}
+
+func isFilesMount(m corev1.VolumeMount) bool {
+	return m.Name == filesVolume && filesPath.MatchString(m.MountPath) && m.SubPath == ""
+}
+
+func restartsPod(c corev1.Container) bool {
+	restartsAll := func(rule corev1.ContainerRestartRule) bool { return rule.Action == "RestartAllContainers" }
+	return c.Name != agentName && slices.ContainsFunc(c.RestartPolicyRules, restartsAll) ||
+		slices.ContainsFunc(c.Env, func(e corev1.EnvVar) bool { return e.Name == "IN_PLACE_RESTART_EXIT_CODE" })
+}

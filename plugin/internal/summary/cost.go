@@ -1,0 +1,104 @@
+package summary
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"time"
+
+	"fusebox.dev/plugin/internal/terminal"
+)
+
+// Cost is the result of the command cost.
+type Cost struct {
+	Groups []costRow `json:"groups"`
+	Total  loss      `json:"total"`
+	view   View
+}
+
+type loss struct {
+	Interruptions int64 `json:"interruptions"`
+	Seconds       int64 `json:"seconds"`
+	MemberSeconds int64 `json:"memberSeconds"`
+	// Goodput is the share of the run time that was not lost, from 0 to 1. It is nil without a run time.
+	Goodput *float64 `json:"goodput,omitempty"`
+}
+
+type costRow struct {
+	Namespace string `json:"namespace"`
+	Name      string `json:"name"`
+	loss
+	LastSeconds      int64     `json:"lastSeconds"`
+	InterruptedSince time.Time `json:"interruptedSince,omitzero"`
+}
+
+// NewCost sums the time lost. The total goodput covers the groups that have one, weighted by their run time.
+func NewCost(groups []Group, view View) Cost {
+	cost := Cost{Groups: []costRow{}, view: view}
+	var allRun, allLost float64
+	for _, g := range groups {
+		timeLost, runTime := g.Status.TimeLost, g.Status.RunTime
+		run := float64(runTime.Seconds) + view.secondsSince(runTime.Since)
+		lost := float64(timeLost.Seconds-runTime.EarlierLostSeconds) + view.secondsSince(timeLost.Ongoing.Since)
+		lost = max(0, min(lost, run))
+		allRun, allLost = allRun+run, allLost+lost
+		own := loss{timeLost.Interruptions, timeLost.Seconds, timeLost.MemberSeconds, goodput(run, lost)}
+		cost.Groups = append(cost.Groups, costRow{g.Namespace, g.Name, own, timeLost.LastSeconds, timeLost.Ongoing.Since})
+		cost.Total.Interruptions += own.Interruptions
+		cost.Total.Seconds += own.Seconds
+		cost.Total.MemberSeconds += own.MemberSeconds
+	}
+	cost.Total.Goodput = goodput(allRun, allLost)
+	return cost
+}
+
+func (v View) secondsSince(start time.Time) float64 {
+	if start.IsZero() {
+		return 0
+	}
+	return max(0, v.Now.Sub(start).Seconds())
+}
+
+func goodput(run, lost float64) *float64 {
+	if run <= 0 {
+		return nil
+	}
+	return new((run - lost) / run)
+}
+
+// Text is a table. It has the column GOODPUT if any group has a run time.
+func (c Cost) Text() string {
+	if len(c.Groups) == 0 {
+		return c.view.NoGroups()
+	}
+	rows := [][]string{{"GROUP", "INTERRUPTIONS", "LAST", "TOTAL", "TOTAL x MEMBERS", "GOODPUT", "INTERRUPTED SINCE"}}
+	for _, g := range c.Groups {
+		since := ""
+		if !g.InterruptedSince.IsZero() {
+			since = g.InterruptedSince.Format(time.RFC3339)
+		}
+		rows = append(rows, g.cells(g.Namespace+"/"+g.Name, clock(g.LastSeconds), since))
+	}
+	if len(c.Groups) > 1 {
+		rows = append(rows, c.Total.cells("all groups", "", ""))
+	}
+	if column := slices.Index(rows[0], "GOODPUT"); c.Total.Goodput == nil {
+		for i := range rows {
+			rows[i] = slices.Delete(rows[i], column, column+1)
+		}
+	}
+	return terminal.Table(rows)
+}
+
+func (l loss) cells(name, last, since string) []string {
+	share := "unknown"
+	if l.Goodput != nil {
+		// The figure is rounded down, so that 100% means no loss.
+		share = fmt.Sprintf("%.1f%%", math.Floor(*l.Goodput*1000)/10)
+	}
+	return []string{name, fmt.Sprint(l.Interruptions), last, clock(l.Seconds), clock(l.MemberSeconds), share, since}
+}
+
+func clock(seconds int64) string {
+	return fmt.Sprintf("%d:%02d:%02d", seconds/3600, seconds/60%60, seconds%60)
+}

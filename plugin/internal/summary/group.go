@@ -1,0 +1,106 @@
+// Package summary turns FailureGroups into the results of status, why and cost, as text and as JSON. It is pure.
+package summary
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+)
+
+// Group is the part of a FailureGroup that the commands read. Older operators leave some fields out.
+type Group struct {
+	metav1.ObjectMeta `json:"metadata"`
+	Spec              struct {
+		Selector    metav1.LabelSelector
+		Remediation struct {
+			Mode          string
+			PauseRequests []string
+		}
+	}
+	Status struct {
+		Fuse        string
+		Epoch, Step json.Number
+		Members     struct{ Selected, Healthy json.Number }
+		Conditions  []Condition
+		Incidents   []incident
+		Hang        struct{ ErrorLines, Output string }
+		TimeLost    struct {
+			Interruptions, LastSeconds, Seconds, MemberSeconds int64
+			Ongoing                                            struct{ Since time.Time }
+		}
+		RunTime struct {
+			Since                       time.Time
+			Seconds, EarlierLostSeconds int64
+		}
+	}
+	// status has all fields, also those of a newer operator.
+	status map[string]any
+}
+
+// Condition is a condition of a group's status.
+type Condition struct {
+	Type    string `json:"type"`
+	Status  string `json:"status"`
+	Reason  string `json:"reason"`
+	Message string `json:"message"`
+}
+
+// Read converts FailureGroups from the API server.
+func Read(objects []unstructured.Unstructured) ([]Group, error) {
+	groups := make([]Group, len(objects))
+	for i, object := range objects {
+		data, err := object.MarshalJSON()
+		if err == nil {
+			err = json.Unmarshal(data, &groups[i])
+		}
+		if err != nil {
+			return nil, fmt.Errorf("cannot read FailureGroup %s/%s: %w", object.GetNamespace(), object.GetName(), err)
+		}
+		groups[i].status, _ = object.Object["status"].(map[string]any)
+	}
+	return groups, nil
+}
+
+// FullName is NAMESPACE/NAME.
+func (g *Group) FullName() string { return g.Namespace + "/" + g.Name }
+
+// Condition returns the condition of this type, or an empty one.
+func (g *Group) Condition(name string) Condition {
+	if i := slices.IndexFunc(g.Status.Conditions, func(c Condition) bool { return c.Type == name }); i >= 0 {
+		return g.Status.Conditions[i]
+	}
+	return Condition{}
+}
+
+func (c Condition) isProblem() bool {
+	switch c.Type {
+	case "Ready", "MembersInjected":
+		return c.Status != "True"
+	case "ApplicationProgressing":
+		return c.Status == "False"
+	default:
+		return c.Type == "Stalled" && c.Status == "True"
+	}
+}
+
+// View says how a result is shown.
+type View struct {
+	Now time.Time
+	// Namespace and Name are empty if the result covers all namespaces, or all groups.
+	Namespace, Name string
+	// Width is that of the terminal, or 0 if lines are not to be broken.
+	Width int
+}
+
+// NoGroups is the line that stands for an empty result.
+func (v View) NoGroups() string {
+	if v.Namespace == "" {
+		return "There is no FailureGroup.\n"
+	}
+	return strings.TrimSpace("There is no FailureGroup "+v.Name) + " in namespace " + v.Namespace + ".\n"
+}

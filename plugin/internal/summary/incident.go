@@ -1,0 +1,68 @@
+package summary
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"fusebox.dev/plugin/internal/terminal"
+)
+
+type incident struct {
+	At, Message, Cause    string
+	Epoch                 int64
+	LastStep, ResumedStep *int64
+	Timeline              []struct {
+		Event        string
+		Milliseconds int64
+	}
+	FirstError *struct {
+		Pod, ErrorLines string
+		ExitCode, Step  int64
+	}
+}
+
+// An event of a newer operator is shown by its name.
+var timelineLabels = map[string]string{
+	"LastProgress":    "the job's last progress",
+	"LastHeard":       "last sign of life of the failed member",
+	"CommandFailed":   "the command failed",
+	"Suspected":       "first vote against the member",
+	"HangReported":    "the hang was reported",
+	"FirstNotified":   "fuse burnt, first member notified",
+	"LastNotified":    "last surviving member notified",
+	"Recorded":        "the operator learnt of it",
+	"CommandsEnded":   "the survivors' commands have ended",
+	"Repaired":        "the repair ended",
+	"NextEpoch":       "the next epoch began to form",
+	"Intact":          "the group is intact again",
+	"CommandsStarted": "all commands run again",
+	"FirstStep":       "first step after the failure",
+}
+
+func (i incident) text(width int) string {
+	text := terminal.Sentence(fmt.Sprintf("%s  epoch %d: %s", i.At, i.Epoch, cmp.Or(i.Message, i.Cause)), width)
+	for _, point := range i.Timeline {
+		text += fmt.Sprintf("%9d ms  %s\n", point.Milliseconds, cmp.Or(timelineLabels[point.Event], terminal.Line(point.Event)))
+	}
+	if i.LastStep != nil && i.ResumedStep != nil {
+		text += fmt.Sprintf("The job had reached step %d, and went on at step %d.\n", *i.LastStep, *i.ResumedStep)
+	}
+	if first := i.FirstError; first != nil {
+		text += terminal.Line(first.Pod) + " failed first"
+		if first.ExitCode != 0 {
+			text += fmt.Sprintf(", with exit code %d", first.ExitCode)
+		}
+		if first.Step != 0 {
+			text += fmt.Sprintf(", at step %d", first.Step)
+		}
+		if first.ErrorLines != "" {
+			text += ":\n" + strings.TrimRight(first.ErrorLines, "\n")
+		}
+		return text + "\n\n"
+	}
+	if len(i.Timeline) > 0 {
+		text += "\n"
+	}
+	return text
+}

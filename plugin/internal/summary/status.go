@@ -1,0 +1,78 @@
+package summary
+
+import (
+	"encoding/json"
+	"fmt"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	"fusebox.dev/plugin/internal/terminal"
+)
+
+// Status is the result of the command status.
+type Status struct {
+	Groups []statusRow `json:"groups"`
+	view   View
+}
+
+type statusRow struct {
+	Namespace string      `json:"namespace"`
+	Name      string      `json:"name"`
+	Fuse      string      `json:"fuse,omitempty"`
+	Epoch     json.Number `json:"epoch,omitempty"`
+	Members   json.Number `json:"members,omitempty"`
+	Healthy   json.Number `json:"healthy,omitempty"`
+	Mode      string      `json:"mode,omitempty"`
+	Ready     string      `json:"ready,omitempty"`
+	Reason    string      `json:"reason,omitempty"`
+	Step      json.Number `json:"step,omitempty"`
+	Created   time.Time   `json:"created"`
+	Problems  []Condition `json:"problems"`
+}
+
+// NewStatus has the columns of kubectl get failuregroups, and the conditions that say what is wrong.
+func NewStatus(groups []Group, view View) Status {
+	status := Status{Groups: []statusRow{}, view: view}
+	for _, g := range groups {
+		ready := g.Condition("Ready")
+		row := statusRow{
+			Namespace: g.Namespace, Name: g.Name, Fuse: g.Status.Fuse, Epoch: g.Status.Epoch,
+			Members: g.Status.Members.Selected, Healthy: g.Status.Members.Healthy, Mode: g.Spec.Remediation.Mode,
+			Ready: ready.Status, Reason: ready.Reason, Step: g.Status.Step, Created: g.CreationTimestamp.UTC(),
+			Problems: []Condition{},
+		}
+		for _, condition := range g.Status.Conditions {
+			if condition.isProblem() {
+				row.Problems = append(row.Problems, condition)
+			}
+		}
+		status.Groups = append(status.Groups, row)
+	}
+	return status
+}
+
+// Text is a table, with a line for each problem below it.
+func (s Status) Text() string {
+	if len(s.Groups) == 0 {
+		return s.view.NoGroups()
+	}
+	first := 0
+	if s.view.Namespace != "" {
+		first = 1
+	}
+	rows := [][]string{strings.Fields("NAMESPACE NAME FUSE EPOCH MEMBERS HEALTHY MODE READY REASON STEP AGE")[first:]}
+	var problems strings.Builder
+	for _, g := range s.Groups {
+		rows = append(rows, []string{
+			g.Namespace, g.Name, g.Fuse, g.Epoch.String(), g.Members.String(), g.Healthy.String(), g.Mode,
+			g.Ready, g.Reason, g.Step.String(), duration.HumanDuration(max(0, s.view.Now.Sub(g.Created))),
+		}[first:])
+		for _, c := range g.Problems {
+			line := fmt.Sprintf("%s/%s %s=%s %s: %s", g.Namespace, g.Name, c.Type, c.Status, c.Reason, c.Message)
+			problems.WriteString(terminal.Sentence(line, s.view.Width))
+		}
+	}
+	return terminal.Table(rows) + problems.String()
+}
