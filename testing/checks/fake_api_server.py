@@ -4,6 +4,7 @@ import json
 import os
 import re
 import threading
+import time
 from collections.abc import Callable
 from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -32,7 +33,7 @@ class FakeApiServer:
             "own_namespace": None,
             # Resources that the account may not read anywhere.
             "forbidden": [],
-            # The agents' answers to /metrics and /v1/view, by NAMESPACE/POD.
+            # The agents' answers to /metrics and /v1/view, by NAMESPACE/POD. A number is an HTTP status.
             "metrics": {},
             "views": {},
             **{resource: [] for resource in KINDS},
@@ -137,7 +138,7 @@ class _Handler(BaseHTTPRequestHandler):
             answer = state["metrics" if proxy == "/metrics" else "views"].get(f"{namespace}/{name}")
             if answer is None:
                 raise Refusal(503, "ServiceUnavailable", "connection refused")
-            return self.answer(answer)
+            return self.answer("", answer) if isinstance(answer, int) else self.answer(answer)
 
         def selects(item: Object) -> bool:
             return is_selected(item, namespace, name, self.query)
@@ -164,11 +165,12 @@ class _Handler(BaseHTTPRequestHandler):
             events.append(("BOOKMARK", KINDS[resource] | {"metadata": end}))
         elif since := int(self.query.get("resourceVersion", 0)):
             events, version = [], since
-        while self.api.server is self.server:
+        deadline = time.monotonic() + int(self.query.get("timeoutSeconds", 3600))
+        while self.api.server is self.server and time.monotonic() < deadline:
             for how, item in events:
                 self.wfile.write(json.dumps({"type": how, "object": item}).encode() + b"\n")
             with self.api.change:
                 if len(self.api.history) == version and self.api.server is self.server:
-                    self.api.change.wait()
+                    self.api.change.wait(deadline - time.monotonic())
                 changes, version = self.api.history[version:], len(self.api.history)
             events = [(how, item) for kind, how, item in changes if kind == resource and selects(item)]

@@ -23,9 +23,10 @@ func parseGroup(t *testing.T, text string) *Group {
 
 func TestGroupKeepsUnknownStatusFieldsButNoAnnotationsOrChecks(t *testing.T) {
 	got, _ := json.Marshal(parseGroup(t, `{"metadata": {"name": "a", "annotations": {"key": "secret"}},
-		"spec": {"fate": "Notify", "detection": {"application": {"httpGet": {"path": "/secret"}}}},
+		"spec": {"remediation": {"mode": "Observe"}, "detection": {"application": {"httpGet": {"path": "/secret"}}}},
 		"status": {"later": 1, "repairs": {}}}`))
-	if want := `{"metadata":{"name":"a"},"spec":{"fate":"Notify"},"status":{"later":1}}`; string(got) != want {
+	want := `{"metadata":{"name":"a"},"spec":{"remediation":{"mode":"Observe"}},"status":{"later":1}}`
+	if string(got) != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }

@@ -11,8 +11,7 @@ import (
 
 // shownFields are all that leaves the plugin. Annotations and application checks may hold secrets.
 var shownFields = []string{
-	"metadata.namespace", "metadata.name", "metadata.creationTimestamp", "metadata.ownerReferences",
-	"spec.fate", "spec.minMembers", "spec.reform", "spec.detection.hang",
+	"metadata.namespace", "metadata.name", "metadata.ownerReferences",
 	"spec.remediation.mode", "spec.remediation.pauseRequests",
 	"status",
 }
