@@ -1,6 +1,7 @@
 package dev.fusebox.agent;
 
 import com.google.common.net.InetAddresses;
+import dev.fusebox.agent.application.EpochSteps;
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.loop.ProtocolLoop;
 import dev.fusebox.agent.operator.AgentInfo;
@@ -105,6 +106,11 @@ public final class PodAgentInfo implements AgentInfo {
     @Override
     public SupervisorReports supervisors() {
         return lifecycle.supervision().reports();
+    }
+
+    @Override
+    public EpochSteps steps() {
+        return lifecycle.application().epochSteps();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.fusebox.agent.operator;
 
+import dev.fusebox.agent.application.EpochSteps;
 import dev.fusebox.core.hang.Progress;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.message.Evidence;
@@ -39,6 +40,11 @@ public interface AgentInfo {
     /** Returns the states of the pod's supervisors. */
     default SupervisorReports supervisors() {
         return SupervisorReports.getDefaultInstance();
+    }
+
+    /** Returns the application's first and last steps. */
+    default EpochSteps steps() {
+        return new EpochSteps();
     }
 
     /** Returns whether a command still runs although its epoch is over. */

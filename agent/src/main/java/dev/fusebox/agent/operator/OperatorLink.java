@@ -64,6 +64,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     private StreamRosters rosters = new StreamRosters();
     private AckDeadline acks;
     private final ProgressReporter progress = new ProgressReporter();
+    private final StepReporter steps = new StepReporter();
     private @Nullable OperatorStream current;
     private Optional<OperatorCodec.Refused> refused = Optional.empty();
     private long attemptNanos;
@@ -141,7 +142,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     @Override
     public void onNotice(Notice notice, long nowNanos) {
         if (notice instanceof Notice.FuseBurnt burnt) {
-            reports.remember(burnt, nowNanos);
+            reports.remember(burnt, agent.steps().last(burnt.groupEpoch()), nowNanos);
             // The application may be going down with the epoch, and the next epoch must not start with it.
             reportChanges();
         }
@@ -387,6 +388,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     public void reportChanges() {
         if (agent.application() != reportedApplication
                 || !agent.supervisors().equals(reportedSupervisors)
+                || steps.hasChanged(agent.steps())
                 || progress.hasChanged(agent.progress())) {
             idle();
         }
@@ -409,6 +411,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         reportedApplication = agent.application();
         reportedSupervisors = agent.supervisors();
         return progress.addTo(agent.idle(), agent.progress()).toBuilder()
+                .addAllFirstSteps(steps.report(agent.steps(), clock.getAsLong()))
                 .addAllRefusedGroups(rosters.refused())
                 .setSupervisors(reportedSupervisors);
     }

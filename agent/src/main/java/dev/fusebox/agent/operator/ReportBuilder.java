@@ -1,10 +1,12 @@
 package dev.fusebox.agent.operator;
 
+import dev.fusebox.agent.application.EpochSteps;
 import dev.fusebox.agent.wire.EvidenceCodec;
 import dev.fusebox.agent.wire.GroupCodec;
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.member.Contact;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.GroupView.MemberView;
 import dev.fusebox.core.member.Notice;
@@ -16,6 +18,7 @@ import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.GroupReport;
+import dev.fusebox.proto.v1.LostContact;
 import dev.fusebox.proto.v1.MemberReport;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -39,10 +42,14 @@ final class ReportBuilder {
 
     private final Map<GroupEpoch, Detection> settings = new LinkedHashMap<>();
 
-    private record BurnTiming(long atNanos, long detectionNanos) {}
+    private record BurnTiming(
+            long atNanos, long detectionNanos, Optional<Contact> contact, Optional<EpochSteps.Step> lastStep) {}
 
-    void remember(Notice.FuseBurnt burnt, long nowNanos) {
-        putBounded(timings, burnt.groupEpoch(), new BurnTiming(nowNanos, burnt.detectionNanos()));
+    void remember(Notice.FuseBurnt burnt, Optional<EpochSteps.Step> lastStep, long nowNanos) {
+        putBounded(
+                timings,
+                burnt.groupEpoch(),
+                new BurnTiming(nowNanos, burnt.detectionNanos(), burnt.contact(), lastStep));
     }
 
     /** Keeps an epoch's settings, for a later leader. */
@@ -108,7 +115,23 @@ final class ReportBuilder {
         if (when != null) {
             report.setDetectionMilliseconds((int) Nanos.toMillis(when.detectionNanos()))
                     .setToldAgeMilliseconds(Nanos.toMillis(nowNanos - when.atNanos()));
+            when.contact().map(ReportBuilder::lostContact).ifPresent(report::setLostContact);
+            when.lastStep().ifPresent(step -> report.setLastStep(StepReporter.encode(step, when.atNanos())));
         }
+    }
+
+    private static LostContact lostContact(Contact contact) {
+        LostContact.Symptom symptom =
+                switch (contact.link()) {
+                    case DIRECT, INDIRECT -> LostContact.Symptom.SYMPTOM_UNSPECIFIED;
+                    case UNRESPONSIVE -> LostContact.Symptom.UNRESPONSIVE;
+                    case REFUSED -> LostContact.Symptom.REFUSED;
+                    case SILENT -> LostContact.Symptom.SILENT;
+                };
+        return LostContact.newBuilder()
+                .setSymptom(symptom)
+                .setSilentMilliseconds(Nanos.toMillis(contact.silentNanos()))
+                .build();
     }
 
     /**

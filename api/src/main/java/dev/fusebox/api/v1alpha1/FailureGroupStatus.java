@@ -54,6 +54,9 @@ public final class FailureGroupStatus {
     @JsonPropertyDescription("The time that failures have cost; absent before the first burn.")
     public TimeLostStatus timeLost;
 
+    @JsonPropertyDescription("How long the job has run, interruptions included. With timeLost, it gives the goodput.")
+    public RunTimeStatus runTime;
+
     @Size(max = 32)
     @JsonPropertyDescription("Failed members that are not yet back, ending or gone. At most 32.")
     public List<SuspectStatus> suspects = new ArrayList<>();

@@ -29,6 +29,28 @@ public final class IncidentStatus {
     @JsonPropertyDescription("Why the fuse burnt.")
     public String cause;
 
+    @Size(max = 63)
+    @JsonPropertyDescription("How the members failed, as one word, such as Killed, Frozen, Silent or Hung.")
+    public String how;
+
+    @Size(max = 8)
+    @JsonPropertyDescription("The pods that the cause is about. At most 8.")
+    public List<Member> members;
+
+    @Size(max = 24)
+    @JsonPropertyDescription("What was observed from the failure to the first step after it, in the order of time.")
+    public List<Point> timeline;
+
+    @Min(0)
+    @Max(9_007_199_254_740_991L)
+    @JsonPropertyDescription("The last step that an application reported before the burn.")
+    public Long lastStep;
+
+    @Min(0)
+    @Max(9_007_199_254_740_991L)
+    @JsonPropertyDescription("The first step that an application reported in a later epoch.")
+    public Long resumedStep;
+
     @Size(max = 640)
     @JsonPropertyDescription("The cause, the notifications and the repair, in sentences.")
     public String message;
@@ -87,6 +109,31 @@ public final class IncidentStatus {
     @JsonAnySetter
     void putUnknownField(String name, Object value) {
         unknownFields.put(name, value);
+    }
+
+    /** A pod that an incident is about. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public static final class Member {
+        @Size(max = 253)
+        @JsonPropertyDescription("Name of the pod.")
+        public String name;
+
+        @Size(max = 253)
+        @JsonPropertyDescription("Node of the pod.")
+        public String node;
+    }
+
+    /** One point of a timeline. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public static final class Point {
+        @Size(max = 63)
+        @JsonPropertyDescription("What happened, as one word. Recorded is the time in at.")
+        public String event;
+
+        @Min(0)
+        @Max(9_007_199_254_740_991L)
+        @JsonPropertyDescription("Time since the first point.")
+        public Long milliseconds;
     }
 
     /** The result of one of the operator's rules for an incident. */

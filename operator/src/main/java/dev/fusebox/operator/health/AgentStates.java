@@ -68,7 +68,7 @@ public final class AgentStates {
         Optional<String> addressAtHello = Optional.empty();
 
         final Map<String, GroupReport> groups = new BoundedMap<>(MAX_GROUPS);
-        final Map<GroupEpoch, GroupReport> burns = new BoundedMap<>(MAX_BURNS);
+        final Map<GroupEpoch, ReceivedBurn> burns = new BoundedMap<>(MAX_BURNS);
         final Map<SubjectKey, MemberReport> members = new BoundedMap<>(MAX_MEMBERS);
         final Map<SubjectKey, Evidence> votes = new BoundedMap<>(MAX_MEMBERS);
         final Map<String, ProbeResult> probed = new BoundedMap<>(OpenFailureCases.MAX_OPEN);
@@ -94,11 +94,11 @@ public final class AgentStates {
          * Stores a report. An agent reports both its current epoch and epochs that have ended. The newest epoch is its
          * state, and invalidates the evidence of earlier ones.
          */
-        void put(GroupReport report) {
+        void put(GroupReport report, boolean inHello) {
             String group = report.getGroupEpoch().getGroup();
             long before = epochOf(group);
             if (report.getFuse() == FuseState.BURNT) {
-                burns.putIfAbsent(report.getGroupEpoch(), report);
+                burns.putIfAbsent(report.getGroupEpoch(), ReceivedBurn.of(report, inHello, lastMessageNanos));
             }
             if (epoch(report) >= before) {
                 groups.put(group, report);
@@ -159,7 +159,7 @@ public final class AgentStates {
         String own = hello.getNamespace() + "/";
         hello.getGroupsList().stream()
                 .filter(report -> report.getGroupEpoch().getGroup().startsWith(own))
-                .forEach(agent::put);
+                .forEach(report -> agent.put(report, true));
         // A report without a revision is a tombstone.
         agent.groups.forEach((group, report) -> {
             if (report.getRevision() > 0) {
@@ -219,7 +219,7 @@ public final class AgentStates {
     public boolean report(String uid, GroupReport report) {
         Optional<AgentState> agent =
                 agent(uid).filter(a -> a.epochOf(report.getGroupEpoch().getGroup()) <= epoch(report));
-        agent.ifPresent(a -> a.put(report));
+        agent.ifPresent(a -> a.put(report, false));
         return agent.isPresent();
     }
 
@@ -341,6 +341,11 @@ public final class AgentStates {
 
     /** Returns the agent's burn report for that epoch, even if the agent is in a later epoch now. */
     Optional<GroupReport> burn(String uid, GroupEpoch groupEpoch) {
+        return receivedBurn(uid, groupEpoch).map(ReceivedBurn::report);
+    }
+
+    /** Returns that report with its time. */
+    Optional<ReceivedBurn> receivedBurn(String uid, GroupEpoch groupEpoch) {
         return agent(uid).map(a -> a.burns.get(groupEpoch));
     }
 

@@ -14,10 +14,13 @@ import java.util.stream.Collectors;
  * be gone when the last report arrives. Not thread-safe; time is an argument.
  */
 final class EpochEvidence {
+    static final String DECLARED_FAILED = "it was declared failed";
+
     private static final String APPLICATION_FAILED = "ApplicationFailed";
     private static final String DELETED = "its pod was deleted";
 
     private final Map<String, CauseRule.Member> members = new HashMap<>();
+    private final Map<String, IncidentDetails.Member> names = new HashMap<>();
     private final Map<String, CommandReport> reports = new HashMap<>();
     private final Map<String, PodLoss> verdicts = new HashMap<>();
     private final Map<String, PodLoss> endedPods = new HashMap<>();
@@ -34,8 +37,18 @@ final class EpochEvidence {
             PodFact pod = pods.get(uid);
             if (pod != null && !members.containsKey(uid)) {
                 members.put(uid, new CauseRule.Member(uid, pod.name(), pod.address()));
+                names.put(uid, new IncidentDetails.Member(pod.name(), pod.node()));
             }
         }
+    }
+
+    /** Returns the name and node of a member, and remembers them for when its pod is gone. */
+    Optional<IncidentDetails.Member> name(String uid, Map<String, PodFact> pods) {
+        PodFact pod = pods.get(uid);
+        if (pod != null) {
+            names.putIfAbsent(uid, new IncidentDetails.Member(pod.name(), pod.node()));
+        }
+        return Optional.ofNullable(names.get(uid));
     }
 
     void addEndedPods(Map<String, PodFact> pods, long nowNanos) {
@@ -62,8 +75,9 @@ final class EpochEvidence {
         for (Suspicion one : suspicions.all()) {
             CauseRule.Member member = members.get(one.uid());
             if (member != null && one.hasVerdict() && !verdicts.containsKey(one.uid())) {
-                String how = "it was declared failed";
-                verdicts.put(one.uid(), new PodLoss(one.uid(), member.name(), one.verdict(), how, true, nowNanos));
+                verdicts.put(
+                        one.uid(),
+                        new PodLoss(one.uid(), member.name(), one.verdict(), DECLARED_FAILED, true, nowNanos));
                 changed = true;
             }
         }

@@ -3,6 +3,7 @@ package dev.fusebox.operator.health;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.CommandFailure;
+import dev.fusebox.proto.v1.FirstStep;
 import dev.fusebox.proto.v1.ProgressReport;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ public final class GroupController {
     private final EpochTakeover takeover;
     private final RosterReviser roster;
     private final FailureRecorder failures;
+    private final TimelineRecorder timeline;
     private final EpochFormation formation;
     private final AgentNotifier notifier;
     private final GroupStateBuilder stateBuilder;
@@ -42,9 +44,10 @@ public final class GroupController {
         this.takeover = new EpochTakeover(epoch, trackers);
         this.roster = new RosterReviser(epoch, trackers);
         this.failures = new FailureRecorder(epoch, trackers);
+        this.timeline = new TimelineRecorder(epoch, trackers, nowNanos);
         this.formation = new EpochFormation(epoch, trackers, nowNanos);
         this.notifier = new AgentNotifier(epoch, trackers);
-        this.stateBuilder = new GroupStateBuilder(epoch, trackers);
+        this.stateBuilder = new GroupStateBuilder(epoch, trackers, timeline);
     }
 
     /**
@@ -85,6 +88,9 @@ public final class GroupController {
         }
         // After the burn, which creates the incident.
         failures.weighEvidence(now);
+        timeline.observeFailure(now);
+        // Before the next epoch begins, which may happen in the evaluation in which the last command has ended.
+        timeline.observeRecovery(now, remediation);
     }
 
     /** Phase 3: changes the members, or moves on. Only this phase makes a fuse intact or begins an epoch. */
@@ -106,6 +112,7 @@ public final class GroupController {
     /** Phase 5: updates the cases and describes the group. The other phases see new cases at the next evaluation. */
     private GroupState describe(Evaluation now) {
         SuspicionAggregator suspicions = failures.updateCases(now);
+        timeline.observeRecovery(now, remediation);
         return stateBuilder.build(now, suspicions, remediation);
     }
 
@@ -158,6 +165,14 @@ public final class GroupController {
     /** Records a member's report about the application's progress in the current epoch. */
     public void progressReported(ProgressReport report, long nowNanos) {
         trackers.timeLost().record(report, nowNanos);
+        timeline.progressReported(report, nowNanos);
+    }
+
+    /** Records a member's first step of an epoch. Returns whether the status changes. */
+    public boolean firstStepReported(String uid, FirstStep first, long nowNanos) {
+        return first.getGroupEpoch().getEpoch() == epoch.number()
+                && epoch.members().uids().contains(uid)
+                && timeline.firstStepReported(first, nowNanos);
     }
 
     /** Records that the pod is about to be deleted by force, because its fence time has passed on a dead node. */

@@ -14,12 +14,14 @@ import java.util.function.LongPredicate;
 final class GroupStateBuilder {
     private final CurrentEpoch epoch;
     private final GroupTrackers trackers;
+    private final TimelineRecorder timeline;
     private final UnreplacedPods unreplacedPods = new UnreplacedPods();
     private final UnschedulablePods unschedulablePods = new UnschedulablePods();
 
-    GroupStateBuilder(CurrentEpoch epoch, GroupTrackers trackers) {
+    GroupStateBuilder(CurrentEpoch epoch, GroupTrackers trackers, TimelineRecorder timeline) {
         this.epoch = epoch;
         this.trackers = trackers;
+        this.timeline = timeline;
     }
 
     /** Updates what the group waits for and the time lost, and returns the group's state. */
@@ -48,7 +50,9 @@ final class GroupStateBuilder {
                 missing,
                 suspicions.all(),
                 suspicions.blindLinks(),
-                trackers.incidents().all(trackers.replacements().isUnderWay()),
+                trackers.incidents().all(trackers.replacements().isUnderWay()).stream()
+                        .map(timeline::describe)
+                        .toList(),
                 trackers.cases().open(),
                 survivorsToReplace(),
                 epoch.fuse() == Fuse.INTACT ? "" : waiting.what(),

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param replacingPods whether its survivors are being replaced
  * @param firstError present if the failure of a command ended the epoch
  * @param withdrawn whether the burn turned out to be part of a stop of the whole job, so that the status omits it
+ * @param details absent if the incident was stored without them
  */
 public record Incident(
         long epoch,
@@ -27,7 +28,8 @@ public record Incident(
         Instant at,
         boolean replacingPods,
         Optional<FirstError> firstError,
-        boolean withdrawn) {
+        boolean withdrawn,
+        Optional<IncidentDetails> details) {
     /** How the causes end with which fusebox-run burns the fuse under --save-within. */
     private static final String ALL_SAVE = "so all members save)";
 
@@ -51,7 +53,8 @@ public record Incident(
                 at,
                 replacingPods,
                 Optional.empty(),
-                false);
+                false,
+                Optional.empty());
     }
 
     /** Returns whether the deletion or eviction of a pod caused the burn. */
@@ -69,12 +72,22 @@ public record Incident(
     }
 
     Incident with(int notified, Optional<Integer> detection) {
-        return new Incident(epoch, cause, subjects, notified, detection, at, replacingPods, firstError, withdrawn);
+        return new Incident(
+                epoch, cause, subjects, notified, detection, at, replacingPods, firstError, withdrawn, details);
     }
 
     Incident with(Optional<FirstError> first) {
         return new Incident(
-                epoch, cause, subjects, notifiedMembers, detectionMilliseconds, at, replacingPods, first, withdrawn);
+                epoch,
+                cause,
+                subjects,
+                notifiedMembers,
+                detectionMilliseconds,
+                at,
+                replacingPods,
+                first,
+                withdrawn,
+                details);
     }
 
     Incident with(String otherCause, List<String> otherSubjects) {
@@ -87,16 +100,40 @@ public record Incident(
                 at,
                 replacingPods,
                 firstError,
-                withdrawn);
+                withdrawn,
+                details);
+    }
+
+    Incident with(IncidentDetails known) {
+        return new Incident(
+                epoch,
+                cause,
+                subjects,
+                notifiedMembers,
+                detectionMilliseconds,
+                at,
+                replacingPods,
+                firstError,
+                withdrawn,
+                Optional.of(known));
     }
 
     Incident replacing(boolean now) {
         return new Incident(
-                epoch, cause, subjects, notifiedMembers, detectionMilliseconds, at, now, firstError, withdrawn);
+                epoch,
+                cause,
+                subjects,
+                notifiedMembers,
+                detectionMilliseconds,
+                at,
+                now,
+                firstError,
+                withdrawn,
+                details);
     }
 
     Incident withdraw() {
         return new Incident(
-                epoch, cause, subjects, notifiedMembers, detectionMilliseconds, at, false, firstError, true);
+                epoch, cause, subjects, notifiedMembers, detectionMilliseconds, at, false, firstError, true, details);
     }
 }

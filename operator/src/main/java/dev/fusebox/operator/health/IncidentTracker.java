@@ -17,6 +17,8 @@ import java.util.stream.Collectors;
 
 /** Tracks the newest incident of one group; earlier ones are kept only in its status. Not thread-safe. */
 final class IncidentTracker {
+    private static final int MAX_NAMED = 8;
+
     private final long storedEpoch;
     private FirstErrorTracker errors;
     /** The evidence of the current epoch, and of the newest incident's. */
@@ -83,6 +85,23 @@ final class IncidentTracker {
 
     boolean isWithdrawn(long epoch) {
         return of(epoch).filter(Incident::withdrawn).isPresent();
+    }
+
+    boolean isRunOver() {
+        return runIsOver;
+    }
+
+    /** Returns the names and nodes of the incident's subjects, as far as this leader has known their pods. */
+    List<IncidentDetails.Member> membersOf(Incident incident, Map<String, PodFact> pods) {
+        return incident.subjects().stream()
+                .flatMap(uid -> evidenceOf(incident.epoch()).name(uid, pods).stream())
+                .limit(MAX_NAMED)
+                .toList();
+    }
+
+    /** Returns the report of the command that caused the newest incident. */
+    Optional<CommandReport> failedCommand() {
+        return finding.filter(Finding::namesError).flatMap(Finding::error);
     }
 
     private Optional<Incident> ofThisRun() {

@@ -9,7 +9,7 @@ import java.util.function.LongPredicate;
 
 /**
  * Measures a group's interruptions: from the last step before a burn to the first step of a later epoch. Without steps,
- * an interruption lasts from the burn, or from the start of a hang, until an epoch is intact.
+ * an interruption lasts from the last sign of life, the start of a hang or else the burn, until an epoch is intact.
  *
  * <p>The result changes only together with the fuse, the pods or the step, so it causes no status write of its own. Not
  * thread-safe; time is an argument.
@@ -53,12 +53,26 @@ final class TimeLostTracker {
             return;
         }
         if (stepEpoch != reportEpoch || !step.equals(OptionalLong.of(report.getStep()))) {
-            stepEpoch = reportEpoch;
-            step = OptionalLong.of(report.getStep());
-            stepNanos = nowNanos;
+            stepped(reportEpoch, report.getStep(), nowNanos);
         } else if (nowNanos - stepNanos >= SAME_STEP_NANOS && pausedNanos.orElse(nowNanos) - stepNanos > 0) {
             pausedNanos = OptionalLong.of(stepNanos);
         }
+    }
+
+    /** Records a new step of the current epoch. */
+    void stepped(long epoch, long number, long nowNanos) {
+        stepEpoch = epoch;
+        step = OptionalLong.of(number);
+        stepNanos = nowNanos;
+    }
+
+    /** Moves the start of the epoch's interruption back to that time, because its detection is lost time too. */
+    void beganBy(long epoch, Instant wall) {
+        Instant since = wall.truncatedTo(ChronoUnit.MILLIS);
+        lost = lost.with(lost.ongoing()
+                .map(ongoing -> ongoing.epoch() == epoch && since.isBefore(ongoing.since())
+                        ? new TimeLost.Interruption(since, epoch, ongoing.members(), ongoing.awaitsStep())
+                        : ongoing));
     }
 
     boolean isInterrupted() {

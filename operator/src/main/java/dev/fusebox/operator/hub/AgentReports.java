@@ -5,6 +5,7 @@ import dev.fusebox.operator.health.ClusterFacts;
 import dev.fusebox.operator.ingest.DropReason;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.CommandFailure;
+import dev.fusebox.proto.v1.FirstStep;
 import dev.fusebox.proto.v1.GroupEpoch;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -39,6 +40,7 @@ record AgentReports(
                                 report.getGroupEpoch().getGroup())
                         .filter(group -> group.onProgress(uid, report, nowNanos))
                         .ifPresent(groups::markDirty));
+                message.getIdle().getFirstStepsList().forEach(first -> firstStep(uid, first, nowNanos));
                 if (message.getIdle().hasFailure()) {
                     commandFailed(uid, message.getIdle().getFailure(), nowNanos);
                 }
@@ -63,6 +65,12 @@ record AgentReports(
             case EXIT_QUESTION -> exits.asked(uid, message.getExitQuestion().getNumber(), nowNanos);
             case HELLO, BODY_NOT_SET -> {}
         }
+    }
+
+    private void firstStep(String uid, FirstStep first, long nowNanos) {
+        groups.get(first.getGroupEpoch().getGroup())
+                .filter(group -> group.controller().firstStepReported(uid, first, nowNanos))
+                .ifPresent(groups::markDirty);
     }
 
     private void commandFailed(String uid, CommandFailure failure, long nowNanos) {

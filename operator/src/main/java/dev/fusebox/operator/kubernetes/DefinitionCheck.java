@@ -47,11 +47,15 @@ public final class DefinitionCheck {
         return obstacle;
     }
 
+    /** Returns the fields and values of the status that the API server's definition lacks. */
+    static List<String> missing(KubernetesClient client) throws JsonProcessingException {
+        String document = Objects.requireNonNullElse(client.raw(ServedSchema.PATH), "{}");
+        return ServedSchema.missing(Serialization.jsonMapper().readTree(document));
+    }
+
     private Optional<String> check() {
         try {
-            String document = Objects.requireNonNullElse(client.raw(ServedSchema.PATH), "{}");
-            List<String> missing =
-                    ServedSchema.missing(Serialization.jsonMapper().readTree(document));
+            List<String> missing = missing(client);
             return missing.isEmpty()
                     ? Optional.empty()
                     : Optional.of("the CustomResourceDefinition failuregroups.fusebox.dev lacks "

@@ -139,8 +139,12 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
 
     /** Passes the group to the hub and returns the desired status; empty if there is none to write. */
     private Optional<FailureGroupStatus> next(FailureGroup group, Context<FailureGroup> context) {
-        Optional<FailureGroupStatus> status = groups.sync(group, loop.nowNanos(), wall.instant());
-        status.ifPresent(wanted -> replicas.protect(wanted, context.getClient(), loop.nowNanos()));
+        Optional<FailureGroupStatus> status = groups.sync(
+                group,
+                loop.nowNanos(),
+                wall.instant(),
+                wanted -> replicas.protect(
+                        wanted, Optional.ofNullable(group.getStatus()), context.getClient(), loop.nowNanos()));
         if (exists(group, context)) {
             return status;
         }
@@ -193,6 +197,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
     public ErrorStatusUpdateControl<FailureGroup> updateErrorStatus(
             FailureGroup group, Context<FailureGroup> context, Exception fault) {
         LOG.warn("group={} could not be updated, trying again: {}", GroupSync.key(group), ErrorText.line(fault));
+        replicas.writeFailed(fault, loop.nowNanos());
         return ErrorStatusUpdateControl.noStatusUpdate();
     }
 }

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * The steps of a reconciliation that need no client: passes a FailureGroup to the hub, and composes the status that the
@@ -73,6 +74,12 @@ public final class GroupSync {
      * group that is invalid or has an unknown value says so in its conditions.
      */
     public Optional<FailureGroupStatus> sync(FailureGroup group, long nowNanos, Instant wall) {
+        return sync(group, nowNanos, wall, UnaryOperator.identity());
+    }
+
+    /** Does the same, and lets {@code writable} remove the fields that must not be written now. */
+    Optional<FailureGroupStatus> sync(
+            FailureGroup group, long nowNanos, Instant wall, UnaryOperator<FailureGroupStatus> writable) {
         Optional<String> contradiction = submit(group, nowNanos);
         confirmEpoch(group);
         Optional<FailureGroupStatus> stored = Optional.ofNullable(group.getStatus());
@@ -90,6 +97,7 @@ public final class GroupSync {
                             ? InvalidSpec.status(contradiction.orElseThrow(), generation, rest, wall)
                             : UnknownValues.status(group.unknownValues, generation, rest, wall));
         }
+        status = status.map(writable);
         status.ifPresent(next -> desired.put(key(group), fingerprint(group, next)));
         return status;
     }

@@ -1,62 +1,130 @@
 package dev.fusebox.operator.kubernetes;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps {@code status.hang.processes} from replicas of release 0.2.0, which can exit on a field that they do not know.
- * The field is written only while all replicas are known to run one image. Thread-safe.
+ * Keeps the {@link NewerFields} from replicas up to release 0.2.0, which can exit on a field that they do not know, and
+ * from the CustomResourceDefinition of such a release, under which the API server refuses the whole status. A status gets
+ * its first such field only while all replicas are known to run one image. Thread-safe.
  */
 final class MixedReplicas {
     private static final Logger LOG = LoggerFactory.getLogger(MixedReplicas.class);
     private static final long VALID_NANOS = 10_000_000_000L;
+    /** Matches the version of an older release, and an image with it as the tag. */
+    private static final Pattern OLDER_VERSION = Pattern.compile("(^|:)0\\.[12]\\.[^/]*$");
 
+    private final Lock asking = new ReentrantLock();
     private volatile Optional<Answer> latest = Optional.empty();
+    private volatile boolean definitionIsOlder;
 
-    private record Answer(boolean alike, long atNanos) {}
+    private enum Readers {
+        ALIKE,
+        /** A replica or the definition is of an older release. */
+        OLDER,
+        /** The images differ, as during an upgrade to a later release. */
+        DIFFERENT,
+        /** The replicas cannot be listed. */
+        UNKNOWN
+    }
 
-    /** Removes what another replica may not be able to read. Asks the API server only if the status has such a field. */
-    void protect(FailureGroupStatus status, KubernetesClient client, long nowNanos) {
-        if (status.hang == null || status.hang.processes == null) {
-            return;
+    private record Answer(Readers readers, long atNanos) {}
+
+    /** Returns the status without what may not be written. Asks the API server only if the status has such a field. */
+    FailureGroupStatus protect(
+            FailureGroupStatus status, Optional<FailureGroupStatus> stored, KubernetesClient client, long nowNanos) {
+        if (!NewerFields.areIn(status) || cannotWait(status, stored)) {
+            return status;
         }
-        Answer answer = latest.filter(known -> nowNanos - known.atNanos() < VALID_NANOS)
-                .orElseGet(() -> new Answer(areAlike(client), nowNanos));
-        latest = Optional.of(answer);
-        if (!answer.alike()) {
-            status.hang.processes = null;
+        boolean writable =
+                switch (readers(client, nowNanos)) {
+                    case ALIKE -> true;
+                    case OLDER -> false;
+                    // Every replica reads these fields already, and to remove them would erase the group's history.
+                    case DIFFERENT, UNKNOWN -> stored.filter(NewerFields::areIn).isPresent();
+                };
+        return writable ? status : NewerFields.without(status);
+    }
+
+    /** A restart waits for the write of its epoch, which gets no further request if the fields are stored already. */
+    private boolean cannotWait(FailureGroupStatus status, Optional<FailureGroupStatus> stored) {
+        return stored.filter(NewerFields::areIn).isPresent()
+                && !StatusReader.life(stored).equals(StatusReader.life(Optional.of(status)))
+                && latest.filter(known -> known.readers() == Readers.OLDER).isEmpty();
+    }
+
+    /** Learns from a refused write that the definition was rolled back, so that the next attempt stores the epoch. */
+    void writeFailed(Exception fault, long nowNanos) {
+        if (Stream.<Throwable>iterate(fault, Objects::nonNull, Throwable::getCause)
+                .anyMatch(cause -> String.valueOf(cause.getMessage()).contains("field not declared in schema"))) {
+            definitionIsOlder = true;
+            latest = Optional.of(new Answer(Readers.OLDER, nowNanos));
         }
     }
 
-    private boolean areAlike(KubernetesClient client) {
+    /** The groups that burn together share one request. */
+    private Readers readers(KubernetesClient client, long nowNanos) {
+        asking.lock();
         try {
-            List<Pod> replicas = client.pods()
+            if (latest.filter(known -> nowNanos - known.atNanos() < VALID_NANOS).isEmpty()) {
+                latest = Optional.of(new Answer(ask(client), nowNanos));
+            }
+            return latest.orElseThrow().readers();
+        } finally {
+            asking.unlock();
+        }
+    }
+
+    private Readers ask(KubernetesClient client) {
+        try {
+            if (definitionIsOlder && !DefinitionCheck.missing(client).isEmpty()) {
+                return Readers.OLDER;
+            }
+            definitionIsOlder = false;
+            return compare(client.pods()
                     .withLabel("app.kubernetes.io/name", "fusebox-operator")
                     .list()
-                    .getItems();
-            long images = replicas.stream()
-                    .filter(pod -> !hasEnded(pod))
-                    .flatMap(pod -> pod.getSpec().getContainers().stream())
-                    .filter(container -> container.getName().equals("operator"))
-                    .map(Container::getImage)
-                    .distinct()
-                    .count();
-            return images == 1;
-        } catch (KubernetesClientException fault) {
-            if (latest.map(Answer::alike).orElse(true)) {
+                    .getItems());
+        } catch (KubernetesClientException | JsonProcessingException fault) {
+            if (latest.filter(known -> known.readers() == Readers.UNKNOWN).isEmpty()) {
                 LOG.warn(
-                        "the operator cannot list the pods of its own namespace, so it leaves out status.hang.processes; the condition ApplicationProgressing names the ranks: {}",
+                        "the operator cannot tell whether an older replica runs, so it adds no timelines, run time or hung ranks to a status that has none; it needs to list the pods of its own namespace: {}",
                         ErrorText.line(fault));
             }
-            return false;
+            return Readers.UNKNOWN;
         }
+    }
+
+    private static Readers compare(List<Pod> pods) {
+        List<Pod> replicas = pods.stream().filter(pod -> !hasEnded(pod)).toList();
+        if (replicas.stream().flatMap(MixedReplicas::images).distinct().count() == 1) {
+            return Readers.ALIKE;
+        }
+        return replicas.stream().anyMatch(MixedReplicas::isOlder) ? Readers.OLDER : Readers.DIFFERENT;
+    }
+
+    private static boolean isOlder(Pod pod) {
+        String version = pod.getMetadata().getLabels().get("app.kubernetes.io/version");
+        return version == null || Stream.concat(Stream.of(version), images(pod)).anyMatch(OLDER_VERSION.asPredicate());
+    }
+
+    private static Stream<String> images(Pod pod) {
+        return pod.getSpec().getContainers().stream()
+                .filter(container -> container.getName().equals("operator"))
+                .map(Container::getImage);
     }
 
     private static boolean hasEnded(Pod pod) {

@@ -2,12 +2,14 @@ package dev.fusebox.operator.kubernetes;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.api.v1alpha1.FirstErrorStatus;
+import dev.fusebox.api.v1alpha1.IncidentStatus;
 import dev.fusebox.api.v1alpha1.SuspectStatus;
 import dev.fusebox.api.v1alpha1.TimeLostStatus;
 import dev.fusebox.operator.health.Case;
 import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.Incident;
+import dev.fusebox.operator.health.IncidentDetails;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.TimeLost;
 import dev.fusebox.operator.health.Vote;
@@ -93,8 +95,26 @@ final class StatusReader {
                         instant(text(i.at)),
                         Boolean.TRUE.equals(i.replacingPods),
                         Optional.ofNullable(i.firstError).map(first -> firstError(i.epoch, first)),
-                        false))
+                        false,
+                        details(i)))
                 .toList();
+    }
+
+    private static Optional<IncidentDetails> details(IncidentStatus stored) {
+        if (stored.timeline == null) {
+            return Optional.empty();
+        }
+        List<IncidentStatus.Member> members = stored.members == null ? List.of() : stored.members;
+        return Optional.of(new IncidentDetails(
+                text(stored.how),
+                members.stream()
+                        .map(m -> new IncidentDetails.Member(text(m.name), text(m.node)))
+                        .toList(),
+                stored.timeline.stream()
+                        .map(p -> new IncidentDetails.Point(text(p.event), number(p.milliseconds)))
+                        .toList(),
+                Optional.ofNullable(stored.lastStep),
+                Optional.ofNullable(stored.resumedStep)));
     }
 
     private static FirstError firstError(long epoch, FirstErrorStatus stored) {

@@ -6,6 +6,7 @@ import dev.fusebox.api.v1alpha1.IncidentStatus;
 import dev.fusebox.operator.health.Case;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.Incident;
+import dev.fusebox.operator.health.IncidentDetails;
 import dev.fusebox.operator.health.RemediationView;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.proto.v1.CommandError;
@@ -52,6 +53,7 @@ final class IncidentComposer {
         incident.epoch = burn.epoch();
         incident.at = burn.at().truncatedTo(ChronoUnit.MILLIS).toString();
         incident.cause = burn.cause();
+        burn.details().ifPresent(details -> addDetails(details, incident));
         incident.firstError =
                 burn.firstError().map(IncidentComposer::firstError).orElse(null);
         incident.podUIDs = burn.subjects().stream().limit(MAX_PODS).toList();
@@ -74,6 +76,30 @@ final class IncidentComposer {
         return incident;
     }
 
+    private static void addDetails(IncidentDetails details, IncidentStatus incident) {
+        incident.how = details.how();
+        incident.members =
+                details.members().stream().map(IncidentComposer::member).toList();
+        incident.timeline =
+                details.timeline().stream().map(IncidentComposer::point).toList();
+        incident.lastStep = details.lastStep().orElse(null);
+        incident.resumedStep = details.resumedStep().orElse(null);
+    }
+
+    private static IncidentStatus.Member member(IncidentDetails.Member member) {
+        IncidentStatus.Member status = new IncidentStatus.Member();
+        status.name = member.name();
+        status.node = member.node();
+        return status;
+    }
+
+    private static IncidentStatus.Point point(IncidentDetails.Point point) {
+        IncidentStatus.Point status = new IncidentStatus.Point();
+        status.event = point.event();
+        status.milliseconds = point.milliseconds();
+        return status;
+    }
+
     private static FirstErrorStatus firstError(FirstError first) {
         CommandError error = first.getError();
         FirstErrorStatus status = new FirstErrorStatus();
@@ -92,6 +118,11 @@ final class IncidentComposer {
         incident.epoch = burn.epoch;
         incident.at = burn.at;
         incident.cause = burn.cause;
+        incident.how = burn.how;
+        incident.members = burn.members;
+        incident.timeline = burn.timeline;
+        incident.lastStep = burn.lastStep;
+        incident.resumedStep = burn.resumedStep;
         incident.firstError = burn.firstError;
         incident.podUIDs = null;
         incident.message = burn.message == null ? sentence(burn) : burn.message;

@@ -48,6 +48,8 @@ public final class StatusComposer {
         status.step = state.progress().hasStep() ? state.progress().getStep() : null;
         status.hang = ProgressComposer.hang(state).orElse(null);
         status.timeLost = state.timeLost().equals(TimeLost.NONE) ? null : timeLost(state.timeLost());
+        status.runTime = RunTimeComposer.runTime(status, before.orElseGet(FailureGroupStatus::new), now)
+                .orElse(null);
         status.suspects = SuspectComposer.suspects(state);
         status.incidents = IncidentComposer.incidents(state, before);
         status.lastAction = state.remediation().done().stream()
@@ -98,6 +100,7 @@ public final class StatusComposer {
         summary.step = stored.step;
         summary.hang = stored.hang;
         summary.timeLost = stored.timeLost;
+        summary.runTime = stored.runTime;
         summary.suspects = stored.suspects;
         summary.incidents = stored.incidents;
         summary.lastAction = stored.lastAction;

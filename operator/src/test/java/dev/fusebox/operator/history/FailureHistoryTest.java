@@ -198,7 +198,8 @@ class FailureHistoryTest {
                 now().wall(),
                 false,
                 Optional.empty(),
-                withdrawn));
+                withdrawn,
+                Optional.empty()));
         run(0);
     }
 

@@ -4,12 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.fusebox.api.v1alpha1.FailureGroupStatus;
+import dev.fusebox.api.v1alpha1.RunTimeStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.NamespacedKubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.FutureTask;
+import java.util.function.LongPredicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -68,6 +74,29 @@ class DefinitionCheckTest {
         api.put(ServedSchema.PATH, "{\"metadata\": {}, \"components\": {}}");
         check.await();
         assertThat(api.requests).hasSize(1);
+    }
+
+    @Test
+    void newerFieldsAreLeftOutFromARefusedWriteUntilTheDefinitionHasThemAgain() throws IOException {
+        MixedReplicas replicas = new MixedReplicas();
+        KubernetesClient own = client.adapt(NamespacedKubernetesClient.class).inNamespace("own");
+        FailureGroupStatus status = new FailureGroupStatus();
+        status.runTime = new RunTimeStatus();
+        LongPredicate writesAt =
+                seconds -> replicas.protect(status, Optional.of(status), own, seconds * 1_000_000_000L).runTime != null;
+        ObjectNode old = schema();
+        old.withObject("/properties/status/properties").remove("runTime");
+        serve(old);
+
+        replicas.writeFailed(new KubernetesClientException("the object has been modified"), 0);
+        assertThat(writesAt.test(0)).isTrue();
+
+        replicas.writeFailed(new KubernetesClientException(".status.runTime: field not declared in schema"), 0);
+        assertThat(writesAt.test(0)).isFalse();
+        assertThat(writesAt.test(10)).isFalse();
+
+        serve(schema());
+        assertThat(writesAt.test(20)).isTrue();
     }
 
     private static ObjectNode schema() throws IOException {

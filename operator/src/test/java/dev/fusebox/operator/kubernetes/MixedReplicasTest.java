@@ -6,10 +6,14 @@ import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.api.v1alpha1.HangStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.NamespacedKubernetesClient;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MixedReplicasTest {
     private final TestingApi api = new TestingApi();
@@ -44,21 +48,78 @@ class MixedReplicasTest {
         assertThat(writesProcessesAt(0)).isFalse();
     }
 
+    @ParameterizedTest
+    @CsvSource({"operator:0.2.0, 0.3.0", "operator:own-tag, 0.2.0", "operator:0.1.0, 0.1.0"})
+    void olderReplicaGetsNoNewerFieldEvenIfItIsStored(String image, String chart) throws IOException {
+        replica("a", "operator:0.3.0", "Running");
+        replica("b", image, "Running", chart);
+        FailureGroupStatus status = withHistory();
+
+        FailureGroupStatus written = replicas.protect(status, Optional.of(status), client, 0);
+
+        assertThat(Serialization.asJson(written))
+                .isEqualTo("{\"suspects\":[],\"incidents\":[{\"id\":\"1-1\"}],\"conditions\":[]}");
+        assertThat(status).usingRecursiveComparison().isEqualTo(withHistory());
+    }
+
+    @Test
+    void upgradeToALaterReleaseKeepsStoredHistoryButBeginsNone() throws IOException {
+        replica("a", "operator:0.3.0", "Running");
+        replica("b", "10.0.2.1:5000/operator:0.10.0", "Running", "0.10.0");
+        FailureGroupStatus status = withHistory();
+
+        assertThat(replicas.protect(status, Optional.of(status), client, 0)).isSameAs(status);
+        assertThat(replicas.protect(status, Optional.empty(), client, 0).runTime)
+                .isNull();
+    }
+
+    @Test
+    void failedListKeepsStoredHistory() {
+        api.close();
+        FailureGroupStatus status = withHistory();
+
+        assertThat(replicas.protect(status, Optional.of(status), client, 0)).isSameAs(status);
+    }
+
+    @Test
+    void burnOfAGroupWithHistoryWaitsForNoRequest() {
+        FailureGroupStatus burnt = withHistory();
+        burnt.fuse = FailureGroupStatus.FuseState.Burnt;
+
+        assertThat(replicas.protect(burnt, Optional.of(withHistory()), client, 0))
+                .isSameAs(burnt);
+        assertThat(api.requests).isEmpty();
+    }
+
+    private static FailureGroupStatus withHistory() {
+        return Serialization.unmarshal("""
+                {"runTime": {"seconds": 1},
+                 "incidents": [{"id": "1-1", "podUIDs": null, "how": "Killed", "members": [{"name": "a"}], "lastStep": 2,
+                                "resumedStep": 1, "timeline": [{"event": "Recorded", "milliseconds": 0}]}]}
+                """, FailureGroupStatus.class);
+    }
+
     private void replica(String name, String image, String phase) throws IOException {
+        replica(name, image, phase, "0.3.0");
+    }
+
+    private void replica(String name, String image, String phase, String chart) throws IOException {
         api.put("/api/v1/namespaces/own/pods/" + name, """
                 apiVersion: v1
                 kind: Pod
-                metadata: {name: %s, namespace: own, labels: {app.kubernetes.io/name: fusebox-operator}}
+                metadata:
+                  name: %s
+                  namespace: own
+                  labels: {app.kubernetes.io/name: fusebox-operator, app.kubernetes.io/version: "%s"}
                 spec: {containers: [{name: proxy, image: proxy}, {name: operator, image: "%s"}]}
                 status: {phase: %s}
-                """.formatted(name, image, phase));
+                """.formatted(name, chart, image, phase));
     }
 
     private boolean writesProcessesAt(long seconds) {
         FailureGroupStatus status = new FailureGroupStatus();
         status.hang = new HangStatus();
         status.hang.processes = List.of(new HangStatus.HungProcess());
-        replicas.protect(status, client, seconds * 1_000_000_000L);
-        return status.hang.processes != null;
+        return replicas.protect(status, Optional.empty(), client, seconds * 1_000_000_000L).hang.processes != null;
     }
 }

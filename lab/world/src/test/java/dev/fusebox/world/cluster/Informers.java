@@ -173,6 +173,7 @@ final class Informers {
     private void write(FailureGroup group, String path, FailureGroup document) {
         String key = GroupSync.key(group);
         long latencyNanos = World.nanos(replica.link.latencySeconds() + world.operators.statusWriteSeconds);
+        world.operators.statusWrites++;
         if (latencyNanos > 0) {
             writing.add(key);
         }

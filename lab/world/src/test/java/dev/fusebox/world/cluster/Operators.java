@@ -26,6 +26,8 @@ public final class Operators {
 
     /** The additional time that each write of a group's status takes. Other requests are not affected. */
     public double statusWriteSeconds;
+    /** The status writes that all replicas have attempted. */
+    public int statusWrites;
 
     private final World world;
     private final List<Replica> replicas = new ArrayList<>();

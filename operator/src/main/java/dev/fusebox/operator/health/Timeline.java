@@ -1,0 +1,100 @@
+package dev.fusebox.operator.health;
+
+import dev.fusebox.operator.health.IncidentDetails.Point;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/**
+ * The points of one incident, on this leader's monotonic clock. Agents report ages, so no wall clocks are compared. A
+ * stored timeline takes new points only once {@link #align} has tied it to that clock. Not thread-safe.
+ */
+final class Timeline {
+    /** The limit of the CustomResourceDefinition. */
+    private static final int MAX_POINTS = 24;
+
+    private static final List<String> ORDER =
+            Stream.of(TimelineEvent.values()).map(TimelineEvent::word).toList();
+
+    /** Milliseconds since the origin, by event. */
+    private final Map<String, Long> offsets = new LinkedHashMap<>();
+    /** Events that this leader has seen to be still ahead. Any other may have happened at an unknown time. */
+    private final Set<TimelineEvent> awaited = EnumSet.noneOf(TimelineEvent.class);
+
+    private Optional<Long> originNanos = Optional.empty();
+
+    /** Begins the timeline of a burn of which the operator learns now. */
+    Timeline(long nowNanos) {
+        originNanos = Optional.of(nowNanos);
+        offsets.put(TimelineEvent.RECORDED.word(), 0L);
+    }
+
+    Timeline(List<Point> stored) {
+        stored.forEach(point -> offsets.put(point.event(), point.milliseconds()));
+    }
+
+    /** Ties a stored timeline to this leader's clock by the time of one of its points. */
+    void align(TimelineEvent event, long atNanos) {
+        originNanos = originNanos.or(() -> offsetMillis(event).map(millis -> atNanos - millis * 1_000_000L));
+    }
+
+    boolean isAligned() {
+        return originNanos.isPresent();
+    }
+
+    boolean has(TimelineEvent event) {
+        return offsets.containsKey(event.word());
+    }
+
+    /** Returns the event's time after the origin, which in a new timeline is {@link TimelineEvent#RECORDED}. */
+    Optional<Long> offsetMillis(TimelineEvent event) {
+        return Optional.ofNullable(offsets.get(event.word()));
+    }
+
+    void set(TimelineEvent event, long atNanos) {
+        merge(event, atNanos, (known, given) -> given);
+    }
+
+    void remove(TimelineEvent event) {
+        offsets.remove(event.word());
+    }
+
+    /** Adds the event, or chooses between its known time and this one. */
+    void merge(TimelineEvent event, long atNanos, BinaryOperator<Long> choice) {
+        originNanos.ifPresent(
+                origin -> offsets.merge(event.word(), Math.floorDiv(atNanos - origin, 1_000_000L), choice));
+    }
+
+    void await(TimelineEvent event) {
+        awaited.add(event);
+    }
+
+    /** Adds the event when its condition turns from false to true. */
+    void watch(TimelineEvent event, BooleanSupplier condition, long nowNanos) {
+        if (has(event)) {
+            return;
+        }
+        if (!condition.getAsBoolean()) {
+            await(event);
+        } else if (awaited.remove(event)) {
+            set(event, nowNanos);
+        }
+    }
+
+    List<Point> points() {
+        long first = offsets.values().stream().min(Long::compare).orElse(0L);
+        return offsets.entrySet().stream()
+                .map(entry -> new Point(entry.getKey(), entry.getValue() - first))
+                .sorted(Comparator.comparingLong(Point::milliseconds)
+                        .thenComparing(point -> ORDER.indexOf(point.event())))
+                .limit(MAX_POINTS)
+                .toList();
+    }
+}
