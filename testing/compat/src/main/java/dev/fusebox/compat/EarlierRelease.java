@@ -16,6 +16,7 @@ import dev.fusebox.harness.observe.GroupWatch;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -142,9 +143,18 @@ final class EarlierRelease implements AutoCloseable {
         });
         intact(holder, HOLDERS, 1);
         intact(spender, SPENDERS, 1);
+        return node;
+    }
+
+    /** Returns whether the pod has an image of this release. */
+    boolean runsIn(Pod pod) {
+        return pod.getSpec().getContainers().getFirst().getImage().endsWith(":" + tag);
+    }
+
+    /** Returns when the leader may begin repairs. */
+    void awaitWarmUp() {
         Duration leads = Duration.between(old.operatorsSince(), Instant.now());
         Pause.sleep(LEADER_WARM_UP.minus(leads).isPositive() ? LEADER_WARM_UP.minus(leads) : Duration.ZERO);
-        return node;
     }
 
     private static void avoid(HasMetadata item, String node) {
@@ -288,7 +298,7 @@ final class EarlierRelease implements AutoCloseable {
         }
     }
 
-    private static void intact(Group group, int members, long epoch) {
+    static void intact(Group group, int members, long epoch) {
         group.watch().await("whole", state -> state.epoch() >= epoch && state.isIntact(members), TIMEOUT);
     }
 

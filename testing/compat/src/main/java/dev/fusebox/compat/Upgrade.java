@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 /** The command line of {@code testing/compat/upgrade}. */
 @Command(
         name = "testing/compat/upgrade",
-        customSynopsis = "testing/compat/upgrade [RELEASE]",
+        customSynopsis = "testing/compat/upgrade [RELEASE] [--rollback-only]",
         sortOptions = false,
         description = "Installs the operator of an earlier release on the embedded cluster, gives it work,"
                 + " and upgrades it with helm in the middle of that: a node is cordoned, an action is"
@@ -24,6 +24,9 @@ import picocli.CommandLine.Option;
                 + " testing/compat/releases.tsv, by default the first, or a commit.")
 public final class Upgrade implements Callable<Integer> {
     private static final int NODES = 3;
+
+    @Option(names = "--rollback-only", description = "upgrade without faults or repairs, and check only the rollback")
+    private boolean rollbackOnly;
 
     @Option(names = "--root", required = true, hidden = true)
     private String root = "";
@@ -47,14 +50,24 @@ public final class Upgrade implements Callable<Integer> {
                 OperatorActions actions = new OperatorActions(access.client(), cluster);
                 EarlierRelease earlier = EarlierRelease.installed(access, Path.of(before), tag, cluster, progress)) {
             String node = earlier.begin();
+            Rollback rollback = new Rollback(access, earlier, System.out);
+            if (rollbackOnly) {
+                upgrade(access, progress);
+                return rollback.check() ? 0 : 1;
+            }
+            earlier.awaitWarmUp();
             earlier.spendBudget();
             earlier.loseNode(node);
             earlier.stopDuringAction(node);
             actions.next().forEach(action -> progress.step("the earlier release " + action.text()));
             UpgradeChecks checks = new UpgradeChecks(access, cluster, earlier, actions, System.out);
-            progress.step("upgrading");
-            access.chart().install("podActions.enabled=true", "nodeActions.enabled=true");
-            return checks.check(node) && new Rollback(access, earlier, System.out).check() ? 0 : 1;
+            upgrade(access, progress);
+            return checks.check(node) && rollback.check() ? 0 : 1;
         }
+    }
+
+    private static void upgrade(ClusterAccess access, Progress progress) {
+        progress.step("upgrading");
+        access.chart().install("podActions.enabled=true", "nodeActions.enabled=true");
     }
 }
