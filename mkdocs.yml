@@ -102,6 +102,7 @@ nav:
     - reference/profiles.md
     - reference/pod-labels.md
     - reference/status.md
+    - reference/incidents.md
     - reference/judgement.md
     - reference/kubectl.md
     - Chart values: repository/helm/fusebox/values.yaml.md
@@ -111,6 +112,7 @@ nav:
     - reference/warm.md
     - reference/clients.md
     - reference/agent-api.md
+    - reference/view.md
     - reference/agent.md
   - Releases:
     - reference/public.md
