@@ -39,6 +39,21 @@ class HttpEndpointTest {
     }
 
     @Test
+    void httpServerClosesAConnectionThatAsksAgainWhileItsAnswersPileUp() throws Exception {
+        String mebibyte = "x".repeat(1 << 20);
+        InetSocketAddress endpoint = listen((request, responder) -> responder.answer(200, "text/plain", mebibyte));
+        try (Socket socket = new Socket(endpoint.getAddress(), endpoint.getPort())) {
+            byte[] request = ASK.getBytes(StandardCharsets.US_ASCII);
+            assertThatThrownBy(() -> {
+                        for (int i = 0; i < 1_000_000; i++) {
+                            socket.getOutputStream().write(request);
+                        }
+                    })
+                    .isInstanceOf(SocketException.class);
+        }
+    }
+
+    @Test
     void httpServerClosesSilentConnectionsToAdmitANewRequest() throws Exception {
         InetSocketAddress endpoint = listen((request, responder) -> responder.answer(200, "text/plain", "ok\n"));
         List<Socket> silent = new ArrayList<>();

@@ -3,7 +3,10 @@ package dev.fusebox.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.fusebox.world.cluster.SimGroup;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -40,15 +43,20 @@ class IncidentTimelineTest extends Scenario {
 
     @Test
     void calmGroupIsNotWrittenBeforeOrAfterAnIncidentOrByANewLeader() {
-        assertThat(writesWithin(300)).isZero();
+        assertThat(writesWithin(300)).isEmpty();
         group.pod(0).killAgent(2);
-        assertThat(writesWithin(120)).isBetween(2, 5);
+        List<JsonNode> writes = writesWithin(120);
+        writes.forEach(IncidentTimelineTest::removeDetails);
+        assertThat(writes)
+                .as("each write has another reason than the timeline")
+                .isNotEmpty()
+                .doesNotHaveDuplicates();
         assertThat(events()).contains("NextEpoch", "Intact");
         JsonNode recovered = group.status().deepCopy();
 
-        assertThat(writesWithin(300)).isZero();
+        assertThat(writesWithin(300)).isEmpty();
         leader().lose(30);
-        assertThat(writesWithin(300)).isZero();
+        assertThat(writesWithin(300)).isEmpty();
         assertThat(group.status()).isEqualTo(recovered);
     }
 
@@ -86,10 +94,18 @@ class IncidentTimelineTest extends Scenario {
         assertThat(events()).startsWith("LastHeard").contains("FirstNotified", "Recorded");
     }
 
-    private int writesWithin(int seconds) {
-        int before = world.operators.statusWrites;
+    private static void removeDetails(JsonNode status) {
+        ((ObjectNode) status).remove("runTime");
+        status.path("incidents")
+                .forEach(incident -> ((ObjectNode) incident).remove(List.of("how", "members", "timeline")));
+    }
+
+    private List<JsonNode> writesWithin(int seconds) {
+        List<JsonNode> writes = new ArrayList<>();
+        world.operators.onStatusWrite =
+                document -> writes.add(Serialization.jsonMapper().valueToTree(document.getStatus()));
         world.run(seconds);
-        return world.operators.statusWrites - before;
+        return writes;
     }
 
     private JsonNode incident() {

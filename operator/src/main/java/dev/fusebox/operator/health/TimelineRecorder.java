@@ -149,7 +149,7 @@ final class TimelineRecorder {
     private List<Supervisor> supervisors(Stream<PodFact> pods) {
         Set<String> members = epoch.members().uids();
         String group = epoch.spec().key();
-        return pods.filter(pod -> members.contains(pod.uid()))
+        return pods.filter(pod -> epoch.isBurntWithoutRoster() || members.contains(pod.uid()))
                 .map(pod -> trackers.agentStates().supervisors(pod.uid()).state(pod, group))
                 .filter(state -> state != Supervisor.NONE)
                 .toList();

@@ -48,10 +48,10 @@ class TimelineTest extends SupervisedGroupFixture {
                         "Recorded 2390",
                         "LastNotified 2400",
                         "CommandsEnded 2490",
-                        "NextEpoch 4490",
-                        "Intact 4540",
-                        "CommandsStarted 4560",
-                        "FirstStep 7260");
+                        "NextEpoch 2490",
+                        "Intact 12540",
+                        "CommandsStarted 12560",
+                        "FirstStep 15260");
         assertThat(details().how()).isEqualTo("Frozen");
         assertThat(details().lastStep()).contains(100L);
         assertThat(details().resumedStep()).contains(91L);
@@ -145,7 +145,7 @@ class TimelineTest extends SupervisedGroupFixture {
         reform();
 
         assertThat(details().how()).isEqualTo("Frozen");
-        assertThat(points()).contains("FirstNotified 2400", "CommandsEnded 9400", "Intact 11450");
+        assertThat(points()).contains("FirstNotified 2400", "CommandsEnded 9400", "Intact 19450");
     }
 
     @Test
@@ -174,7 +174,8 @@ class TimelineTest extends SupervisedGroupFixture {
     private void reform() {
         supervisors(WAITING, 0, 1, 2);
         cluster.run(0);
-        cluster.run(2_000);
+        // A new leader lets the fence time pass first.
+        assertThat(cluster.run(10_000).epoch()).as(cluster.state().waitingFor()).isEqualTo(2);
         List.of(0, 1, 2).forEach(number -> cluster.report(number, 2, FuseState.INTACT));
         assertThat(cluster.run(50).life()).isEqualTo(new GroupState.EpochState(2, Fuse.INTACT));
     }

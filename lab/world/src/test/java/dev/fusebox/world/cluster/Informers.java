@@ -173,7 +173,6 @@ final class Informers {
     private void write(FailureGroup group, String path, FailureGroup document) {
         String key = GroupSync.key(group);
         long latencyNanos = World.nanos(replica.link.latencySeconds() + world.operators.statusWriteSeconds);
-        world.operators.statusWrites++;
         if (latencyNanos > 0) {
             writing.add(key);
         }
@@ -183,6 +182,9 @@ final class Informers {
             boolean written = replica.link
                     .answer(() -> world.api.patch(target, ApiServerModel.APPLY, document))
                     .good();
+            if (written) {
+                world.operators.onStatusWrite.accept(document);
+            }
             if (!written || !GroupSync.life(document).equals(GroupSync.life(group))) {
                 replica.process.after(World.nanos(1), () -> enqueue(key));
             }

@@ -1,8 +1,10 @@
 package dev.fusebox.world.cluster;
 
+import dev.fusebox.api.v1alpha1.FailureGroup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The operator's Deployment of two replicas, and its Service. */
@@ -26,8 +28,8 @@ public final class Operators {
 
     /** The additional time that each write of a group's status takes. Other requests are not affected. */
     public double statusWriteSeconds;
-    /** The status writes that all replicas have attempted. */
-    public int statusWrites;
+    /** Sees each status write that the API server accepts. */
+    public Consumer<FailureGroup> onStatusWrite = document -> {};
 
     private final World world;
     private final List<Replica> replicas = new ArrayList<>();
