@@ -1,4 +1,4 @@
-"""The linters and type checkers for shell, Python and Go. Java has its own in the Maven build."""
+"""The linters and type checkers for shell, Python, Go and the page. Java has its own in the Maven build."""
 
 import os
 import re
@@ -23,6 +23,7 @@ TYPED_SOURCES = {
     "framework measurement": ["testing/measure/frameworks/run", "testing/measure/frameworks/warm"],
     "rank measurement": ["testing/measure/ranks/run"],
     "comparison": ["testing/measure/rivals/run"],
+    "page helpers": [f"testing/checks/page/{name}.py" for name in ("fake_stream", "headless_browser", "scenes")],
     "client": ["client/python/src/fusebox", "client/python/measure_guard.py"],
 }
 MODULE_PATH = "testing/cluster:testing/measure:testing/measure/cost:testing/measure/frameworks:client/python/src"
@@ -59,6 +60,18 @@ def mypy_cache(tmp_path_factory):
 
 def test_shell_scripts_pass_shellcheck():
     run("shellcheck", *sources(".sh", rb"(sh|bash)"))
+
+
+def test_page_passes_strict_tsc(node_modules):
+    run(node_modules / ".bin/tsc", "--typeRoots", node_modules / "@types", cwd=ROOT / "plugin/page")
+
+
+def test_page_passes_eslint(node_modules):
+    run(node_modules / ".bin/eslint", "--max-warnings=0", cwd=ROOT / "plugin/page", NODE_PATH=str(node_modules))
+
+
+def test_page_is_formatted_with_prettier(node_modules):
+    run(node_modules / ".bin/prettier", "--check", ".", "!*.md", cwd=ROOT / "plugin/page")
 
 
 def test_python_files_pass_ruff_check():

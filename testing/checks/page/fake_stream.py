@@ -18,7 +18,6 @@ class FakeStream(http.server.ThreadingHTTPServer):
         self.url = f"http://127.0.0.1:{self.server_port}/token/"
         self.changed = threading.Condition()
         self.message: dict[str, Any] | None = None
-        self.requests: list[str] = []
         threading.Thread(target=self.serve_forever, args=(0.02,), daemon=True).start()
 
     def send(self, message: dict[str, Any] | None) -> None:
@@ -41,7 +40,6 @@ class Handler(http.server.SimpleHTTPRequestHandler):
             super().__init__(*arguments, directory=str(PAGE / "static"))
 
     def do_GET(self) -> None:
-        self.server.requests.append(self.path)
         if not self.path.startswith("/token/"):
             self.send_error(403)
         elif not self.path.startswith("/token/events"):

@@ -24,7 +24,7 @@ const WORDS = {
   Silent: [
     "Cut off or down",
     "was cut off from the network, or its host went down",
-    "Nothing answered, not even the host.",
+    "Nothing at all answered at the member's address.",
   ],
   CutOff: [
     "Cut off",

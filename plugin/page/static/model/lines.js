@@ -12,7 +12,7 @@ import { nameList } from "./text.js";
 
 // In pixels. style/members.css leaves this room beside and below each tile.
 const SIDE_GAP = 7;
-const FIRST_LANE = 15;
+const FIRST_LANE = 16;
 const LANE_WIDTH = 4;
 const LANES = 3;
 
@@ -51,7 +51,7 @@ export function bundleText({ kind, from, to }) {
 }
 
 /**
- * The corners of a line from below one tile to below another. Like a wire, it runs in the gaps between rows, and
+ * The corners of a line from below one tile to the edge of another. Like a wire, it runs in the gaps between rows, and
  * changes rows through the free gap that is nearest to its end.
  * @param {Box} from
  * @param {Box} to
@@ -63,6 +63,16 @@ export function route(from, to, obstacles, bundle) {
   const shift = (bundle % LANES) * LANE_WIDTH;
   const [startX, endX] = [(from.left + from.right) / 2 + 3 * shift, (to.left + to.right) / 2 + 3 * shift];
   const [startY, endY] = [from.bottom + FIRST_LANE + shift, to.bottom + FIRST_LANE + shift];
+  const inTheWay = obstacles.some(
+    (box) => box.bottom > startY && box.top < to.top && box.left < endX && box.right > endX,
+  );
+  if (startY < to.top && !inTheWay)
+    return [
+      [startX, from.bottom],
+      [startX, startY],
+      [endX, startY],
+      [endX, to.top],
+    ];
   const between = obstacles.filter((box) => box.bottom > Math.min(startY, endY) && box.top < Math.max(startY, endY));
   const [gap = startX] = between
     .flatMap((box) => [box.left - SIDE_GAP + shift / 2, box.right + SIDE_GAP + shift / 2])

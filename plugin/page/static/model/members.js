@@ -38,7 +38,7 @@ export function membersOf(status, pods, seen, now) {
   const names = new Set([...(pods ? podOf : seen).keys(), ...named, ...hung, ...suspects.keys()]);
   // The status only counts the healthy members. The count names them if it covers all that are left.
   const others = [...names].filter((name) => !named.includes(name) && !suspects.has(name) && !byPod(podOf.get(name)));
-  const othersHealthy = status.fuse === "Intact" && (status.members?.healthy ?? 0) >= others.length;
+  const othersHealthy = (status.members?.healthy ?? 0) >= others.length;
 
   /** @param {string} name @param {Observation | undefined} live @returns {Judgement} */
   function judge(name, live) {

@@ -102,7 +102,8 @@ function hang(status) {
   const detail =
     condition(status, "ApplicationProgressing", "False")?.message ??
     "The member answers, but its program makes no progress.";
-  return { tone: "bad", state: "Hanging", how: "Hung", sentence: `${nameList(names)} ${predicate}.`, detail };
+  const outcome = "The fuse has not burnt, so goodput and time lost leave this hang out.";
+  return { tone: "bad", state: "Hanging", outcome, how: "Hung", sentence: `${nameList(names)} ${predicate}.`, detail };
 }
 
 /** @param {Status} status @param {Incident} incident @returns {Finding | undefined} */
@@ -172,8 +173,8 @@ function notReady(status) {
   if (ready?.reason === "SchedulingGated") {
     return { tone: "idle", state: "Queued", sentence: "All pods wait at a scheduling gate.", detail };
   }
-  if (status.fuse === "Intact" && !isWhole(status)) {
-    const { selected = 0, healthy = 0 } = status.members;
+  const { selected = 0, healthy = 0 } = status.members;
+  if (status.fuse === "Intact" && healthy < selected) {
     const sentence = `${number(healthy)} of ${count(selected, "member")} ${healthy === 1 ? "is" : "are"} healthy.`;
     return { tone: "warn", state: "Incomplete", sentence, detail };
   }

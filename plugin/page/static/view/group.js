@@ -36,7 +36,7 @@ export function groupView(facts, { key, incident: wanted }, group, controls) {
   const findings = isReport ? reportFindings(status, now, incident) : findingsOf(status, now, liveFindings(members));
   const columns = [
     membersCard(facts, members, bundlesOf(status, members), controls),
-    h("div.stack", {}, hangCard(status), incidentCard(facts, key, incident, wanted)),
+    h("div.stack", {}, hangCard(facts, key, status), incidentCard(facts, key, incident, wanted)),
   ];
   return [
     summary(facts, findings, figures(status, now)),
@@ -57,7 +57,7 @@ function figures(status, now) {
   return [
     ["Fuse", status.fuse],
     ["Epoch", status.epoch ? number(status.epoch) : undefined],
-    ["Healthy", status.members && `${status.members.healthy ?? 0}/${status.members.selected ?? 0}`],
+    ["Members", status.members && `${status.members.healthy ?? 0}/${status.members.selected ?? 0}`],
     ["Goodput", percent(goodput(status, now))],
     ["Time lost", status.members && lostText(status, now)],
     ["Step", status.step === undefined ? undefined : number(status.step)],

@@ -15,7 +15,7 @@ const PATHS = {
   logo: "M9 1.5 3.5 9h4L7 14.5 12.5 7h-4z",
   info: `${RING}M8 7.5V11m0-6v.01`,
   good: CHECK,
-  bad: CROSS,
+  bad: "M5.3 1.5h5.4l3.8 3.8v5.4l-3.8 3.8H5.3l-3.8-3.8V5.3zM8 4.8v3.7m0 2.5v.01",
   warn: TRIANGLE,
   past: RETURN,
   idle: "M4 8h8",

@@ -1,8 +1,9 @@
 // An incident with its timeline and first error, and a hang that lasts.
 
 import { failureOf } from "../model/failure.js";
+import { hungMembers } from "../model/summary.js";
 import { duration, nameList, number, timestamp } from "../model/text.js";
-import { repeatedSteps, spanOf, waterfall } from "../model/timeline.js";
+import { offsetOf, repeatedSteps, spanOf, waterfall } from "../model/timeline.js";
 import { h } from "./dom.js";
 import { card, output, row, table } from "./parts.js";
 
@@ -16,23 +17,25 @@ import { card, output, row, table } from "./parts.js";
  */
 export function incidentCard(facts, key, incident, wanted) {
   const status = facts.groups.get(key)?.status;
-  const href = `report?${new URLSearchParams({ group: key, incident: incident?.id ?? "" })}`;
-  const save = facts.source?.report && h("a.button", { id: "save", href, download: "" }, "Save as HTML");
+  const hangs = status && hungMembers(status).length > 0;
   if (!incident) {
-    return card(
-      {},
-      "No incident",
-      status?.hang && save,
-      h("p.muted", {}, "When the fuse burns, the timeline and the first error appear here."),
+    return (
+      !hangs &&
+      card(
+        {},
+        "No incident",
+        [],
+        h("p.muted", {}, "When a member fails and the fuse burns, the timeline and the first error appear here."),
+      )
     );
   }
-  const earlier = incident !== status?.incidents?.[0] || (status.hang && status.fuse === "Intact");
+  const earlier = hangs || incident !== status?.incidents?.[0];
   const nodes = [...new Set(incident.members?.flatMap(({ node }) => node || []))];
   const steps = repeatedSteps(incident);
   return card(
     { id: "incident", "data-incident": incident.id },
     `${earlier ? "Earlier incident" : "Incident"} ${incident.id}`,
-    [h("span.muted", {}, timestamp(Date.parse(incident.at))), save],
+    [h("span.muted", {}, timestamp(Date.parse(incident.at))), saveButton(facts, key, incident.id)],
     wanted &&
       wanted !== incident.id &&
       h("p.muted", {}, `The status no longer has incident ${wanted}. This is the newest one.`),
@@ -78,7 +81,13 @@ function timeline(incident) {
       "ul.legend",
       {},
       burn > start && h("li", {}, h("span.swatch.detection"), `Detection: ${duration(burn - start)}`),
-      end > burn && h("li", {}, h("span.swatch.restart"), `From the burn to the last event: ${duration(end - burn)}`),
+      end > burn &&
+        h(
+          "li",
+          {},
+          h("span.swatch.restart"),
+          offsetOf(incident, "Intact") === undefined ? "After the burn" : `Restart: ${duration(end - burn)}`,
+        ),
     ),
   ];
 }
@@ -98,8 +107,16 @@ function firstError({ pod, exitCode, step, errorLines }) {
   );
 }
 
-/** @param {Status} status */
-export function hangCard({ hang, fuse }) {
+/** @param {Facts} facts @param {string} group @param {string} incident */
+function saveButton(facts, group, incident) {
+  const href = `report?${new URLSearchParams({ group, incident })}`;
+  return (
+    facts.source?.report && h("a.button", { id: incident ? "save" : "save-hang", href, download: "" }, "Save as HTML")
+  );
+}
+
+/** @param {Facts} facts @param {string} key @param {Status} status */
+export function hangCard(facts, key, { hang, fuse }) {
   if (!hang || fuse !== "Intact") return undefined;
   const ranks = (hang.processes ?? []).map(({ member, rank = 0, pid, location }) =>
     row(`${member} ${rank}`, String(rank), member, String(pid ?? ""), h("code", {}, location ?? "unknown")),
@@ -108,15 +125,11 @@ export function hangCard({ hang, fuse }) {
   return card(
     { id: "hang" },
     "Hang",
-    h("span.muted", {}, "not over yet"),
+    saveButton(facts, key, ""),
     h("p", {}, h("strong", {}, `The job waits for ${nameList(hang.pods ?? []) || "a member"}.`)),
     ranks.length > 0 && table(["Rank", "Member", "Process", "Where it is"], ranks),
     errors && [h("h3", {}, "Last lines of its standard error"), errors],
     diagnosis && [h("h3", {}, "Output of --on-hang"), diagnosis],
-    h(
-      "p.note",
-      {},
-      "A hang becomes an incident, and counts as time lost, only if hang.burnAfterSeconds burns the fuse.",
-    ),
+    h("p.note", {}, "A hang burns the fuse only if the group sets ", h("code", {}, "hang.burnAfterSeconds"), "."),
   );
 }

@@ -48,11 +48,13 @@ function line(kind, points) {
   const [cx, cy] = points[0] ?? [];
   // Drawn from the common end, the dashes of a bundle's lines coincide.
   const backwards = [...points].reverse();
+  const [[x, y] = [0, 0], [, laneY] = [0, 0]] = backwards;
+  const side = Math.sign(laneY - y);
   return h(
     "g",
     { "data-line": kind },
-    h("path.wire", { d: `M${backwards[0]}m0 8L${backwards.slice(1).join(" ")}` }),
+    h("path.wire", { d: `M${x} ${y + 8 * side}L${backwards.slice(1).join(" ")}` }),
     h("circle", { cx, cy, r: 2 }),
-    h("path", { d: `M${backwards[0]}${ENDS[kind]}` }),
+    h("path", { d: ENDS[kind], transform: `translate(${x} ${y}) scale(1 ${side})` }),
   );
 }

@@ -17,6 +17,7 @@ import { card } from "./parts.js";
  * @import { Controls } from "./page.js"
  */
 
+const NAME_LETTERS = 16;
 const MOST_TILES = 64;
 const MOST_NOTABLE_TILES = 7;
 const FEWEST_CELLS_PER_BOX = 4;
@@ -37,7 +38,9 @@ export function membersCard(facts, members, bundles, controls) {
         {},
         notable(members)
           .slice(0, MOST_NOTABLE_TILES)
-          .map((member) => tile(member, selectable(member, controls))),
+          .map((member) =>
+            tile({ ...member, note: member.note ?? shorten(member.node, NAME_LETTERS) }, selectable(member, controls)),
+          ),
       ),
     members.length === 0 && h("p.note", {}, "There are no members to show."),
     h(
@@ -84,6 +87,7 @@ function boxes(members, heat, unplaced, controls) {
       ),
     ];
   }
+  // Two nodes or fewer have room for wider boxes.
   const rows = nodes.length > 2 ? 3 : 2;
   return nodes.map(([node, onNode]) =>
     h(
@@ -95,7 +99,7 @@ function boxes(members, heat, unplaced, controls) {
         "aria-label": node || unplaced,
         "--columns": Math.ceil(onNode.length / rows),
       },
-      h("span.node-name.clip", { title: node }, node || unplaced),
+      h("span.node-name.clip", { title: node }, shorten(node || unplaced, heat ? NAME_LETTERS : 24)),
       h("div.tiles", {}, onNode.map(draw)),
     ),
   );
@@ -121,7 +125,7 @@ function tile({ name, state, label, how, note, live }, attributes) {
   return h(
     "button.tile",
     attributes,
-    h("strong.clip", {}, shorten(name, 17)),
+    h("strong.clip", {}, shorten(name, NAME_LETTERS)),
     h("span.state", {}, icon(how, state), h("span.clip", {}, label)),
     note
       ? h("small.state", {}, state === "back" && icon("back"), note)

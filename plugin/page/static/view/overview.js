@@ -76,7 +76,7 @@ function groupList(rows, now, controls) {
     }),
     rows.length > 0
       ? table(
-          ["State", "Group", "Healthy", "Goodput", "Time lost"],
+          ["State", "Group", "Members", "Goodput", "Time lost"],
           rows.map((row) => groupRow(row, now)),
         )
       : h("p.note", {}, "No group matches the filter."),

@@ -58,7 +58,8 @@ export function summary(facts, [first, ...others], figures) {
         first.at !== undefined && h("span.muted", {}, when(first.at, facts)),
       ),
       first.detail && h("p.detail", {}, shorten(first.detail, LONGEST_DETAIL)),
-      h("p.outcome", {}, badge({ tone, state }), " ", shorten(first.outcome ?? "", LONGEST_DETAIL)),
+      (first.outcome || isStale(facts)) &&
+        h("p.outcome", {}, badge({ tone, state }), " ", shorten(first.outcome ?? "", LONGEST_DETAIL)),
       others.map((other) =>
         h(
           "p.outcome",

@@ -1,0 +1,46 @@
+import { deepStrictEqual as equal } from "node:assert";
+import { test } from "node:test";
+import { describe, failureOf, failureOfSuspect } from "../static/model/failure.js";
+import { freeze, intact, time } from "./samples.js";
+
+const SENTENCE_OF_HOW = {
+  Killed: "b was killed.",
+  Frozen: "b froze.",
+  CutOff: "b was cut off from the network.",
+  Silent: "b was cut off from the network, or its host went down.",
+  Hung: "b hung.",
+  Unclear: "The fuse burnt.",
+  Melted: "b failed (Melted).",
+  toString: "b failed (toString).",
+};
+for (const [how, sentence] of Object.entries(SENTENCE_OF_HOW)) {
+  test(`an incident of the kind ${how} reads: ${sentence}`, () => {
+    equal(failureOf(freeze(0, { how })).sentence, sentence);
+  });
+}
+
+const SENTENCE_OF_CAUSE = {
+  "Unreachable a, b (4 of 5 votes)": "a and b stopped answering.",
+  "Isolated a": "a was cut off from the network.",
+  "Signal a (MemberHangs: No progress for 12 s.)": "a hung.",
+  "Signal (AllRanksWait: All ranks wait.)": "The job hung.",
+  "Signal a (new data)": "The fuse burnt.",
+  "": "The fuse burnt.",
+};
+for (const [cause, sentence] of Object.entries(SENTENCE_OF_CAUSE)) {
+  test(`an older operator's cause "${cause}" reads: ${sentence}`, () => {
+    equal(failureOf({ id: "1-1", at: time(0), cause }).sentence, sentence);
+  });
+}
+
+test("several members get the plural", () => {
+  equal(describe("Silent", ["a", "b"]).sentence, "a and b were cut off from the network, or their hosts went down.");
+});
+
+test("a suspect takes its kind of failure only from the incident of its own epoch", () => {
+  const status = intact({ incidents: [freeze(0)] });
+  equal(
+    [1, 2].map((epoch) => failureOfSuspect(status, { podName: "b", verdict: "Unreachable", epoch }).how),
+    ["Frozen", "Unreachable"],
+  );
+});

@@ -1,0 +1,91 @@
+import { deepStrictEqual as equal } from "node:assert";
+import { test } from "node:test";
+import { goodput, lifeOf, lostText } from "../static/model/life.js";
+import { lossesByJob, lossesByNode, overallFinding, rowsOf } from "../static/model/overview.js";
+import { repeatedSteps, waterfall } from "../static/model/timeline.js";
+import { freeze, having, intact, time } from "./samples.js";
+
+const NOW = 110_000;
+
+/** @param {Status} changes */
+const bar = (changes) =>
+  lifeOf(intact(changes), NOW).map(({ kind, start, end }) => `${kind} ${start / 1000}-${end / 1000}`);
+
+/** @param {Record<string, Status>} groups */
+const rows = (groups) =>
+  rowsOf(new Map(Object.entries(groups).map(([key, changes]) => [key, { status: intact(changes) }])), NOW);
+
+test("an incident is a gap in the work, which grows while the fuse is burnt", () => {
+  equal(bar({ incidents: [freeze(50)] }), ["work 10-50", "gap 50-55", "work 55-110"]);
+  equal(bar({ incidents: [freeze(50)], fuse: "Burnt" }), ["work 10-50", "gap 50-110"]);
+});
+
+test("incidents that overlap count their common time once", () => {
+  equal(bar({ incidents: [freeze(52), freeze(50)] }).slice(1, 3), ["gap 50-55", "gap 55-57"]);
+});
+
+test("time is not work outside the present run, or where incidents may have been dropped", () => {
+  equal(bar({ incidents: [freeze(1)] }), ["gap 1-6", "unknown 6-10", "work 10-110"]);
+  equal(bar({ incidents: [90, 80, 70, 60, 50].map((start) => freeze(start, { epoch: start })) })[0], "unknown 10-50");
+  equal(bar({ runTime: undefined }), []);
+});
+
+test("a hang that lasts ends the bar", () => {
+  equal(bar({ hang: { pods: ["a"] }, ...having("ApplicationProgressing", "False", "MemberHangs") }), [
+    "work 10-90",
+    "hang 90-110",
+  ]);
+});
+
+test("goodput counts earlier runs and the ongoing interruption, but no loss from before the count began", () => {
+  const timeLost = { seconds: 47, ongoing: { since: time(100) } };
+  equal(goodput({ timeLost, runTime: { since: time(10), seconds: 100, earlierLostSeconds: 7 } }, NOW), 0.75);
+  equal(goodput({ timeLost }, NOW), undefined);
+});
+
+test("an interruption of zero whole seconds is not called none", () => {
+  equal([lostText({}, NOW), lostText({ timeLost: { interruptions: 1 } }, NOW)], ["none", "under 1 s"]);
+});
+
+test("detection ends with the first notification", () => {
+  equal(
+    waterfall(freeze(0)).map(({ phase, from, to }) => `${phase} ${from}-${to}`),
+    ["detection 0-0", "detection 0-0.4", "restart 0.4-0.6", "restart 0.6-1"],
+  );
+});
+
+test("repeated steps include the one at which the job resumed", () => {
+  equal(
+    repeatedSteps(freeze(0, { lastStep: 9, resumedStep: 9 })),
+    "The job had reached step 9 and resumed at step 9, so it repeated 1 step.",
+  );
+});
+
+test("groups are sorted by their worst finding, then by time lost", () => {
+  const incidents = [freeze(50)];
+  const sorted = rows({
+    a: {},
+    b: { timeLost: { seconds: 1 } },
+    c: { incidents },
+    d: { incidents, ...having("LinksHealthy", "False", "LinksDegraded") },
+    e: { hang: { pods: ["x"] } },
+  });
+  equal(
+    sorted.map(({ key }) => key),
+    [..."edcba"],
+  );
+  equal(overallFinding(sorted).sentence, "2 of 5 groups need attention.");
+  equal(
+    lossesByJob(sorted, NOW).map(({ name }) => name),
+    ["b"],
+  );
+});
+
+test("nodes that fail together share the time, and a leave is charged to none", () => {
+  const members = ["n1", "n2", "n2"].map((node) => ({ name: "x", node }));
+  const groups = rows({ a: { incidents: [freeze(70, { how: "Left" }), freeze(60, { members }), freeze(50)] } });
+  equal(
+    lossesByNode(groups, NOW).map((loss) => `${loss.name} ${loss.time}`),
+    ["n2 7.5 s", "n1 2.5 s"],
+  );
+});

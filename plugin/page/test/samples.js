@@ -1,0 +1,27 @@
+// Small statuses for the tests. Times are seconds since 1970.
+
+/** @param {number} seconds */
+export const time = (seconds) => new Date(seconds * 1000).toISOString();
+
+/** @param {Status} [changes] @returns {Status} */
+export function intact(changes) {
+  return { epoch: 2, fuse: "Intact", members: { selected: 3, healthy: 3 }, runTime: { since: time(10) }, ...changes };
+}
+
+/**
+ * A freeze of "b" that is detected after 2 s and over after 5 s.
+ * @param {number} start
+ * @param {Partial<Incident>} [changes]
+ * @returns {Incident}
+ */
+export function freeze(start, changes) {
+  const points = { LastHeard: 0, FirstNotified: 2000, Recorded: 3000, Intact: 5000 };
+  const timeline = Object.entries(points).map(([event, milliseconds]) => ({ event, milliseconds }));
+  const members = [{ name: "b", node: "n2" }];
+  return { id: "1-1", epoch: 1, at: time(start + 3), how: "Frozen", members, timeline, ...changes };
+}
+
+/** @param {string} type @param {string} status @param {string} reason @returns {Status} */
+export function having(type, status, reason, message = "") {
+  return { conditions: [{ type, status, reason, message, lastTransitionTime: time(90) }] };
+}

@@ -1,0 +1,51 @@
+import { deepStrictEqual as equal } from "node:assert";
+import { test } from "node:test";
+import { findingsOf, reportFindings } from "../static/model/summary.js";
+import { freeze, having, intact, time } from "./samples.js";
+
+const NOW = 1_000_000;
+const [recent, old] = [[freeze(990)], [freeze(100)]];
+const [short, none] = [{ selected: 3, healthy: 2 }, { selected: 0 }];
+const hang = { pods: ["a"] };
+
+/** @type {[situation: string, changes: Status, headline: string][]} */
+const CASES = [
+  ["is calm", {}, "Healthy: All 3 members are healthy."],
+  ["has just recovered", { incidents: recent }, "Recovered: b froze."],
+  ["recovered long ago", { incidents: old }, "Healthy: All 3 members are healthy."],
+  ["has been burnt for long", { incidents: old, fuse: "Burnt" }, "Interrupted: b froze."],
+  ["goes on without the member", { incidents: recent, members: short }, "Incomplete: b froze."],
+  ["awaits its first step", { incidents: recent, timeLost: { ongoing: { since: time(990) } } }, "Restarting: b froze."],
+  ["lost its pods after a failure", { incidents: recent, members: none }, "No pods: b froze."],
+  ["has completed", { incidents: [freeze(990, { how: "Left" })], members: none }, "No pods: The group has no pods."],
+  ["hangs after an incident", { incidents: recent, hang }, "Hanging: a hangs, and the others wait for it."],
+  ["has only a suspect", { suspects: [{ podName: "c", verdict: "Unreachable" }] }, "Member down: c stopped answering."],
+  ["lacks a member", { members: short }, "Incomplete: 2 of 3 members are healthy."],
+  ["forms", { fuse: "Forming" }, "Forming: The group is forming."],
+  ["is stalled", having("Stalled", "True", "PDBBlocked"), "Stalled: The group needs manual action."],
+  ["is queued", having("Ready", "False", "SchedulingGated"), "Queued: All pods wait at a scheduling gate."],
+  [
+    "has only stuck pods",
+    { ...having("Ready", "False", "TooFewMembers"), members: none },
+    "Waiting: The group waits for members.",
+  ],
+];
+for (const [situation, changes, headline] of CASES) {
+  test(`a group that ${situation} reads: ${headline}`, () => {
+    const [{ state, sentence }] = findingsOf(intact(changes), NOW);
+    equal(`${state}: ${sentence}`, headline);
+  });
+}
+
+test("a stall is listed below the failure that led to it", () => {
+  const status = intact({ fuse: "Burnt", incidents: recent, ...having("Stalled", "True", "ReformManual") });
+  equal(
+    findingsOf(status, NOW).map(({ state }) => state),
+    ["Interrupted", "Stalled"],
+  );
+});
+
+test("a report begins with its incident however old, unless the job hangs", () => {
+  equal(reportFindings(intact({ incidents: old }), NOW, old[0])[0].sentence, "b froze.");
+  equal(reportFindings(intact({ incidents: old, hang }), NOW, old[0])[0].state, "Hanging");
+});

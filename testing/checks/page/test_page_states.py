@@ -1,0 +1,87 @@
+"""What the page says about failures, about what it cannot see, and about text that it cannot trust."""
+
+import pytest
+import scenes
+from playwright.sync_api import expect
+
+CROSSED_BY_A_LINE = """() => {
+    const origin = document.querySelector('.lines').getBoundingClientRect();
+    const points = [...document.querySelectorAll('.wire')].flatMap(wire =>
+        Array.from({length: wire.getTotalLength() / 8}, (_, step) => wire.getPointAtLength(8 * step)));
+    return [...document.querySelectorAll('.tile, .node-name')].filter(element => {
+        const box = element.getBoundingClientRect();
+        const [left, top] = [box.x - origin.x, box.y - origin.y];
+        return points.some(({x, y}) => x > left && x < left + box.width && y > top && y < top + box.height);
+    }).map(element => element.textContent);
+}"""
+
+
+def test_failed_member_is_named_during_the_incident_and_after_the_recovery(show, page, stream):
+    show(scenes.calm())
+    expect(page.locator("#headline")).to_have_text("All 6 members are healthy.")
+    for message, state in ((scenes.failed("Frozen"), "failed"), (scenes.recovered("Frozen"), "back")):
+        stream.send(message)
+        expect(page.locator(f"[data-node=gpu-2] [data-member=trainer-3][data-state={state}]")).to_be_in_viewport()
+        expect(page.locator("#headline")).to_have_text("trainer-3 froze.")
+        expect(page.locator("[data-event=FirstNotified]")).to_contain_text("2,310 ms")
+
+
+def test_lines_of_waiting_members_cross_no_tile_and_no_name(show, page):
+    show(scenes.hanging(29, 3))
+    expect(page.locator("[data-line=waits]")).to_have_count(28)
+    assert page.evaluate(CROSSED_BY_A_LINE) == []
+
+
+def test_page_without_groups_says_why_and_goes_on_when_they_appear(show, page, stream):
+    show(scenes.empty(), "")
+    expect(page.locator("#headline")).to_have_text("There are no FailureGroups in this cluster.")
+    reasons = {"NoCRD": "not installed", "GroupsForbidden": "may not read", "Unauthorized": "your login"}
+    for code, words in reasons.items():
+        stream.send(scenes.empty(code))
+        expect(page.locator("#headline")).to_contain_text(words)
+    stream.send(scenes.overview())
+    expect(page.locator("#headline")).to_have_text("3 of 9 groups need attention.")
+
+
+def test_lost_connection_marks_the_last_state_and_ends_by_itself(show, page, stream):
+    show(scenes.calm())
+    with page.expect_response(lambda response: response.status == 503):
+        stream.send(None)
+    expect(page.locator("[data-notice=Disconnected]")).to_be_visible()
+    expect(page.locator("#summary")).to_contain_text("Last known state")
+    expect(page.locator("[data-phi]")).to_have_count(0)
+    stream.send(scenes.failed())
+    expect(page.locator("#headline")).to_have_text("trainer-3 was killed.")
+    expect(page.locator("[data-notice]")).to_have_count(0)
+
+
+def test_missing_rights_are_named_and_the_rest_is_shown(show, page, stream):
+    show(scenes.view_role(scenes.broken_link()))
+    expect(page.locator("[data-notice=ViewsForbidden]")).to_contain_text("pods/proxy")
+    expect(page.locator("[data-member][data-state=healthy]:not([data-phi])")).to_have_count(6)
+    expect(page.locator("[data-line=broken]")).to_have_count(1)
+    stream.send(scenes.failed() | {"pods": {}, "views": {}, "notices": [{"code": "PodsForbidden"}]})
+    expect(page.locator("[data-notice=PodsForbidden]")).to_contain_text("may not list pods")
+    expect(page.locator("[data-member]")).to_have_text(["trainer-3Killed"])
+
+
+def test_under_an_old_operator_the_member_is_named_but_not_how_it_failed(show, page):
+    show(scenes.old_operator())
+    expect(page.locator("[data-notice=OldOperator]")).to_be_visible()
+    expect(page.locator("#headline")).to_have_text("trainer-3 stopped answering.")
+    expect(page.locator("#life .work")).to_have_count(0)
+
+
+@pytest.mark.parametrize(
+    "view, places",
+    [
+        ("hostile-group", ["#first-error", "#pauses", "#hang", "header"]),
+        ("hostile-overview", ["#lost-jobs", "#lost-nodes"]),
+    ],
+)
+def test_markup_escapes_and_long_lines_stay_text(view, places, show, page):
+    show(*scenes.VIEWS[view])
+    for place in places:
+        expect(page.locator(place)).to_contain_text(scenes.MARKUP + r"\x1b[31m\u202e" + "W" * 2048)
+    expect(page.locator("body img, body script")).to_have_count(0)
+    expect(page.locator("#summary")).to_be_in_viewport(ratio=1)
