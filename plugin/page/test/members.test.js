@@ -20,7 +20,7 @@ function board(changes, views = [], pods = "abc") {
     status,
     [...pods].map((name) => ({ name })),
     seenByName("g", views),
-    60_000,
+    status.incidents?.[0],
   );
   return [members.map(({ state }) => state).join(" "), ...bundlesOf(status, members).map(bundleText)];
 }

@@ -4,7 +4,6 @@ import { failureOf, failureOfSuspect } from "./failure.js";
 import { typical } from "./observations.js";
 import { hungMembers, isWhole } from "./summary.js";
 import { compareNames, duration, nameList, number } from "./text.js";
-import { currentIncident } from "./timeline.js";
 
 /**
  * @import { Observation, Seen } from "./observations.js"
@@ -25,11 +24,10 @@ const NOTABLE = ["failed", "hangs", "suspected", "back", "starting", "leaving"];
  * @param {Status} status
  * @param {Pod[] | undefined} pods Undefined if they cannot be read.
  * @param {Map<string, Seen>} seen
- * @param {number} now
+ * @param {Incident} [incident] The incident in the headline.
  * @returns {Member[]}
  */
-export function membersOf(status, pods, seen, now) {
-  const incident = currentIncident(status, now);
+export function membersOf(status, pods, seen, incident) {
   const failure = incident && failureOf(incident);
   const named = failure && !failure.planned ? failure.names : [];
   const hung = hungMembers(status);

@@ -6,6 +6,7 @@ import { liveFindings, membersOf } from "../model/members.js";
 import { seenByName } from "../model/observations.js";
 import { findingsOf, reportFindings } from "../model/summary.js";
 import { number, percent } from "../model/text.js";
+import { currentIncident, isInterrupted } from "../model/timeline.js";
 import { demoBar } from "./demo.js";
 import { h } from "./dom.js";
 import { hangCard, incidentCard } from "./incident.js";
@@ -30,9 +31,11 @@ export function groupView(facts, { key, incident: wanted }, group, controls) {
   const { now, source } = facts;
   const status = group.status ?? {};
   const pods = facts.notices.some(({ code }) => code === "PodsForbidden") ? undefined : facts.pods.get(key);
-  const members = membersOf(status, pods, seenByName(key, facts.views.get(key) ?? []), now);
+
   const incident = status.incidents?.find(({ id }) => id === wanted) ?? status.incidents?.[0];
   const isReport = source?.kind === "report";
+  const marked = isReport && !isInterrupted(status) ? incident : currentIncident(status, now);
+  const members = membersOf(status, pods, seenByName(key, facts.views.get(key) ?? []), marked);
   const findings = isReport ? reportFindings(status, now, incident) : findingsOf(status, now, liveFindings(members));
   const columns = [
     membersCard(facts, members, bundlesOf(status, members), controls),

@@ -2,7 +2,7 @@
 
 import { failureOf } from "../model/failure.js";
 import { hungMembers } from "../model/summary.js";
-import { duration, nameList, number, timestamp } from "../model/text.js";
+import { duration, nameList, number, shorten, timestamp } from "../model/text.js";
 import { offsetOf, repeatedSteps, spanOf, waterfall } from "../model/timeline.js";
 import { h } from "./dom.js";
 import { card, output, row, table } from "./parts.js";
@@ -119,7 +119,13 @@ function saveButton(facts, group, incident) {
 export function hangCard(facts, key, { hang, fuse }) {
   if (!hang || fuse !== "Intact") return undefined;
   const ranks = (hang.processes ?? []).map(({ member, rank = 0, pid, location }) =>
-    row(`${member} ${rank}`, String(rank), member, String(pid ?? ""), h("code", {}, location ?? "unknown")),
+    row(
+      `${member} ${rank}`,
+      String(rank),
+      nameList([member]),
+      String(pid ?? ""),
+      h("code", {}, shorten(location ?? "unknown", 200)),
+    ),
   );
   const [errors, diagnosis] = [output(hang.errorLines), output(hang.output)];
   return card(

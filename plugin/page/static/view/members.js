@@ -18,7 +18,8 @@ import { card } from "./parts.js";
  */
 
 const NAME_LETTERS = 16;
-const MOST_TILES = 64;
+const ROWS_PER_BOX = 3;
+const MOST_TILES = 32;
 const MOST_NOTABLE_TILES = 7;
 const FEWEST_CELLS_PER_BOX = 4;
 
@@ -49,6 +50,7 @@ export function membersCard(facts, members, bundles, controls) {
         role: "group",
         "aria-label": "Use the arrow keys to move between members",
         "data-heat": heat,
+        "--columns": Math.ceil(members.length / (nodes || 1) / ROWS_PER_BOX),
         onkeydown: moveFocus,
       },
       boxes(members, heat, unplaced, controls),
@@ -87,8 +89,7 @@ function boxes(members, heat, unplaced, controls) {
       ),
     ];
   }
-  // Two nodes or fewer have room for wider boxes.
-  const rows = nodes.length > 2 ? 3 : 2;
+
   return nodes.map(([node, onNode]) =>
     h(
       "div.node",
@@ -97,7 +98,6 @@ function boxes(members, heat, unplaced, controls) {
         "data-node": node,
         role: "group",
         "aria-label": node || unplaced,
-        "--columns": Math.ceil(onNode.length / rows),
       },
       h("span.node-name.clip", { title: node }, shorten(node || unplaced, heat ? NAME_LETTERS : 24)),
       h("div.tiles", {}, onNode.map(draw)),
@@ -126,7 +126,7 @@ function tile({ name, state, label, how, note, live }, attributes) {
     "button.tile",
     attributes,
     h("strong.clip", {}, shorten(name, NAME_LETTERS)),
-    h("span.state", {}, icon(how, state), h("span.clip", {}, label)),
+    h("span.state", {}, icon(how, how ? "failed" : state), h("span.clip", {}, label)),
     note
       ? h("small.state", {}, state === "back" && icon("back"), note)
       : phi !== undefined && h("small.state", { "aria-hidden": true }, h("span.meter"), `phi ${phi.toFixed(1)}`),

@@ -37,7 +37,7 @@ export function pageView(facts, address, controls) {
       topBar(facts, key),
       h(
         "main",
-        { key },
+        { key, "data-stale": isStale(facts) },
         h("div.notices", { role: "status" }, notices.slice(body ? 0 : 1).map(banner)),
         body || emptyView(notices[0]),
       ),
