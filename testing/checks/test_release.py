@@ -19,13 +19,14 @@ from release_support import DEADLINE_SECONDS, free_port, objects_in, run, wait_u
 
 CRD = "customresourcedefinition/failuregroups.fusebox.dev"
 TIMEOUT = f"--timeout={DEADLINE_SECONDS - 60}s"
+DOWNLOADS = "https://downloads.example/fusebox/"
 ARCHITECTURE = {"x86_64": "amd64", "aarch64": "arm64"}[os.uname().machine]
 
 
 @pytest.fixture(scope="session")
 def release(root, image_archives, helm, tmp_path_factory):
     folder = tmp_path_factory.mktemp("release") / "My Downloads"
-    run(root / "fusebox", "release", "--output", folder.name, cwd=folder.parent)
+    run(root / "fusebox", "release", "--output", folder.name, "--download-url", DOWNLOADS, cwd=folder.parent)
     return folder
 
 
@@ -105,6 +106,22 @@ def test_fusebox_run_is_built_for_the_architecture_in_its_name(release, architec
 def test_fusebox_run_and_plugin_print_the_version(release, version):
     assert run(release / f"fusebox-run-linux-{ARCHITECTURE}", "--version").stdout.split()[-1] == version
     assert run(release / "kubectl-fusebox", "version", cwd=release).stdout.split()[-1] == version
+
+
+def test_krew_manifest_names_an_archive_with_the_plugin_and_all_its_licences(release, root, version, tmp_path):
+    (platform,) = yaml.safe_load((release / "krew-fusebox.yaml").read_text())["spec"]["platforms"]
+    name = f"kubectl-fusebox-{version}-linux-{ARCHITECTURE}.tar.gz"
+    assert platform["selector"]["matchLabels"] == {"os": "linux", "arch": ARCHITECTURE}
+    assert platform["uri"] == DOWNLOADS + name
+    assert platform["sha256"] == run("sha256sum", release / name).stdout.split()[0]
+    run("tar", "-xzf", release / name, "-C", tmp_path)
+    assert run(tmp_path / platform["bin"], "version").stdout.split()[-1] == version
+    assert (tmp_path / "LICENSE").read_bytes() == (root / "LICENSE").read_bytes()
+    parts = run(root / "tools/go", "version", "-m", tmp_path / platform["bin"]).stdout.splitlines()
+    modules = [" ".join(line.split()[1:3]) for line in parts if line.startswith("\tdep")]
+    notices = (tmp_path / "THIRD-PARTY-NOTICES.txt").read_text()
+    assert modules
+    assert [module for module in modules if module not in notices] == []
 
 
 def two_free_ports():

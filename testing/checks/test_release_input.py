@@ -7,7 +7,7 @@ import subprocess
 import pytest
 from release_support import DEADLINE_SECONDS, run
 
-PRODUCT = ["proto", "core", "identity", "api", "agent", "operator", "client", "run", "helm/fusebox", "deploy"]
+PRODUCT = ["proto", "core", "identity", "api", "agent", "operator", "client", "run", "plugin", "helm/fusebox", "deploy"]
 BUILD_TOOLS = ["tools/image", "tools/release", "tools/generate", "tools/go", "tools/helm", "tools/version"]
 BUILD_TOOLS += ["tools/launch/build-agent", "tools/launch/build-images"]
 
@@ -42,6 +42,7 @@ def refusal(root, tmp_path):
         (["--registry", "localhost:99999/team"], "is not HOST[:PORT]/PATH"),
         (["--registry", "team/ml"], "would be read as an account on Docker Hub"),
         (["--plain-http"], "--plain-http needs --registry"),
+        (["--download-url", "downloads"], "must be a folder's address"),
         (["--output", ""], "--output needs a folder"),
     ],
 )

@@ -2,6 +2,7 @@
 """./fusebox release: builds everything that a user installs into one folder, and pushes it to a registry if asked."""
 
 import argparse
+import re
 import shlex
 import signal
 import sys
@@ -11,6 +12,7 @@ from typing import NoReturn
 
 import release_files
 import release_folder
+import release_plugin
 from release_registry import Registry
 from release_steps import ROOT, ReleaseError, need_packages, output_of, step
 
@@ -25,8 +27,8 @@ class Parser(argparse.ArgumentParser):
         self.exit(2, f"{self.prog}: {message}; see --help\n")
 
 
-def parse_options(version: str) -> tuple[Path, Registry | None, bool]:
-    """Returns the folder, the registry, and whether to build for two architectures. Bad input ends the program."""
+def parse_options(version: str) -> tuple[Path, Registry | None, bool, str | None]:
+    """Returns the folder, the registry, --multi-arch and --download-url. Bad input ends the program."""
     parser = Parser(prog="./fusebox release", description=HELP, allow_abbrev=False)
     parser.add_argument(
         "--output",
@@ -35,7 +37,13 @@ def parse_options(version: str) -> tuple[Path, Registry | None, bool]:
         help=f"a folder that is new, empty, or holds an earlier release (target/release/{version})",
     )
     parser.add_argument(
-        "--multi-arch", action="store_true", help="also builds images for both amd64 and arm64, and pushes those"
+        "--multi-arch",
+        action="store_true",
+        help="also builds images for both amd64 and arm64, and pushes those; "
+        "builds the kubectl plugin for Linux, macOS and Windows",
+    )
+    parser.add_argument(
+        "--download-url", metavar="URL", help="where you will serve the folder; krew downloads the plugin from there"
     )
     parser.add_argument(
         "--registry",
@@ -50,18 +58,20 @@ def parse_options(version: str) -> tuple[Path, Registry | None, bool]:
         parser.error("--plain-http needs --registry")
     if not options.output:
         parser.error("--output needs a folder")
+    if options.download_url is not None and not re.fullmatch(r"https?://[^\s?#]+", options.download_url):
+        parser.error("--download-url must be a folder's address, such as https://downloads.example/fusebox")
     try:
         registry = None if options.registry is None else Registry.parse(options.registry, options.plain_http)
         folder = Path(options.output).resolve()
         release_folder.check_usable(folder)
     except (ReleaseError, OSError) as error:
         parser.error(str(error))
-    return folder, registry, options.multi_arch
+    return folder, registry, options.multi_arch, options.download_url
 
 
 def main() -> None:
     version = output_of(ROOT / "tools/version")
-    folder, registry, multi_arch = parse_options(version)
+    folder, registry, multi_arch, download_url = parse_options(version)
     if registry:
         registry.check_reachable()
     need_packages("maven", "python3-venv", *(["skopeo"] if registry else []))
@@ -72,6 +82,7 @@ def main() -> None:
     # The files are collected elsewhere first, so that a failed build leaves an earlier release as it was.
     with tempfile.TemporaryDirectory(prefix="release-", dir=ROOT / "target") as staging:
         release_files.collect(Path(staging), version, registry, multi_arch)
+        release_plugin.collect(Path(staging), version, multi_arch, download_url)
         release_folder.replace_contents(folder, Path(staging))
     step(f"Fusebox {version} is in {folder}")
 

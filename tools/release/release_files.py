@@ -6,11 +6,10 @@ import tarfile
 import tempfile
 from pathlib import Path
 
-from release_notices import third_party_notices
+from release_notices import NOTICES, third_party_notices
 from release_registry import Registry
-from release_steps import IMAGES, ROOT, output_of, step
+from release_steps import IMAGES, ROOT, output_of, step, without_owner
 
-NOTICES = "THIRD-PARTY-NOTICES.txt"
 # The name of each manifest in the checkout, and in the release.
 MANIFESTS = {
     "deploy/fusebox.yaml": "fusebox.yaml",
@@ -69,11 +68,6 @@ def write_manifests(folder: Path, registry: Registry | None) -> None:
 
 
 def pack_agent(folder: Path, version: str) -> None:
-    def without_owner(entry: tarfile.TarInfo) -> tarfile.TarInfo:
-        entry.uid = entry.gid = 0
-        entry.uname = entry.gname = ""
-        return entry
-
     # The archive keeps the jars' times, by which the JVM checks its class archive.
     name = f"fusebox-agent-{version}"
     with tarfile.open(folder / f"{name}.tar.gz", "w:gz", compresslevel=6) as archive:

@@ -3,6 +3,7 @@
 import os
 import subprocess
 import sys
+import tarfile
 import time
 from pathlib import Path
 
@@ -33,3 +34,9 @@ def need_packages(*packages: str) -> None:
     """Names missing Debian packages, or installs them with --install, as all commands of ./fusebox do."""
     script = '. tools/launch/progress.sh && . tools/launch/packages.sh && need "$@"'
     output_of("sh", "-c", script, "sh", *packages, command_name="./fusebox release")
+
+
+def without_owner(entry: tarfile.TarInfo) -> tarfile.TarInfo:
+    entry.uid = entry.gid = 0
+    entry.uname = entry.gname = ""
+    return entry

@@ -1,7 +1,7 @@
 // Package inject adds the agent and fusebox-run to pod templates, by the rules of the chart's admission policy.
 //
 // The agent's container comes from the chart. The rules stand here and in the chart's injection.yaml, and
-// testing/checks/installed/test_pod_labels.py compares the results of both on a real API server.
+// test_pod_labels.py compares the results of both on a real API server.
 package inject
 
 import (
