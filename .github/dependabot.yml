@@ -1,4 +1,5 @@
-# Once a month, one pull request for each ecosystem. Kubernetes and its tools in testing/cluster are pinned by hand.
+# Once a month, one pull request for each ecosystem. Kubernetes and its tools in testing/cluster are pinned by hand,
+# and the plugin follows their versions.
 version: 2
 updates:
 - package-ecosystem: maven

@@ -1,4 +1,4 @@
-"""Pods, and every form of selector with the pods that it selects. The fake and the real kubectl get the same table."""
+"""Pods, and every form of selector with the pods that it selects. The fake and the real cluster get the same table."""
 
 PODS = {
     "gpu": {"app": "train", "example.com/tier": "gpu"},

@@ -16,6 +16,7 @@ TYPED_SOURCES = {
     "warm start": ["run/internal/warm/python"],
     "probe": ["run/internal/rankwatch/python"],
     "test runner": ["tools/test"],
+    "fake API server": ["testing/checks/fake_api_server.py"],
     "release": ["tools/release"],
     "site": ["tools/site"],
     "tools": ["tools/image/join", "tools/image/parts", "tools/mutation", "tools/record-demo"],
@@ -114,8 +115,9 @@ def test_helpers_of_the_controller_tests_pass_mypy(mypy_cache):
 
 def test_go_files_are_formatted_with_gofmt():
     go_root = run(ROOT / "tools/go", "env", "GOROOT", cwd=ROOT / "run").strip()
-    assert run(f"{go_root}/bin/gofmt", "-l", "run", "testing") == ""
+    assert run(f"{go_root}/bin/gofmt", "-l", "run", "plugin", "testing") == ""
 
 
 def test_go_packages_pass_go_vet():
     run(ROOT / "tools/go", "vet", "./...", cwd=ROOT / "run")
+    run(ROOT / "tools/go", "vet", "-trimpath", "./...", cwd=ROOT / "plugin")

@@ -18,6 +18,7 @@ from release_support import images_in, objects_in, run
         ("client/python/src/fusebox/__init__.py", r'^__version__ = "(.*)"'),
         ("deploy/kubectl-fusebox", r"^version=(.*)"),
         ("run/cmd/fusebox-run/main.go", r'^var version = "(.*)"'),
+        ("plugin/cmd/kubectl-fusebox/main.go", r'^var version = "(.*)"'),
         ("CHANGELOG.md", r"^## (.*)"),
     ],
 )

@@ -35,13 +35,13 @@ def pytest(name: str, markers: str) -> Suite:
     return Suite(name, f'tools/pytest --verbose -m "({markers}) and not long" --junit-xml="$REPORTS/pytest.xml"')
 
 
-def go() -> Suite:
+def go(name: str, module: str, options: str = "") -> Suite:
     command = f"""
-        cd run
+        cd {module}
         ../tools/go run {GOTESTSUM} --format testname --junitfile "$REPORTS/go.xml" \
-            --raw-command -- ../tools/go test -json -count=1 -timeout=30m ./...
+            --raw-command -- ../tools/go test -json -count=1 -timeout=30m {options} ./...
     """
-    return Suite("fusebox-run", command)
+    return Suite(name, command)
 
 
 def junit(name: str, module: str, package: str, set_up: str = "") -> Suite:
@@ -61,12 +61,14 @@ def junit_on_cluster(name: str, module: str, package: str) -> Suite:
     return junit(name, module, package, set_up='trap "./fusebox cluster down" EXIT; ./fusebox cluster up')
 
 
-ON_LOOPBACK = [go(), pytest("clients", "agent and not (helm or images or cluster)")]
+# With -trimpath, the tests reuse the packages that the cluster's build compiled. The linters run go vet.
+PLUGIN = go("plugin", "plugin", "-trimpath -vet=off")
+ON_LOOPBACK = [go("fusebox-run", "run"), pytest("clients", "agent and not (helm or images or cluster)")]
 
 
 def run_quick(runner: Runner) -> None:
     sources = pytest("sources", "not (agent or helm or images or cluster or cluster_lifecycle)")
-    if "modules" in runner.run([modules(with_images=False)], [sources]):
+    if "modules" in runner.run([modules(with_images=False)], [sources, PLUGIN]):
         runner.run(ON_LOOPBACK)
 
 
@@ -76,7 +78,7 @@ def run_all(runner: Runner) -> None:
     # The cluster's own tests mostly wait, so they run beside the build.
     sources = pytest("sources", "not (agent or images or cluster or cluster_lifecycle)")
     embedded_cluster = pytest("embedded-cluster", "cluster_lifecycle")
-    if "modules" not in runner.run([modules(with_images=True)], [sources, embedded_cluster]):
+    if "modules" not in runner.run([modules(with_images=True)], [sources, PLUGIN, embedded_cluster]):
         print("The build failed, so the tests that need its programs and images are left out.")
         return
     # Two API servers that start at once would starve the agents of the tests on loopback.

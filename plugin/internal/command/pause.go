@@ -51,7 +51,9 @@ func newResume(s *session) *cobra.Command {
 	})
 }
 
-func patched(group *summary.Group) string { return "failuregroup.fusebox.dev/" + group.Name + " patched" }
+func patched(group *summary.Group) string {
+	return "failuregroup.fusebox.dev/" + group.Name + " patched"
+}
 
 // changeGroups makes a command change one group, or with --all each one that it can. change returns the line to print.
 func (s *session) changeGroups(cmd *cobra.Command, change func(selection, *summary.Group) (string, error)) *cobra.Command {

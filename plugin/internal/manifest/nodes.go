@@ -66,6 +66,10 @@ func updated(node *yaml.Node, have, want any) *yaml.Node {
 	} else {
 		result = *newNode(want)
 		result.Anchor, result.LineComment = node.Anchor, node.LineComment
+		// Only a value on one line can carry a comment behind it.
+		if node.LineComment != "" && result.Kind != yaml.ScalarNode {
+			result.Style = yaml.FlowStyle
+		}
 	}
 	return &result
 }
@@ -99,7 +103,11 @@ func newNode(value any) *yaml.Node {
 
 // entry returns entries of a mapping or list in block style. The comments around them stay in the text.
 func entry(kind yaml.Kind, content ...*yaml.Node) *yaml.Node {
-	for _, node := range content {
+	for i, node := range content {
+		// The encoder drops a key's comment in front of a value in flow style.
+		if i > 0 && content[i-1].LineComment != "" {
+			node.Style &^= yaml.FlowStyle
+		}
 		node.HeadComment, node.FootComment = "", ""
 	}
 	return &yaml.Node{Kind: kind, Content: content}

@@ -75,6 +75,17 @@ func (e *editor) trim(end, column int) int {
 	return end
 }
 
+// after is like trim, unless the blank lines belong to a text in the style |+ with which the node ends.
+func (e *editor) after(node *yaml.Node, end, column int) int {
+	for len(node.Content) > 0 {
+		node = node.Content[len(node.Content)-1]
+	}
+	if strings.HasSuffix(node.Value, "\n\n") {
+		return end
+	}
+	return e.trim(end, column)
+}
+
 // edit changes the lines of a node. It returns false if the caller must print the node again instead.
 func (e *editor) edit(node *yaml.Node, have, want any, end int) bool {
 	if reflect.DeepEqual(have, want) || node.Kind == yaml.AliasNode && !e.expandsAliases {
@@ -128,7 +139,7 @@ func (e *editor) editMapping(node *yaml.Node, have, want Object, end int) bool {
 		}
 	}
 	if len(added) > 0 {
-		e.insert(e.trim(end, column), column, entry(yaml.MappingNode, newNode(added).Content...))
+		e.insert(e.after(node, end, column), column, entry(yaml.MappingNode, newNode(added).Content...))
 	}
 	return true
 }
@@ -143,7 +154,7 @@ func (e *editor) editSequence(node *yaml.Node, have, want []any, end int) {
 		starts = append(starts, line)
 	}
 	column := max(0, strings.Index(e.lines[starts[0]], "-"))
-	starts = append(starts, e.trim(end, column))
+	starts = append(starts, e.after(node, end, column))
 	paired, rest := align(have, want)
 	for i, item := range node.Content[:paired] {
 		if !e.edit(item, have[i], want[i], starts[i+1]) {

@@ -1,4 +1,4 @@
-"""The plugin with the real kubectl, as an account that has the role edit in the namespace ml and no other right."""
+"""Program and script on a real cluster, as an account that has the role edit in the namespace ml and no other right."""
 
 import json
 
@@ -89,7 +89,7 @@ def create_objects(kube):
 
 
 @pytest.fixture(scope="class")
-def tenant(kube, tmp_path_factory):
+def account(kube, tmp_path_factory):
     # Without a replica of the operator, the status stays as the test writes it.
     kube.install("--set=replicas=0")
     kube.kubectl("create", "namespace", "ml")
@@ -108,7 +108,19 @@ def tenant(kube, tmp_path_factory):
     return client
 
 
+@pytest.fixture(params=["program", "script"])
+def tenant(request, account, kubectl_fusebox):
+    folder = kubectl_fusebox.parent if request.param == "program" else account.root / "deploy"
+    client = ClusterClient(account.root, account.environment)
+    client.environment["PATH"] = f"{folder}:{client.environment['PATH']}"
+    return client
+
+
 class TestTenant:
+    def test_status_has_the_columns_of_kubectl_get(self, tenant):
+        header = tenant.kubectl("get", "fgrp").splitlines()[0]
+        assert tenant.kubectl("fusebox", "status", "-n", "ml").splitlines()[0] == header
+
     @pytest.mark.parametrize("options", [["-n", "ml"], []], ids=["with-n", "without-n"])
     def test_status_lists_the_own_groups_and_their_problems(self, tenant, options):
         _, *rows, ready, progressing, stalled = tenant.kubectl("fusebox", "status", *options).splitlines()

@@ -75,7 +75,8 @@ def test_developer_page_lists_exactly_the_options_of_the_operator():
 
 
 def test_pages_for_users_name_exactly_the_commands_of_the_plugin():
-    commands = find_all(r"^  ([a-z]+)\)", read(PLUGIN).rpartition("\ncase $command in")[2])
+    commands = find_all(r'Use: +"([a-z]+)[ "]', read("plugin/internal/command/*.go")) | {"completion"}
+    assert find_all(r"^  ([a-z]+)\)", read(PLUGIN).rpartition("\ncase $command in")[2]) < commands
     text = read(*USER_PAGES)
     printed = "\n".join([*code_spans(text), *code_lines(text)])
     assert find_all(r"^(?:\$ )?kubectl fusebox ([a-z]+)", printed) == commands

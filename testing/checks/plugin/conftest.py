@@ -1,48 +1,24 @@
-"""The fixture `fake`: the plugin in front of a fake kubectl."""
+"""The plugin in front of a fake API server. A case with `fake` runs twice: with the program, and with the script."""
 
-import json
 import os
-import shlex
+import shutil
 import subprocess
-import sys
-from pathlib import Path
 
 import pytest
+from embedded import binaries
+from fake_api_server import FakeApiServer
 
 
-class FakeCluster:
+class FakeCluster(FakeApiServer):
     """Has the groups a/first, a/second and b/third, and a ready operator. Tests change `state` before they run."""
 
     def __init__(self, plugin, folder):
-        self.plugin, self.folder = plugin, folder
-        self.state = {
-            "reachable": True,
-            "minor": "36",
-            "has_crd": True,
-            "current_namespace": "default",
-            # The only namespace in which the account has rights. None stands for an administrator.
-            "own_namespace": None,
-            # Resources that the account may not read anywhere.
-            "forbidden": [],
-            # The agents' metrics, by NAMESPACE/POD.
-            "metrics": {},
-            "failuregroups": [],
-            "deployments": [],
-            "pods": [],
-            "events": [],
-        }
+        super().__init__(folder)
+        self.plugin = plugin
         for name in ("a/first", "a/second", "b/third"):
-            self.add("failuregroups", name)["spec"] = {"selector": {}, "remediation": {"pauseRequests": []}}
-        self.add("deployments", "fusebox-system/operator", {"app.kubernetes.io/name": "fusebox-operator"})
-        self.state["deployments"][0]["status"] = {"readyReplicas": 2}
-        fake = shlex.join([sys.executable, "-IS", str(Path(__file__).with_name("fake_kubectl.py"))])
-        (folder / "kubectl").write_text(f'#!/bin/sh\nexec {fake} "$@"\n')
-        (folder / "kubectl").chmod(0o755)
-
-    def add(self, resource, full_name, labels=None):
-        namespace, name = full_name.split("/")
-        self.state[resource].append({"metadata": {"namespace": namespace, "name": name, "labels": labels or {}}})
-        return self.state[resource][-1]
+            self.add("failuregroups", name, spec={"selector": {}, "remediation": {"pauseRequests": []}})
+        labels = {"app.kubernetes.io/name": "fusebox-operator"}
+        self.add("deployments", "fusebox-system/operator", labels, status={"readyReplicas": 2})
 
     def groups(self):
         return {"{namespace}/{name}".format(**group["metadata"]): group for group in self.state["failuregroups"]}
@@ -50,19 +26,16 @@ class FakeCluster:
     def pauses(self):
         return {name: group["spec"]["remediation"]["pauseRequests"] for name, group in self.groups().items()}
 
-    def run(self, *words):
-        file = self.folder / "cluster.json"
-        file.write_text(json.dumps(self.state), encoding="utf-8")
-        environment = os.environ | {"FAKE_CLUSTER": str(file), "PATH": f"{self.folder}:{os.environ['PATH']}"}
-        done = subprocess.run(
-            [self.plugin, *words], env=environment, capture_output=True, encoding="utf-8", timeout=120
-        )
-        self.state = json.loads(file.read_text(encoding="utf-8"))
+    def run(self, *words, stdin=""):
+        command, environment = [self.plugin, *words], self.environment()
+        done = subprocess.run(command, env=environment, input=stdin.encode(), capture_output=True, timeout=120)
+        # Text mode would hide a carriage return.
+        done.stdout, done.stderr = done.stdout.decode(), done.stderr.decode()
         return done
 
-    def output(self, *words):
+    def output(self, *words, stdin=""):
         """The standard output of a command that must succeed."""
-        done = self.run(*words)
+        done = self.run(*words, stdin=stdin)
         assert done.returncode == 0, done.stderr
         return done.stdout
 
@@ -72,5 +45,26 @@ class FakeCluster:
 
 
 @pytest.fixture
-def fake(root, tmp_path):
-    return FakeCluster(root / "deploy/kubectl-fusebox", tmp_path)
+def kubectl(root, helm, monkeypatch):
+    """Puts kubectl on the PATH. Like helm, it comes with the embedded cluster where the machine has none."""
+    monkeypatch.setenv("PATH", f"{os.environ['PATH']}:{binaries.cached().program('kubectl').parent}")
+    if not shutil.which("kubectl"):
+        subprocess.run([root / "fusebox", "cluster", "build"], check=True, timeout=3600)
+
+
+@pytest.fixture
+def program(kubectl_fusebox, tmp_path):
+    """For what the script does not have."""
+    with FakeCluster(kubectl_fusebox, tmp_path) as cluster:
+        yield cluster
+
+
+@pytest.fixture
+def script(root, kubectl, tmp_path):
+    with FakeCluster(root / "deploy/kubectl-fusebox", tmp_path) as cluster:
+        yield cluster
+
+
+@pytest.fixture(params=["program", pytest.param("script", marks=pytest.mark.helm)])
+def fake(request):
+    return request.getfixturevalue(request.param)

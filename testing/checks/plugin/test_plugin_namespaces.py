@@ -14,17 +14,17 @@ def tenant(fake):
 
 
 def test_status_lists_all_namespaces_without_n(fake):
-    assert fake.output("status").split() == ["a/first", "a/second", "b/third"]
+    assert [row.split()[:2] for row in fake.rows("status")] == [["a", "first"], ["a", "second"], ["b", "third"]]
 
 
 @pytest.mark.parametrize("option", ["-n b", "-nb", "-n=b", "--namespace b", "--namespace=b"])
 @pytest.mark.parametrize("line", ["status {}", "{} status"], ids=["after", "before"])
 def test_status_lists_only_the_namespace_given_in_any_form_and_position(fake, line, option):
-    assert fake.output(*line.format(option).split()).split() == ["b/third"]
+    assert [row.split()[0] for row in fake.rows(*line.format(option).split())] == ["third"]
 
 
 def test_status_lists_only_the_named_group(fake):
-    assert fake.output("status", "a/second").split() == ["a/second"]
+    assert [row.split()[0] for row in fake.rows("status", "a/second")] == ["second"]
 
 
 @pytest.mark.parametrize("group", ["third -n b", "-n b third", "b/third", "b/third -n b"])
@@ -105,3 +105,11 @@ def test_check_fails_when_the_groups_of_the_given_namespace_are_forbidden(tenant
     done = tenant.run("check", "-n", "a")
     assert done.returncode == 1
     assert "denied   access to the FailureGroups of namespace a" in done.stdout
+
+
+@pytest.mark.parametrize(
+    "line", ["frobnicate", "status --frobnicate", "status -n", "status -o xml", "why", "why a b", "pause a --all"]
+)
+def test_wrong_command_line_gets_one_line_and_makes_no_request(fake, line):
+    done = fake.run(*line.split())
+    assert (done.returncode, done.stdout, len(done.stderr.splitlines()), fake.requests) == (2, "", 1, [])

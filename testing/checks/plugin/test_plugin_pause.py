@@ -48,11 +48,18 @@ def test_pause_and_resume_use_a_field_manager_that_flux_does_not_revert(fake, li
     assert fake.groups()["a/first"]["manager"] == "fusebox-pause"
 
 
-def test_pause_all_fails_with_the_error_of_kubectl_when_the_cluster_does_not_answer(fake):
-    fake.state["reachable"] = False
+def test_pause_all_fails_with_the_reason_when_the_cluster_does_not_answer(fake):
+    fake.stop()
     done = fake.run("pause", "--all")
-    assert (done.returncode, done.stderr) == (1, "The connection to the server was refused\n")
+    assert (done.returncode, done.stdout) == (1, "")
+    assert "refused" in done.stderr.splitlines()[-1]
 
 
 def test_pause_all_says_so_when_the_namespace_has_no_group(fake):
     assert "no FailureGroup in namespace c" in fake.output("pause", "--all", "-n", "c")
+
+
+@pytest.mark.parametrize(("which", "annotations"), [("--all", {"unpaused"}), ("a/first", {"unpaused", "resume"})])
+def test_resume_lets_a_stalled_group_continue_only_when_it_is_named(fake, which, annotations):
+    fake.output("resume", which)
+    assert set(fake.groups()["a/first"]["metadata"]["annotations"]) == {f"fusebox.dev/{each}" for each in annotations}

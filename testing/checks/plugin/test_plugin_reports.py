@@ -21,8 +21,9 @@ def test_cost_says_so_when_the_namespace_has_no_group(fake):
 
 
 def test_why_removes_control_characters_from_the_status(fake):
-    fake.groups()["a/first"]["incident"] = "epoch 3: \33]0;title\7\33[2Jmüde, 木\r\x7f\x9b1m\tend"
-    assert fake.output("why", "first", "-n", "a").splitlines()[0] == "epoch 3: ]0;title[2Jmüde, 木1m\tend"
+    text = "epoch 3: \33]0;title\7\33[2Jmüde, 木\r\x7f\x9b1m\tend"
+    fake.groups()["a/first"]["status"] = {"incidents": [{"firstError": {"pod": "p", "errorLines": text}}]}
+    assert fake.output("why", "first", "-n", "a").splitlines()[2] == "epoch 3: ]0;title[2Jmüde, 木1m\tend"
 
 
 @pytest.mark.parametrize("form", [*SELECTORS, "empty"])
@@ -83,13 +84,14 @@ def test_check_fails_when_no_replica_of_the_operator_is_ready(fake):
     assert "missing  an operator that is ready" in done.stdout
 
 
-def test_check_fails_with_the_error_of_kubectl_when_the_cluster_does_not_answer(fake):
-    fake.state["reachable"] = False
+def test_check_fails_with_the_reason_when_the_cluster_does_not_answer(fake):
+    fake.stop()
     done = fake.run("check")
-    assert (done.returncode, done.stdout, done.stderr) == (1, "", "The connection to the server was refused\n")
+    assert (done.returncode, done.stdout) == (1, "")
+    assert "refused" in done.stderr.splitlines()[-1]
 
 
 @pytest.mark.parametrize("word", ["version", "--version"])
 def test_version_prints_the_version_of_the_project_without_a_cluster(fake, version, word):
-    fake.state["reachable"] = False
+    fake.stop()
     assert fake.output(word) == f"kubectl-fusebox {version}\n"

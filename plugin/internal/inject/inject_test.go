@@ -1,0 +1,103 @@
+package inject
+
+import (
+	"fmt"
+	"reflect"
+	"strings"
+	"testing"
+
+	"fusebox.dev/plugin/internal/manifest"
+)
+
+const podSpec = "spec: {containers: [{name: app, command: [work]}]}"
+
+// workload returns an object of the kind "API-VERSION KIND". POD in its spec stands for a pod's spec.
+func workload(t *testing.T, kind, spec string) object {
+	t.Helper()
+	version, name, _ := strings.Cut(kind, " ")
+	spec = strings.ReplaceAll(spec, "POD", podSpec)
+	documents, err := manifest.Parse(fmt.Appendf(nil, "{apiVersion: %s, kind: %s, spec: {%s}}", version, name, spec))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return documents[0].Object
+}
+
+func injectWith(t *testing.T, target object, group, run string) string {
+	t.Helper()
+	settings, err := Defaults()
+	if err != nil {
+		t.Fatal(err)
+	}
+	unknown := func(string) (object, error) { return nil, nil }
+	lines, err := (&Injector{Settings: settings, Group: group, Run: run, FindNamespace: unknown}).Inject(target)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return strings.Join(lines, "\n")
+}
+
+func TestTemplateIsTreatedLikeThePodThatItsControllerMakes(t *testing.T) {
+	for _, c := range []struct {
+		kind, spec            string
+		agents, wrapped, jobs int
+	}{
+		{"apps/v1 Deployment", "template: {POD}", 1, 1, 0},
+		{"apps/v1 DaemonSet", "template: {POD}", 1, 1, 0},
+		{"apps/v1 ReplicaSet", "template: {POD}", 1, 1, 0},
+		{"v1 ReplicationController", "template: {POD}", 1, 1, 0},
+		{"batch/v1 CronJob", "jobTemplate: {spec: {template: {POD}}}", 1, 1, 1},
+		{"leaderworkerset.x-k8s.io/v1 LeaderWorkerSet", "leaderWorkerTemplate: {leaderTemplate: {POD}, workerTemplate: {POD}}", 2, 2, 0},
+		{"kubeflow.org/v1 PyTorchJob", "pytorchReplicaSpecs: {Master: {template: {POD}}, Worker: {restartPolicy: Always, template: {POD}}}", 2, 2, 1},
+		{"jobset.x-k8s.io/v1alpha2 JobSet", "replicatedJobs: [{name: model-initializer, template: {spec: {template: {POD}}}}, " +
+			"{name: node, template: {spec: {template: {POD}}}}]", 2, 1, 1},
+		{"kubeflow.org/v2beta1 MPIJob", "mpiReplicaSpecs: {Launcher: {template: {POD}}}", 1, 0, 0},
+		{"ray.io/v1 RayCluster", "headGroupSpec: {template: {POD}}, workerGroupSpecs: [{template: {POD}}]", 2, 0, 0},
+		{"batch.volcano.sh/v1alpha1 Job", "tasks: [{name: a, template: {POD}}]", 1, 1, 0},
+		{"example.com/v1 Own", "template: {metadata: {labels: {fusebox.dev/inject: 'true'}}, POD}", 1, 1, 0},
+	} {
+		target := workload(t, c.kind, c.spec)
+		injectWith(t, target, "", "plain")
+		count := func(word string) int { return strings.Count(fmt.Sprint(target), word) }
+		got, want := [3]int{count(agentName), count(runProgram), count("--wait-for-all")}, [3]int{c.agents, c.wrapped, c.jobs}
+		if got != want {
+			t.Errorf("%s: got %v agents, wrapped commands and jobs; want %v", c.kind, got, want)
+		}
+	}
+}
+
+func TestWorkloadThatMustNotChangeIsLeftAloneWithTheReason(t *testing.T) {
+	for _, c := range []struct{ kind, spec, reason string }{
+		{"batch/v1 Job", "template: {metadata: {labels: {fusebox.dev/inject: 'false'}}, POD}", "inject=false"},
+		{"apps/v1 Deployment", "template: {POD}", "makes no group for this kind"},
+		{"example.com/v1 Policy", "pattern: {template: {POD}}", "this kind is not known"},
+		{"trainer.kubeflow.org/v1alpha1 TrainJob", "trainer: {command: [work]}", "move the command to the runtime"},
+	} {
+		target := workload(t, c.kind, c.spec)
+		outcome := injectWith(t, target, "training", "torchrun")
+		if !strings.Contains(outcome, c.reason) || !reflect.DeepEqual(target, workload(t, c.kind, c.spec)) {
+			t.Errorf("%s\n%v", outcome, target)
+		}
+	}
+}
+
+func TestLabelsAddedLaterGiveTheSameResultAsAtOnce(t *testing.T) {
+	atOnce, later := workload(t, "batch/v1 Job", "template: {POD}"), workload(t, "batch/v1 Job", "template: {POD}")
+	injectWith(t, atOnce, "serving", "plain")
+	injectWith(t, later, "", "")
+	injectWith(t, later, "serving", "")
+	injectWith(t, later, "", "plain")
+	if !reflect.DeepEqual(atOnce, later) {
+		t.Errorf("at once: %v\nlater: %v", atOnce, later)
+	}
+}
+
+func TestAgentOfAnotherVersionGetsNeitherProbeNorWrapper(t *testing.T) {
+	const spec = "template: {spec: {containers: [{name: app, command: [work]}], initContainers: [{name: fusebox-agent, image: old}]}}"
+	target := workload(t, "batch/v1 Job", spec)
+	injectWith(t, target, "serving", "plain")
+	delete(field[object](target, "spec", "template"), "metadata")
+	if !reflect.DeepEqual(target, workload(t, "batch/v1 Job", spec)) {
+		t.Error(target)
+	}
+}

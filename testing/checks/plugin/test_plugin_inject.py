@@ -1,0 +1,159 @@
+"""kubectl fusebox inject: its files, its settings and its refusals. test_pod_labels.py compares it with admission."""
+
+import json
+import subprocess
+from pathlib import Path
+
+import pytest
+import yaml
+
+SAMPLES = Path(__file__).resolve().parents[3] / "deploy/samples"
+JOB = """\
+apiVersion: batch/v1
+kind: Job
+metadata: {name: train}  # für Kim
+spec:
+  template:
+    spec:
+      containers:
+      - name: app
+        command: [work]
+"""
+OFFLINE = ["inject", "--offline", "-f"]
+LABELS = ["--group=training", "--run=torchrun"]
+
+
+def pod_specs(value):
+    if isinstance(value, dict):
+        return [value] if "containers" in value else pod_specs(list(value.values()))
+    return [spec for item in value for spec in pod_specs(item)] if isinstance(value, list) else []
+
+
+def specs_in(text):
+    return pod_specs(list(yaml.safe_load_all(text)))
+
+
+def refusal(done):
+    assert (done.returncode != 0, done.stdout, len(done.stderr.splitlines())) == (True, "", 1), done.stderr
+    return done.stderr
+
+
+@pytest.fixture
+def install(program, root, helm):
+    """Puts the ConfigMap of a release for Kubernetes 1.33 into the fake cluster, and returns it."""
+
+    def install_release(*options, name="fusebox", namespace="fusebox-system"):
+        command = [helm, "template", name, root / "helm/fusebox", "-n", namespace, "--kube-version=1.33.0", *options]
+        found = yaml.safe_load(subprocess.check_output([*command, "-s", "templates/sidecar.yaml"], timeout=120))
+        return program.add("configmaps", f"{namespace}/{name}-sidecar", found["metadata"]["labels"], data=found["data"])
+
+    return install_release
+
+
+@pytest.mark.parametrize("options", [[], LABELS], ids=["plain", "with-labels"])
+@pytest.mark.parametrize("name", sorted(str(file.relative_to(SAMPLES)) for file in SAMPLES.rglob("*.yaml")))
+def test_sample_gets_one_agent_per_template_keeps_its_lines_and_does_not_change_again(program, name, options):
+    once = program.output(*OFFLINE, SAMPLES / name, *options)
+    for spec in specs_in(once):
+        assert [each["name"] for each in spec["initContainers"]] == ["fusebox-agent"]
+    remaining = iter(once.splitlines())
+    for line in (SAMPLES / name).read_text().splitlines():
+        assert "command: [" in line or (options and "fusebox.dev/" in line) or line in remaining
+    assert program.output(*OFFLINE, "-", *options, stdin=once) == once
+    assert program.requests == []
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+def test_file_from_windows_gives_the_same_result_with_its_line_ends(program, tmp_path, encoding):
+    (tmp_path / "my job.yaml").write_text(JOB.rstrip(), encoding=encoding, newline="\r\n")
+    expected = program.output(*OFFLINE, "-", stdin=JOB).replace("\n", "\r\n")
+    assert program.output(*OFFLINE, tmp_path / "my job.yaml") == expected
+
+
+@pytest.mark.parametrize("dump", [json.dumps, yaml.safe_dump])
+def test_list_and_further_file_are_injected_like_single_objects(program, tmp_path, dump):
+    (tmp_path / "list").write_text(dump({"apiVersion": "v1", "kind": "List", "items": [yaml.safe_load(JOB)] * 2}))
+    single = specs_in(program.output(*OFFLINE, "-", stdin=JOB))
+    assert specs_in(program.output(*OFFLINE, tmp_path / "list", "-f", "-", stdin=JOB)) == single * 3
+
+
+@pytest.mark.parametrize(
+    ("text", "options", "reason"),
+    [
+        ("# nothing\n", [], "standard input: it holds no object"),
+        (JOB + "---\nkind: Job\n\tspec: 1\n", [], "not valid YAML: line 12"),
+        (JOB + "---\nreplicas: 2\n", [], "line 10 has no kind"),
+        (JOB + "---\n" + JOB.replace("[work]", "work"), [], "Job train: spec.containers.command has a value of"),
+        (JOB + "      -\n", [], "containers with names"),
+        ("\0\1", [], "not text"),
+        (JOB, ["-f", "absent.yaml"], "absent.yaml: no such file"),
+        (JOB, ["-f", "."], "is a directory"),
+        (JOB, ["job.yaml"], "as -f FILE"),
+        (JOB, ["--run=mpi"], "torchrun or plain"),
+        (JOB, ["--group=My Group"], "must name a profile"),
+        (JOB, ["--release=fusebox"], "NAMESPACE/NAME"),
+        (JOB, ["--settings", SAMPLES / "jobset.yaml"], "lacks the chart's ConfigMap"),
+    ],
+    ids=range(13),
+)
+def test_bad_input_gets_one_line_and_no_manifest(program, text, options, reason):
+    assert reason in refusal(program.run(*OFFLINE, "-", *options, stdin=text))
+
+
+def test_agent_has_the_settings_of_the_installed_chart_also_from_a_file(program, install, tmp_path):
+    values = "--set=agentImage.registry=registry.example,agent.peerPort=8000,imagePullSecrets[0].name=login"
+    (tmp_path / "settings").write_text(json.dumps(install(values, name="own", namespace="ops")))
+    output = program.output("inject", "-f", "-", stdin=JOB)
+    (spec,) = specs_in(output)
+    assert spec["imagePullSecrets"] == [{"name": "login"}]
+    assert spec["initContainers"][0]["image"].startswith("registry.example/")
+    assert {"--operator=own-operator.ops.svc:7443", "--peer-port=8000"} <= set(spec["initContainers"][0]["args"])
+    assert {method for method, _ in program.requests} == {"GET"}
+    program.stop()
+    assert program.output("inject", "-f", "-", "--settings", tmp_path / "settings", stdin=JOB) == output
+
+
+def test_image_from_the_command_line_may_be_pulled(program):
+    (spec,) = specs_in(program.output(*OFFLINE, "-", "--agent-image=registry.example/agent:1", stdin=JOB))
+    (agent,) = spec["initContainers"]
+    assert (agent["image"], agent["imagePullPolicy"]) == ("registry.example/agent:1", "IfNotPresent")
+
+
+def test_defaults_are_not_used_when_the_settings_cannot_be_read(program):
+    assert "there is no ConfigMap" in refusal(program.run("inject", "-f", "-", stdin=JOB))
+    program.state["own_namespace"] = "a"
+    assert "may not get ConfigMap" in refusal(program.run("inject", "-f", "-", stdin=JOB))
+    program.stop()
+    assert "--offline" in refusal(program.run("inject", "-f", "-", stdin=JOB))
+
+
+def test_one_of_two_releases_must_be_chosen(program, install):
+    install()
+    install(name="own", namespace="ops")
+    assert "fusebox-system/fusebox, ops/own" in refusal(program.run("inject", "-f", "-", stdin=JOB))
+    assert "own-operator.ops" in program.output("inject", "-f", "-", "--release=ops/own", stdin=JOB)
+
+
+def test_chart_without_groups_by_label_gives_the_agent_but_no_labels(program, install):
+    config_map = install()
+    config_map["data"] = {"sidecar.yaml": config_map["data"]["sidecar.yaml"]}
+    assert "fusebox-agent" in program.output("inject", "-f", "-", stdin=JOB)
+    assert "groupsByLabel" in refusal(program.run("inject", "-f", "-", *LABELS, stdin=JOB))
+
+
+def test_job_is_unchanged_in_a_namespace_that_the_operator_does_not_watch(program, install):
+    install("--set=watchNamespaces={a}")
+    assert program.output("inject", "-f", "-", "-n", "b", *LABELS, stdin=JOB) == JOB
+
+
+def test_labels_of_the_current_namespace_count(program, install):
+    install()
+    program.add("namespaces", "default", {"istio-injection": "enabled"})
+    assert "excludeInboundPorts" in program.output("inject", "-f", "-", stdin=JOB)
+
+
+@pytest.mark.parametrize(("kubernetes", "stays"), [("1.33.0", False), ("1.36.0", True)])
+def test_restart_rule_of_an_existing_agent_stays_only_where_the_cluster_has_it(program, install, kubernetes, stays):
+    install(f"--kube-version={kubernetes}")
+    (agent,) = specs_in(program.output("inject", "-f", SAMPLES / "run.yaml"))[0]["initContainers"]
+    assert ("restartPolicyRules" in agent, "--restart-in-place" in agent["args"]) == (stays, stays)

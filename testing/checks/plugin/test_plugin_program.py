@@ -1,0 +1,86 @@
+"""What only the program has: timeline, goodput, JSON, kubectl's flags and completion."""
+
+import json
+import os
+import subprocess
+
+import pytest
+
+
+def test_why_prints_the_timeline_and_an_unknown_event_by_its_name(program):
+    points = [{"event": "LastHeard", "milliseconds": 0}, {"event": "Newer", "milliseconds": 2055}]
+    incident = {"at": "now", "epoch": 3, "cause": "Left", "timeline": points, "lastStep": 12, "resumedStep": 0}
+    program.groups()["a/first"]["status"] = {"incidents": [incident]}
+    assert program.rows("why", "a/first")[:3] == [
+        "0 ms last sign of life of the failed member",
+        "2055 ms Newer",
+        "The job had reached step 12, and went on at step 0.",
+    ]
+
+
+def test_why_prints_the_status_when_events_are_forbidden(program):
+    program.state["forbidden"] = ["events"]
+    done = program.run("why", "a/first")
+    assert "whether repairs are allowed now" in done.stdout
+    assert "the events of a/first are left out" in done.stderr
+
+
+def test_cost_prints_the_goodput_of_the_groups_that_have_a_run_time(program):
+    program.groups()["a/first"]["status"] = {"timeLost": {"seconds": 25}, "runTime": {"seconds": 1000}}
+    program.groups()["a/second"]["status"] = {"timeLost": {"seconds": 500}}
+    program.groups()["b/third"]["status"] = {"runTime": {"seconds": 1500}}
+    assert [row.split()[-1] for row in program.rows("cost")] == ["97.5%", "unknown", "100.0%", "99.0%"]
+
+
+@pytest.mark.parametrize(
+    ("line", "expected"),
+    [
+        ("status -n c", {"groups": []}),
+        ("cost -A", {"total": {"interruptions": 0, "seconds": 7, "memberSeconds": 0}}),
+        ("why a/first", {"name": "first", "status": {"timeLost": {"seconds": 7}, "newer": 1}, "events": []}),
+        ("matrix a/first", {"agents": [{"pod": "silent", "error": "its agent does not answer"}]}),
+    ],
+)
+def test_json_holds_the_result(program, line, expected):
+    program.groups()["a/first"]["status"] = {"timeLost": {"seconds": 7}, "newer": 1}
+    program.add("pods", "a/silent")
+    result = json.loads(program.output(*line.split(), "-o", "json"))
+    assert {key: result[key] for key in expected} == expected
+
+
+def test_check_as_json_keeps_its_exit_code(program):
+    program.state["has_crd"] = False
+    done = program.run("check", "-ojson")
+    assert done.returncode == 1
+    assert [each["result"] for each in json.loads(done.stdout)["checks"]] == ["ok", "ok", "missing", "ok"]
+
+
+def test_flags_of_kubectl_choose_the_connection(program):
+    server = f"--server=http://127.0.0.1:{program.port}"
+    assert len(program.rows("status", f"--kubeconfig={os.devnull}", server, "--request-timeout=99s")) == 3
+    assert program.requests[-1][1].endswith("timeout=1m39s")
+
+
+@pytest.mark.parametrize(
+    ("words", "offered"),
+    [
+        (["wh"], ["why"]),
+        (["why", "a/"], ["a/first", "a/second"]),
+        (["pause", "-n", "b", ""], ["third"]),
+        (["status", "-n", ""], ["a"]),
+        (["status", "--context", ""], ["fake"]),
+        (["inject", "--run", ""], ["torchrun", "plain"]),
+    ],
+)
+def test_completion_of_kubectl_offers_the_words_of_the_plugin(program, kubectl, monkeypatch, words, offered):
+    program.add("namespaces", "a")
+    monkeypatch.setenv("PATH", str(program.plugin.parent), prepend=":")
+    program.plugin = "kubectl"
+    *lines, _ = program.output("__complete", "fusebox", *words).splitlines()
+    assert [line.split()[0] for line in lines] == offered
+
+
+def test_launcher_installs_the_plugin_into_a_relative_folder_with_a_space(root, kubectl_fusebox, tmp_path):
+    subprocess.run([root / "fusebox", "plugin", "My Tools"], cwd=tmp_path, check=True, timeout=600)
+    installed = {file.name for file in (tmp_path / "My Tools").iterdir() if os.access(file, os.X_OK)}
+    assert installed == {"kubectl-fusebox", "kubectl_complete-fusebox"}

@@ -1,0 +1,70 @@
+"""kubectl fusebox status --watch. The deadline of pytest ends a wait for a line that never comes."""
+
+import fcntl
+import json
+import os
+import struct
+import subprocess
+import termios
+from contextlib import contextmanager
+
+import pytest
+
+pytestmark = pytest.mark.timeout(300, func_only=True)
+
+
+@contextmanager
+def watching(program, *words, stdout=subprocess.PIPE):
+    command, environment = [program.plugin, "status", "--watch", *words], program.environment() | {"TERM": "xterm"}
+    with subprocess.Popen(command, env=environment, stdout=stdout, stderr=subprocess.PIPE, text=True) as process:
+        try:
+            yield process
+        finally:
+            process.terminate()
+        assert process.wait() == 0
+
+
+def next_fuses(process):
+    return {group["name"]: group.get("fuse") for group in json.loads(process.stdout.readline())["groups"]}
+
+
+def set_status(program, name, **status):
+    program.groups()[name]["status"] = status
+    program.changed("failuregroups", program.groups()[name])
+
+
+def test_watch_prints_one_line_of_json_for_each_change_in_its_namespace(program):
+    with watching(program, "-n", "a", "-o", "json") as process:
+        assert next_fuses(process) == {"first": None, "second": None}
+        set_status(program, "b/third", fuse="Burnt")
+        set_status(program, "a/second", notShown=1)
+        set_status(program, "a/first", fuse="Burnt")
+        assert next_fuses(process) == {"first": "Burnt", "second": None}
+        program.delete("failuregroups", program.groups()["a/first"])
+        assert next_fuses(process) == {"second": None}
+        program.add("failuregroups", "a/new")
+        assert list(next_fuses(process)) == ["new", "second"]
+
+
+def test_watch_says_that_the_connection_is_lost_and_catches_up_afterwards(program):
+    with watching(program, "a/first") as process:
+        assert any("first" in line for line in process.stdout)
+        program.stop()
+        assert "the list is out of date" in process.stderr.readline()
+        program.delete("failuregroups", program.groups()["a/first"])
+        program.start()
+        assert "up to date again" in process.stderr.readline()
+        assert "There is no FailureGroup first in namespace a.\n" in process.stdout
+
+
+def test_watch_redraws_a_terminal_within_its_width_and_with_only_its_own_escapes(program):
+    screen, device = os.openpty()
+    fcntl.ioctl(device, termios.TIOCSWINSZ, struct.pack("4H", 60, 100, 0, 0))
+    with open(screen, encoding="utf-8") as lines, watching(program, stdout=device):
+        os.close(device)
+        assert next(lines).startswith("\33[H\33[J")
+        message = "\33[31mword " * 256 + "end"
+        set_status(program, "a/first", conditions=[{"type": "Ready", "status": "False", "message": message}])
+        while not (line := next(lines).removeprefix("\33[H\33[J").rstrip()).endswith("end"):
+            assert "\33" not in line
+            assert len(line) <= 100
