@@ -1,0 +1,52 @@
+"""The tutorial and the workload pages show their files as they are, and their commands print what they show."""
+
+import os
+
+import pytest
+from installed.conftest import kube  # noqa: F401
+from page_blocks import PAGES, ROOT, TUTORIAL, blocks
+from varying_output import masked
+from walkthrough import Walkthrough, WrongPageError
+
+
+@pytest.mark.parametrize("page", PAGES, ids=lambda page: page.stem)
+def test_page_shows_whole_documents_of_its_files(page):
+    for block in blocks(page.read_text(encoding="utf-8")):
+        assert block.marker in ("", "file", "set-up", "clean-up", "not run", "picture")
+        if block.marker == "file":
+            before, shown, after = (ROOT / block.argument).read_text(encoding="utf-8").partition(block.text)
+            assert shown, f"{block.argument} differs from its copy in the page"
+            assert not before or before.splitlines()[-1].startswith(("#", "---"))
+            assert not after or after.startswith("---")
+
+
+@pytest.mark.parametrize(
+    ("one", "other", "equal"),
+    [
+        ("train-1-x7k4q   2/2   9s", "train-1-bb2zp 2/2 2m3s", True),
+        ("starts at step 40", "starts at step 120", True),
+        ("starts at step 40", "starts at step 0", False),
+        ("train-1-x7k4q failed first", "train-2-x7k4q failed first", False),
+        ("epoch 2", "epoch 3", False),
+    ],
+)
+def test_masks_hide_only_what_varies(one, other, equal):
+    assert (masked(one) == masked(other)) == equal
+
+
+@pytest.mark.parametrize("block", ["console\n$ echo one\ntwo", "console\n$ echo one", "sh\nfalse"])
+def test_other_output_or_a_failed_command_fails_the_page_and_cleans_up(block, tmp_path):
+    page = tmp_path / "page.md"
+    page.write_text(f"```{block}\n```\n\n<!-- clean-up -->\n\n```sh\ntouch {tmp_path}/clean\n```\n", encoding="utf-8")
+    with pytest.raises(WrongPageError):
+        Walkthrough(os.environ).follow(page)
+    assert (tmp_path / "clean").exists()
+
+
+@pytest.mark.long
+@pytest.mark.timeout(3600)
+def test_reader_installs_fusebox_by_the_tutorial_and_follows_every_page(kube, kubectl_fusebox):  # noqa: F811
+    Walkthrough(os.environ, set_up=True).follow(TUTORIAL)
+    environment = kube.environment | {"PATH": f"{kubectl_fusebox.parent}{os.pathsep}{kube.environment['PATH']}"}
+    for page in PAGES[1:]:
+        Walkthrough(environment).follow(page)
