@@ -113,6 +113,11 @@ def test_helpers_of_the_controller_tests_pass_mypy(mypy_cache):
     mypy(mypy_cache, "--ignore-missing-imports", "--allow-subclassing-any", *files)
 
 
+def test_walkthrough_and_the_tutorials_program_pass_mypy(mypy_cache):
+    files = [file for file in (ROOT / "testing/walkthrough").glob("*.py") if "test" not in file.name]
+    mypy(mypy_cache, "--ignore-missing-imports", "deploy/samples/tutorial/train.py", *files)
+
+
 def test_go_files_are_formatted_with_gofmt():
     go_root = run(ROOT / "tools/go", "env", "GOROOT", cwd=ROOT / "run").strip()
     assert run(f"{go_root}/bin/gofmt", "-l", "run", "plugin", "testing") == ""

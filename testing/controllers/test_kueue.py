@@ -11,7 +11,7 @@ from samples import PODS, one, pod_specs
 pytestmark = pytest.mark.long
 
 API = "kueue.x-k8s.io/v1beta2"
-# The program's requests plus the agent's, as in docs/guides/controllers.md.
+# The program's requests plus the agent's, as in docs/workloads/kueue.md.
 POD_REQUESTS = {"cpu": "120m", "memory": "128Mi"}
 ONE_JOB = {"cpu": f"{PODS * 120}m", "memory": f"{PODS * 128}Mi"}
 

@@ -6,9 +6,9 @@ import sys
 import time
 from pathlib import Path
 
-from tutorial_pictures import TutorialPictures
 from page_blocks import PAGES
-from walkthrough import WrongPageError, Walkthrough
+from tutorial_pictures import TutorialPictures
+from walkthrough import Walkthrough, WrongPageError
 
 
 def main() -> int:
@@ -22,7 +22,9 @@ def main() -> int:
             parser.exit(2, f"{parser.prog}: {page} is not a file; give a page such as docs/start/tutorial.md\n")
     # The path of this program's modules is not for the pages' Python.
     os.environ.pop("PYTHONPATH", None)
-    reader = Walkthrough(os.environ, record=options.record, picture=TutorialPictures().take if options.pictures else None)
+    reader = Walkthrough(
+        os.environ, record=options.record, picture=TutorialPictures().take if options.pictures else None
+    )
     failed = False
     for page in options.pages:
         began = time.monotonic()
