@@ -14,13 +14,15 @@ hooks:
 - tools/site/repository_links.py
 not_in_nav: /repository/
 
+extra_css: [site.css]
+
 theme:
   name: material
   # The site loads nothing from other hosts.
   font: false
   favicon: images/logo.svg
   logo: images/logo.svg
-  features: [content.code.copy, navigation.footer, navigation.tabs, navigation.sections, search.highlight]
+  features: [content.code.copy, navigation.footer, navigation.tabs, navigation.sections, search.highlight, toc.integrate]
   palette:
   - media: "(prefers-color-scheme: light)"
     scheme: default
