@@ -27,6 +27,7 @@ live suspicion levels, which need the right to get pods/proxy.`,
 		RunE:              func(cmd *cobra.Command, args []string) error { return s.serveDashboard(cmd, args, port) },
 	}
 	cmd.Flags().IntVar(&port, "port", 0, "the port on 127.0.0.1 (default: a free one)")
+	acceptAllNamespaces(cmd)
 	return cmd
 }
 
@@ -36,6 +37,9 @@ func (s *session) serveDashboard(cmd *cobra.Command, args []string, port int) er
 	}
 	client, scope, err := s.connect(args)
 	if err != nil {
+		return err
+	}
+	if err := checkAllNamespaces(cmd, scope); err != nil {
 		return err
 	}
 	feed, err := live.New(client.Config, s.contextName(), scope)

@@ -26,8 +26,8 @@ func (s *session) withGroups(cmd *cobra.Command, run func(selection) error) *cob
 			return err
 		}
 		askedForAll := scope.All
-		if all, _ := cmd.Flags().GetBool("all-namespaces"); all && !askedForAll {
-			return usagef("-A covers all namespaces, so it does not go with a group or -n")
+		if err := checkAllNamespaces(cmd, scope); err != nil {
+			return err
 		}
 		objects, err := client.Groups(cmd.Context(), &scope)
 		if err != nil {
@@ -47,6 +47,13 @@ func (s *session) withGroups(cmd *cobra.Command, run func(selection) error) *cob
 
 func acceptAllNamespaces(cmd *cobra.Command) {
 	cmd.Flags().BoolP("all-namespaces", "A", false, "cover all namespaces, as without a group and -n")
+}
+
+func checkAllNamespaces(cmd *cobra.Command, scope cluster.Scope) error {
+	if all, _ := cmd.Flags().GetBool("all-namespaces"); all && !scope.All {
+		return usagef("-A covers all namespaces, so it does not go with a group or -n")
+	}
+	return nil
 }
 
 func (s *session) view(scope cluster.Scope) summary.View {
