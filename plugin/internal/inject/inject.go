@@ -88,15 +88,30 @@ func (in *Injector) injectTemplate(workload object, found template) (string, err
 	if err != nil {
 		return "", err
 	}
-	// A wrapped command never runs without a group, so a Deployment beside the job must not get the labels.
-	if in.Group == "" || p.canJoin(in.Group) {
+	if reason := in.whyNoGroup(workload, p); reason == "" || has(labels, groupLabel) {
 		p.label(groupLabel, in.Group)
 		p.label(runLabel, in.Run)
-	} else if !asks {
-		return "unchanged: the profile " + in.Group + " makes no group for this kind; leave out --group to add the agent", nil
+	} else if asks {
+		p.remarks = append(p.remarks, "it gets no labels: "+reason)
+	} else {
+		return "unchanged: " + reason + "; to include it anyway, label its pod template fusebox.dev/group", nil
 	}
 	p.inject()
 	return p.outcome(), nil
+}
+
+// whyNoGroup keeps --group from the pods beside a job, because a wrapped command never runs without a group.
+func (in *Injector) whyNoGroup(workload object, p *pod) string {
+	switch {
+	case in.Group == "":
+		return ""
+	case !p.canJoin(in.Group):
+		return "the profile " + in.Group + " makes no group for this kind"
+	case isInitializer(p.role):
+		return "an initializer runs before the other pods"
+	default:
+		return obstacle(workload, p.kind)
+	}
 }
 
 // pod is a template on its way through the rules. They read the typed fields, and write to the template's value.

@@ -70,6 +70,13 @@ func TestWorkloadThatMustNotChangeIsLeftAloneWithTheReason(t *testing.T) {
 	for _, c := range []struct{ kind, spec, reason string }{
 		{"batch/v1 Job", "template: {metadata: {labels: {fusebox.dev/inject: 'false'}}, POD}", "inject=false"},
 		{"apps/v1 Deployment", "template: {POD}", "makes no group for this kind"},
+		{"batch/v1 Job", "template: {POD}", onePod},
+		{"apps/v1 StatefulSet", "template: {POD}", onePod},
+		{"kubeflow.org/v1 PyTorchJob", "pytorchReplicaSpecs: {Master: {template: {POD}}}", onePod},
+		{"leaderworkerset.x-k8s.io/v1 LeaderWorkerSet", "replicas: 2, leaderWorkerTemplate: {workerTemplate: {POD}}", onePod},
+		{"batch/v1 CronJob", "jobTemplate: {spec: {parallelism: 2, completions: 3, template: {POD}}}", notTogether},
+		{"jobset.x-k8s.io/v1alpha2 JobSet", "replicatedJobs: [{name: a, template: {spec: {template: {POD}}}}, " +
+			"{name: b, dependsOn: [{name: a}], template: {spec: {template: {POD}}}}]", notTogether},
 		{"example.com/v1 Policy", "pattern: {template: {POD}}", "this kind is not known"},
 		{"trainer.kubeflow.org/v1alpha1 TrainJob", "trainer: {command: [work]}", "move the command to the runtime"},
 	} {
@@ -82,7 +89,8 @@ func TestWorkloadThatMustNotChangeIsLeftAloneWithTheReason(t *testing.T) {
 }
 
 func TestLabelsAddedLaterGiveTheSameResultAsAtOnce(t *testing.T) {
-	atOnce, later := workload(t, "batch/v1 Job", "template: {POD}"), workload(t, "batch/v1 Job", "template: {POD}")
+	const spec = "parallelism: 2, template: {POD}"
+	atOnce, later := workload(t, "batch/v1 Job", spec), workload(t, "batch/v1 Job", spec)
 	injectWith(t, atOnce, "serving", "plain")
 	injectWith(t, later, "", "")
 	injectWith(t, later, "serving", "")
@@ -93,7 +101,8 @@ func TestLabelsAddedLaterGiveTheSameResultAsAtOnce(t *testing.T) {
 }
 
 func TestAgentOfAnotherVersionGetsNeitherProbeNorWrapper(t *testing.T) {
-	const spec = "template: {spec: {containers: [{name: app, command: [work]}], initContainers: [{name: fusebox-agent, image: old}]}}"
+	const spec = "parallelism: 2, template: {spec: {" +
+		"containers: [{name: app, command: [work]}], initContainers: [{name: fusebox-agent, image: old}]}}"
 	target := workload(t, "batch/v1 Job", spec)
 	injectWith(t, target, "serving", "plain")
 	delete(field[object](target, "spec", "template"), "metadata")

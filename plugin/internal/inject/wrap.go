@@ -100,7 +100,7 @@ func (p *pod) notWrappedReason(application *corev1.Container) string {
 		return "the launcher of an MPI job starts the ranks" + remedy
 	case p.ray || has(p.Labels, "ray.io/cluster"):
 		return "Ray restarts its own workers" + remedy
-	case role == "dataset-initializer" || role == "model-initializer":
+	case isInitializer(role):
 		return "an initializer runs before the other pods, so it cannot wait for them" + remedy
 	case (p.jobSet || has(p.Labels, "jobset.sigs.k8s.io/jobset-name")) && slices.ContainsFunc(p.allContainers(), restartsPod):
 		return "the in-place restart of JobSet has its own barrier" + remedy

@@ -75,6 +75,8 @@ def admit(root: Path, cluster: dict[str, str], kubectl_fusebox: Path) -> Iterato
     options = ["--kube-version=1.36.0", "--show-only=templates/injection.yaml", f"--set=watchNamespaces={{{watched}}}"]
     options += ["--show-only=templates/sidecar.yaml", "--namespace=default"]
     manifest = client.output("helm", "template", "pod-labels", "helm/fusebox", *options)
+    # With the chart's label, inject would count these objects as an installed release.
+    manifest = manifest.replace("app.kubernetes.io/name: fusebox-operator", "app.kubernetes.io/name: pod-labels")
     for name, labels in NAMESPACES.items():
         namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": PREFIX + name, "labels": labels}}
         manifest += f"\n---\n{json.dumps(namespace)}"

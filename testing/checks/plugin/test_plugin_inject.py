@@ -13,6 +13,7 @@ apiVersion: batch/v1
 kind: Job
 metadata: {name: train}  # für Kim
 spec:
+  parallelism: 2
   template:
     spec:
       containers:
@@ -54,13 +55,24 @@ def install(program, root, helm):
 @pytest.mark.parametrize("name", sorted(str(file.relative_to(SAMPLES)) for file in SAMPLES.rglob("*.yaml")))
 def test_sample_gets_one_agent_per_template_keeps_its_lines_and_does_not_change_again(program, name, options):
     once = program.output(*OFFLINE, SAMPLES / name, *options)
+    # This job has a single pod, which cannot be a group.
+    agents = [] if options and name == "kueue/urgent.yaml" else ["fusebox-agent"]
     for spec in specs_in(once):
-        assert [each["name"] for each in spec["initContainers"]] == ["fusebox-agent"]
+        assert [each["name"] for each in spec.get("initContainers", [])] == agents
     remaining = iter(once.splitlines())
     for line in (SAMPLES / name).read_text().splitlines():
         assert "command: [" in line or (options and "fusebox.dev/" in line) or line in remaining
     assert program.output(*OFFLINE, "-", *options, stdin=once) == once
     assert program.requests == []
+
+
+@pytest.mark.parametrize("name", ["jobset", "trainjob", "pytorchjob", "leaderworkerset"])
+def test_options_give_the_same_result_as_the_labels_of_the_sample(program, name):
+    labelled = (SAMPLES / f"{name}.yaml").read_text().replace("group: serving", "group: training")
+    plain = "".join(line for line in labelled.splitlines(keepends=True) if "fusebox.dev/" not in line)
+    by_options = program.output(*OFFLINE, "-", *LABELS, stdin=plain)
+    by_labels = program.output(*OFFLINE, "-", stdin=labelled)
+    assert list(yaml.safe_load_all(by_options)) == list(yaml.safe_load_all(by_labels))
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
@@ -81,8 +93,8 @@ def test_list_and_further_file_are_injected_like_single_objects(program, tmp_pat
     ("text", "options", "reason"),
     [
         ("# nothing\n", [], "standard input: it holds no object"),
-        (JOB + "---\nkind: Job\n\tspec: 1\n", [], "not valid YAML: line 12"),
-        (JOB + "---\nreplicas: 2\n", [], "line 10 has no kind"),
+        (JOB + "---\nkind: Job\n\tspec: 1\n", [], "not valid YAML: line 13"),
+        (JOB + "---\nreplicas: 2\n", [], "line 11 has no kind"),
         (JOB + "---\n" + JOB.replace("[work]", "work"), [], "Job train: spec.containers.command has a value of"),
         (JOB + "      -\n", [], "containers with names"),
         ("\0\1", [], "not text"),
