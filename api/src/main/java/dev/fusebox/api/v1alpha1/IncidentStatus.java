@@ -8,7 +8,6 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -64,7 +63,7 @@ public final class IncidentStatus {
 
     @Size(max = 32)
     @JsonPropertyDescription("UIDs of the pods that the cause is about. At most 32. Newest incident only.")
-    public List<@Size(max = 63) String> podUIDs = new ArrayList<>();
+    public List<@Size(max = 63) String> podUIDs;
 
     @Min(0)
     @Max(1_000)

@@ -3,9 +3,9 @@ package dev.fusebox.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.fusebox.world.cluster.SimGroup;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -84,6 +84,8 @@ class IncidentTimelineTest extends Scenario {
 
         assertThat(group.status().findValues("timeline")).hasSize(5);
         assertThat(group.status().path("incidents").toString()).hasSizeLessThan(5_000);
+        leader().lose(30);
+        assertThat(writesWithin(120)).as("writes of a new leader").isEmpty();
     }
 
     private void expectIncident(String how) {
@@ -102,8 +104,7 @@ class IncidentTimelineTest extends Scenario {
 
     private List<JsonNode> writesWithin(int seconds) {
         List<JsonNode> writes = new ArrayList<>();
-        world.operators.onStatusWrite =
-                document -> writes.add(Serialization.jsonMapper().valueToTree(document.getStatus()));
+        world.operators.onStatusWrite = document -> writes.add(new ObjectMapper().valueToTree(document.getStatus()));
         world.run(seconds);
         return writes;
     }

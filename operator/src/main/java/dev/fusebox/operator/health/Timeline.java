@@ -93,7 +93,7 @@ final class Timeline {
         return offsets.entrySet().stream()
                 .map(entry -> new Point(entry.getKey(), entry.getValue() - first))
                 .sorted(Comparator.comparingLong(Point::milliseconds)
-                        .thenComparing(point -> ORDER.indexOf(point.event())))
+                        .thenComparingInt(point -> ORDER.indexOf(point.event())))
                 .limit(MAX_POINTS)
                 .toList();
     }

@@ -29,7 +29,6 @@ final class NewerFields {
 
     private static IncidentStatus without(IncidentStatus original) {
         IncidentStatus incident = Serialization.clone(original);
-        incident.podUIDs = original.podUIDs;
         incident.how = null;
         incident.members = null;
         incident.timeline = null;

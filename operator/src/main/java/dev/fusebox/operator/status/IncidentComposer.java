@@ -124,7 +124,6 @@ final class IncidentComposer {
         incident.lastStep = burn.lastStep;
         incident.resumedStep = burn.resumedStep;
         incident.firstError = burn.firstError;
-        incident.podUIDs = null;
         incident.message = burn.message == null ? sentence(burn) : burn.message;
         return incident;
     }

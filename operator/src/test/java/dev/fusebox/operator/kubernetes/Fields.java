@@ -65,6 +65,9 @@ final class Fields {
         int last = field.lastIndexOf('/');
         if (object.at(field.substring(0, last)) instanceof ObjectNode parent) {
             parent.remove(name(field, last));
+            if (parent.isEmpty() && last > 0) {
+                remove(object, field.substring(0, last));
+            }
         }
     }
 

@@ -94,7 +94,7 @@ class MixedReplicasTest {
     private static FailureGroupStatus withHistory() {
         return Serialization.unmarshal("""
                 {"runTime": {"seconds": 1},
-                 "incidents": [{"id": "1-1", "podUIDs": null, "how": "Killed", "members": [{"name": "a"}], "lastStep": 2,
+                 "incidents": [{"id": "1-1", "how": "Killed", "members": [{"name": "a"}], "lastStep": 2,
                                 "resumedStep": 1, "timeline": [{"event": "Recorded", "milliseconds": 0}]}]}
                 """, FailureGroupStatus.class);
     }
