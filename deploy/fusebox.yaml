@@ -1598,8 +1598,8 @@ spec:
                     type: array
                   processes:
                     description: The ranks that the others wait for, from fusebox-run
-                      --watch-ranks. At most 16. Left out while the operator's replicas
-                      run different images, or if watchNamespaces lacks the operator's
+                      --watch-ranks. At most 16. Left out while an older replica of
+                      the operator may run, or if watchNamespaces lacks the operator's
                       own namespace.
                     items:
                       properties:
@@ -1687,10 +1687,36 @@ spec:
                           minimum: 0
                           type: integer
                       type: object
+                    how:
+                      description: How the members failed, as one word, such as Killed,
+                        Frozen, Silent or Hung.
+                      maxLength: 63
+                      type: string
                     id:
                       description: Epoch and number of the incident.
                       maxLength: 63
                       type: string
+                    lastStep:
+                      description: The last step that an application reported before
+                        the burn.
+                      maximum: 9007199254740991
+                      minimum: 0
+                      type: integer
+                    members:
+                      description: The pods that the cause is about. At most 8.
+                      items:
+                        properties:
+                          name:
+                            description: Name of the pod.
+                            maxLength: 253
+                            type: string
+                          node:
+                            description: Node of the pod.
+                            maxLength: 253
+                            type: string
+                        type: object
+                      maxItems: 8
+                      type: array
                     message:
                       description: The cause, the notifications and the repair, in
                         sentences.
@@ -1723,6 +1749,12 @@ spec:
                         it. Newest incident only.
                       maxLength: 63
                       type: string
+                    resumedStep:
+                      description: The first step that an application reported in
+                        a later epoch.
+                      maximum: 9007199254740991
+                      minimum: 0
+                      type: integer
                     rules:
                       description: 'Only written by version 0.1.0: the result of each
                         repair rule.'
@@ -1741,6 +1773,24 @@ spec:
                             type: string
                         type: object
                       maxItems: 32
+                      type: array
+                    timeline:
+                      description: What was observed from the failure to the first
+                        step after it, in the order of time.
+                      items:
+                        properties:
+                          event:
+                            description: What happened, as one word. Recorded is the
+                              time in at.
+                            maxLength: 63
+                            type: string
+                          milliseconds:
+                            description: Time since the first point.
+                            maximum: 9007199254740991
+                            minimum: 0
+                            type: integer
+                        type: object
+                      maxItems: 24
                       type: array
                   required:
                   - id
@@ -1895,6 +1945,27 @@ spec:
                     description: Hash of the annotation fusebox.dev/resume under which
                       these repairs count.
                     maxLength: 16
+                    type: string
+                type: object
+              runTime:
+                description: How long the job has run, interruptions included. With
+                  timeLost, it gives the goodput.
+                properties:
+                  earlierLostSeconds:
+                    description: The part of timeLost.seconds from before the run
+                      time was counted, if any.
+                    maximum: 9007199254740991
+                    minimum: 0
+                    type: integer
+                  seconds:
+                    description: The total duration of earlier runs.
+                    maximum: 9007199254740991
+                    minimum: 0
+                    type: integer
+                  since:
+                    description: When the present run had its first intact epoch;
+                      absent between runs.
+                    maxLength: 40
                     type: string
                 type: object
               step:
