@@ -30,6 +30,7 @@
     <module>testing/cluster/harness</module>
     <module>testing/e2e</module>
     <module>testing/compat</module>
+    <module>testing/demo</module>
     <module>testing/measure</module>
     <module>testing/measure/load</module>
     <module>lab/world</module>

@@ -46,6 +46,12 @@ build_sample() {
     "$agent_sources client/java testing/sample"
 }
 
+# build_web_demo: the agent, and the program of ./fusebox demo --web, which contains the operator.
+build_web_demo() {
+  build "agent, operator and demo; the first build downloads their libraries" testing/demo,agent \
+    "$agent_sources api operator testing/demo"
+}
+
 # build_load: the load generator, in testing/measure/load/target, and the operator, in operator/target/fusebox-operator.
 build_load() {
   build "the swarm and the operator" testing/measure/load,operator \

@@ -16,6 +16,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,12 +94,26 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
             List<ServerServiceDefinition> others,
             LongSupplier clock)
             throws IOException {
+        this(new InetSocketAddress(port), credentials, listener, admission, dropped, quarantined, others, clock);
+    }
+
+    /** Starts listening on one address only. */
+    public AgentGateway(
+            InetSocketAddress address,
+            ServerCredentials credentials,
+            AgentListener listener,
+            AgentAttachGate admission,
+            DropListener dropped,
+            Consumer<String> quarantined,
+            List<ServerServiceDefinition> others,
+            LongSupplier clock)
+            throws IOException {
         this.listener = listener;
         this.admission = admission;
         this.dropped = dropped;
         this.quarantined = quarantined;
         this.clock = clock;
-        this.server = NettyServerBuilder.forPort(port, credentials)
+        this.server = NettyServerBuilder.forAddress(address, credentials)
                 .executor(executor)
                 .maxInboundMessageSize(MAX_FRAME_BYTES)
                 .flowControlWindow(WINDOW_BYTES)

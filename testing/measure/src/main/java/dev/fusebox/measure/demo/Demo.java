@@ -18,7 +18,8 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = false,
         description = "Breaks a member of a group, and shows who was told, and when. The last line sums it"
                 + " up; the exit code is 0 if every survivor was told. Without options the members are"
-                + " processes of this machine. Any option means a real Kubernetes on this machine, with"
+                + " processes of this machine; --web shows them in a browser, with buttons that break one."
+                + " Any other option means a real Kubernetes on this machine, with"
                 + " Fusebox and a sample group.")
 public final class Demo implements Runnable {
     private static final String EMPTY = "";

@@ -1,0 +1,5 @@
+/** The command {@code ./fusebox demo --web}. */
+@NullMarked
+package dev.fusebox.demo;
+
+import org.jspecify.annotations.NullMarked;
