@@ -20,6 +20,7 @@ TYPED_SOURCES = {
     "release": ["tools/release"],
     "site": ["tools/site"],
     "tools": ["tools/image/join", "tools/image/parts", "tools/mutation", "tools/record-demo"],
+    "web demo": ["testing/checks/demo/demo_picture.py", "testing/checks/page/headless_browser.py"],
     "cost measurement": ["testing/measure/cost/run", "testing/measure/cost/flood", "testing/measure/cluster.py"],
     "framework measurement": ["testing/measure/frameworks/run", "testing/measure/frameworks/warm"],
     "rank measurement": ["testing/measure/ranks/run"],

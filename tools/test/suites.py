@@ -25,6 +25,7 @@ def modules(with_images: bool) -> Suite:
         find . -path '*/target/surefire-reports/TEST-*.xml' -not -path './target/*' \
             -exec cp --target-directory="$REPORTS" {{}} +
         [ -z "${{code-}}" ] || exit "$code"
+        cp -p "$REPORTS/began" testing/demo/target/built
     """
     if with_images:
         command += 'mv "$REPORTS/began" target/images-built'

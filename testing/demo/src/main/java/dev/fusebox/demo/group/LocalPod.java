@@ -51,7 +51,11 @@ final class LocalPod {
         // Each fault keeps the worker from the next all-reduce.
         worker.stuck(true);
         switch (fault) {
-            case KILL -> agent.kill();
+            case KILL -> {
+                // The relays stand for the agent's own ports, so they must not accept connections after its end.
+                network.remove(identity.uid());
+                agent.kill();
+            }
             case FREEZE -> agent.signal("STOP");
             case CUT -> network.cut(identity.uid());
             case HANG -> {}

@@ -1,0 +1,104 @@
+"""The page of ./fusebox demo --web in Chromium, with six real agents behind it."""
+
+import re
+from datetime import datetime
+
+import httpx
+import pytest
+import web_demo
+from playwright.sync_api import expect
+
+pytestmark = pytest.mark.agent
+
+FAULTS = {
+    "kill": ("trainer-1", "was killed"),
+    "freeze": ("trainer-4", "froze"),
+    "cut": ("trainer-2", "was cut off"),
+    "hang": ("trainer-3", "hangs"),
+}
+# Notes the time of the first frame whose headline has the words.
+WATCH_HEADLINE = """words => {
+    window.namedAt = new Promise(resolve => new MutationObserver(() => {
+        if (document.querySelector("#headline")?.textContent.includes(words)) {
+            requestAnimationFrame(() => resolve(Date.now()));
+        }
+    }).observe(document.body, {subtree: true, childList: true, characterData: true}));
+}"""
+
+
+@pytest.fixture(scope="module")
+def demo():
+    with web_demo.running() as started:
+        yield started
+
+
+def status_of(message):
+    return message["groups"][web_demo.GROUP]["status"]
+
+
+def named_since(epoch, status):
+    incidents = [incident for incident in status.get("incidents", []) if incident["epoch"] >= epoch]
+    failed = [member["name"] for incident in incidents for member in incident.get("members", [])]
+    return failed + status.get("hang", {}).get("pods", [])
+
+
+def seconds_from_status_to_page(demo, page, action):
+    """Presses the button. The result is an upper bound: it counts from the last status that names no member."""
+    member, words = FAULTS[action]
+    demo.await_ready()
+    page.goto(demo.url)
+    page.evaluate(WATCH_HEADLINE, f"{member} {words}")
+    messages = demo.messages()
+    before = next(messages)
+    epoch = status_of(before)["epoch"]
+    web_demo.press(page, action, member)
+    while member not in named_since(epoch, status_of(message := next(messages))):
+        before = message
+    expect(page.locator("#headline")).to_contain_text(f"{member} {words}")
+    return page.evaluate("window.namedAt") / 1000 - datetime.fromisoformat(before["now"]).timestamp()
+
+
+@pytest.mark.parametrize("action", FAULTS)
+def test_page_names_member_and_fault_and_the_group_recovers(demo, page, action, root, record_testsuite_property):
+    seconds = seconds_from_status_to_page(demo, page, action)
+    record_testsuite_property(f"demo_{action}_seconds_from_status_to_page", round(seconds, 3))
+    page.screenshot(path=root / f"target/screenshots/demo-{action}.png", full_page=True)
+
+    demo.await_ready()
+    expect(page.locator("[data-member]:is([data-state=healthy], [data-state=back])[data-phi]")).to_have_count(6)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("action", FAULTS)
+@pytest.mark.parametrize("repetition", range(3))
+def test_page_names_the_member_within_a_second_after_the_status(demo, page, action, repetition):
+    seconds = seconds_from_status_to_page(demo, page, action)
+    print(f"{action}, run {repetition + 1}: {seconds:.3f} s")
+    assert seconds < 1
+
+
+@pytest.mark.parametrize("line", ["GET ", "GET events", "POST fault?action=kill&member=trainer-0"])
+def test_request_without_the_token_or_with_another_host_is_refused(demo, line):
+    method, path = line.split(" ")
+    url = httpx.URL(demo.url)
+    assert re.fullmatch("/[0-9a-f]{32}/", url.path)
+    for base in ("/", f"/{'0' * 32}/", url.path[:-2] + "/"):
+        assert demo.request(method, base + path).status_code == 403
+    for host in (f"other.invalid:{url.port}", "127.0.0.1"):
+        assert demo.request(method, path, host=host).status_code == 403
+
+
+@pytest.mark.parametrize(
+    ("method", "path", "code"),
+    [
+        ("GET", "fault?action=kill&member=trainer-0", 405),
+        ("POST", "fault", 400),
+        ("POST", "fault?action=melt&member=trainer-0", 400),
+        ("POST", "fault?action=kill&member=trainer-6", 400),
+        ("GET", "missing.js", 404),
+        ("GET", "%2e%2e/page.go", 404),
+    ],
+)
+def test_bad_request_gets_one_line(demo, method, path, code):
+    answer = demo.request(method, path)
+    assert (answer.status_code, answer.text.count("\n")) == (code, 1)
