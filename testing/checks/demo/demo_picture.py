@@ -24,7 +24,7 @@ def main() -> None:
     parser.add_argument("file", nargs="?", type=Path, default=PICTURE, help="default: docs/images/dashboard.png")
     file = parser.parse_args().file
     with chromium() as browser, web_demo.running() as demo:
-        page = browser.new_page(viewport={"width": 1100, "height": 600}, color_scheme="light")
+        page = browser.new_page(viewport={"width": 1280, "height": 600}, color_scheme="light")
         page.goto(demo.url)
         for action, member in (("freeze", "trainer-4"), ("hang", "trainer-3")):
             work(demo, steps=60)
