@@ -62,10 +62,15 @@ def seconds_from_status_to_page(demo, page, action):
 def test_page_names_member_and_fault_and_the_group_recovers(demo, page, action, root, record_testsuite_property):
     seconds = seconds_from_status_to_page(demo, page, action)
     record_testsuite_property(f"demo_{action}_seconds_from_status_to_page", round(seconds, 3))
+    # The controls must not give the answer away to a reader of the screenshot.
+    page.locator("select#target").select_option("trainer-0")
+    page.mouse.move(0, 0)
     page.screenshot(path=root / f"target/screenshots/demo-{action}.png", full_page=True)
 
     demo.await_ready()
     expect(page.locator("[data-member]:is([data-state=healthy], [data-state=back])[data-phi]")).to_have_count(6)
+    member, words = FAULTS[action]
+    expect(page.locator("#headline")).to_contain_text(f"{member} {words.replace('hangs', 'hung')}")
 
 
 @pytest.mark.long

@@ -34,6 +34,12 @@ public final class Network {
     public synchronized void cut(String host) {
         cutOff.add(host);
         updateRelays();
+        // Data stops last: a host that is silent but still accepts connections would look frozen.
+        relays.forEach((route, relay) -> {
+            if (route.touches(cutOff)) {
+                relay.holdData();
+            }
+        });
     }
 
     public synchronized void heal(String host) {
@@ -70,7 +76,7 @@ public final class Network {
             if (lacksHost(route)) {
                 relay.close();
             } else if (route.touches(cutOff)) {
-                relay.cut();
+                relay.ignoreCallers();
             } else {
                 relay.heal();
             }

@@ -2,8 +2,11 @@ package dev.fusebox.demo.network;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.channels.ClosedSelectorException;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,35 +21,42 @@ import java.util.concurrent.CountDownLatch;
  */
 final class Relay implements AutoCloseable {
     private static final int BACKLOG = 8;
-    /** More than the kernel queues beyond the backlog, and than a pending accept takes. */
+    /** A kernel queues somewhat more connections than the backlog. */
     private static final int FILLERS = 2 * BACKLOG;
 
     private static final int CONNECT_MILLIS = 5_000;
 
-    private final ServerSocket listener = new ServerSocket(0, BACKLOG, Loopback.HOST);
+    private final ServerSocketChannel listener = ServerSocketChannel.open().bind(Loopback.address(0), BACKLOG);
+    private final Selector selector = Selector.open();
+    private final SelectionKey accepting = listener.configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT);
     private final List<SocketChannel> fillers = new ArrayList<>();
     private final int targetPort;
     private volatile CountDownLatch healed = new CountDownLatch(0);
 
     Relay(int targetPort) throws IOException {
         this.targetPort = targetPort;
-        Thread.startVirtualThread(this::accept);
+        Thread.ofPlatform().daemon().name("relay").start(this::listen);
     }
 
     int port() {
-        return listener.getLocalPort();
+        return listener.socket().getLocalPort();
     }
 
-    synchronized void cut() throws IOException {
-        if (healed.getCount() > 0) {
-            return;
-        }
-        healed = new CountDownLatch(1);
-        for (int i = 0; i < FILLERS; i++) {
+    /** Lets attempts to connect time out. */
+    synchronized void ignoreCallers() throws IOException {
+        accepting.interestOps(0);
+        while (fillers.size() < FILLERS) {
             SocketChannel filler = SocketChannel.open();
             fillers.add(filler);
             filler.configureBlocking(false);
-            filler.connect(listener.getLocalSocketAddress());
+            filler.connect(listener.getLocalAddress());
+        }
+    }
+
+    /** Holds back the data of open connections. */
+    synchronized void holdData() {
+        if (healed.getCount() == 0) {
+            healed = new CountDownLatch(1);
         }
     }
 
@@ -55,25 +65,35 @@ final class Relay implements AutoCloseable {
             filler.close();
         }
         fillers.clear();
+        accepting.interestOps(SelectionKey.OP_ACCEPT);
+        selector.wakeup();
         healed.countDown();
     }
 
     /** Refuses new connections. An open one lasts until either side ends it. */
     @Override
     public void close() throws IOException {
-        listener.close();
         heal();
+        selector.close();
+        listener.close();
     }
 
-    private void accept() {
-        while (!listener.isClosed()) {
+    private void listen() {
+        while (selector.isOpen()) {
             try {
-                Socket caller = listener.accept();
-                Uninterruptibles.awaitUninterruptibly(healed);
-                Thread.startVirtualThread(() -> forward(caller));
-            } catch (IOException ended) {
+                selector.select(ready -> {});
+                accept();
+            } catch (IOException | ClosedSelectorException ended) {
                 // The relay was closed, or the caller gave up.
             }
+        }
+    }
+
+    /** Takes nothing from a filled backlog, because a probe could get the free place. */
+    private synchronized void accept() throws IOException {
+        SocketChannel caller = fillers.isEmpty() ? listener.accept() : null;
+        if (caller != null) {
+            Thread.startVirtualThread(() -> forward(caller.socket()));
         }
     }
 

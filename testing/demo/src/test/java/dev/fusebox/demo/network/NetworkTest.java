@@ -69,6 +69,17 @@ final class NetworkTest {
         }
     }
 
+    @Test
+    void connectionIsAcceptedAgainAfterACut() throws IOException {
+        int port = portFor("a");
+        network.cut("a");
+        network.heal("a");
+        try (Socket caller = new Socket()) {
+            caller.connect(Loopback.address(port), 30_000);
+            assertThat(caller.isConnected()).isTrue();
+        }
+    }
+
     private int portFor(String caller) {
         return HostAndPort.fromString(network.address(caller, "server", server.getLocalPort()))
                 .getPort();
