@@ -1,11 +1,11 @@
 package dev.fusebox.demo.group;
 
-import com.google.common.collect.Iterables;
 import dev.fusebox.demo.network.Loopback;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -70,7 +70,8 @@ final class AgentProcess {
     }
 
     String lastLogLine() throws IOException {
-        return Iterables.getLast(Files.readAllLines(log), "it logged nothing");
+        List<String> lines = Files.readAllLines(log);
+        return lines.isEmpty() ? "it logged nothing" : lines.getLast();
     }
 
     /** Sends SIGKILL, which also ends a frozen process, and waits for the end. */
