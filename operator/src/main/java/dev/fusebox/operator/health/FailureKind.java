@@ -2,8 +2,9 @@ package dev.fusebox.operator.health;
 
 import dev.fusebox.proto.v1.CommandFailure;
 import dev.fusebox.proto.v1.LostContact;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -26,10 +27,10 @@ final class FailureKind {
     /**
      * Returns the word for the incident.
      *
-     * @param symptoms what the observers saw of an unreachable member
+     * @param symptoms what each observer saw of an unreachable member
      * @param command the report of the command that failed first
      */
-    static String of(Incident incident, Set<LostContact.Symptom> symptoms, Optional<CommandReport> command) {
+    static String of(Incident incident, Collection<LostContact.Symptom> symptoms, Optional<CommandReport> command) {
         String cause = incident.cause();
         String word = cause.split(" ", 2)[0];
         String detail = cause.substring(cause.indexOf('(') + 1);
@@ -59,15 +60,17 @@ final class FailureKind {
         return how.equals(SILENT) || how.equals(UNREACHABLE) ? CUT_OFF : how;
     }
 
-    /** An answer of the host to one observer says more than the silence that another one met. */
-    private static String ofSymptoms(Set<LostContact.Symptom> symptoms) {
-        if (symptoms.contains(LostContact.Symptom.REFUSED)) {
+    /** A lossy link may let one observer's probe through, so the majority decides. A tie goes to the host's answer. */
+    private static String ofSymptoms(Collection<LostContact.Symptom> symptoms) {
+        int refused = Collections.frequency(symptoms, LostContact.Symptom.REFUSED);
+        int unresponsive = Collections.frequency(symptoms, LostContact.Symptom.UNRESPONSIVE);
+        if (Collections.frequency(symptoms, LostContact.Symptom.SILENT) > refused + unresponsive) {
+            return SILENT;
+        }
+        if (refused > 0) {
             return KILLED;
         }
-        if (symptoms.contains(LostContact.Symptom.UNRESPONSIVE)) {
-            return "Frozen";
-        }
-        return symptoms.contains(LostContact.Symptom.SILENT) ? SILENT : UNREACHABLE;
+        return unresponsive > 0 ? "Frozen" : UNREACHABLE;
     }
 
     /** A cause that was found from the errors of other commands has the verdict, but not its reason. */

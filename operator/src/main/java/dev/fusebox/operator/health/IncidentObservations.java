@@ -3,11 +3,10 @@ package dev.fusebox.operator.health;
 import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.LostContact;
 import dev.fusebox.proto.v1.TimedStep;
-import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Gathers what agents report about one incident into its details. A report may be added again. Not thread-safe. */
@@ -16,7 +15,7 @@ final class IncidentObservations {
     /** Whether an earlier leader has dated the burn. Its points stay, so that a takeover causes no status write. */
     private final boolean restored;
 
-    private final Set<LostContact.Symptom> symptoms = EnumSet.noneOf(LostContact.Symptom.class);
+    private final Map<String, LostContact.Symptom> symptoms = new HashMap<>();
     private String cause;
     private List<String> subjects;
     private String how = "";
@@ -63,8 +62,10 @@ final class IncidentObservations {
         burns.forEach((uid, burn) -> burn.notifiedNanos().ifPresent(nanos -> {
             timeline.merge(TimelineEvent.FIRST_NOTIFIED, nanos, Math::min);
             if (isSurvivor(uid, burn)) {
-                timeline.merge(TimelineEvent.LAST_NOTIFIED, nanos, Math::max);
-                addDetection(burn.report(), nanos);
+                if (burns.size() > 1) {
+                    timeline.merge(TimelineEvent.LAST_NOTIFIED, nanos, Math::max);
+                }
+                addDetection(uid, burn.report(), nanos);
             }
             if (burn.report().hasLastStep() && (isSurvivor(uid, burn) || lastStep.isEmpty())) {
                 addLastStep(burn.report().getLastStep(), nanos);
@@ -76,7 +77,7 @@ final class IncidentObservations {
         return !subjects.contains(uid) && !burn.isByIsolationOf(uid);
     }
 
-    private void addDetection(GroupReport report, long notifiedNanos) {
+    private void addDetection(String observer, GroupReport report, long notifiedNanos) {
         if (!report.getCause().getSubjectsList().equals(subjects)) {
             return;
         }
@@ -85,7 +86,7 @@ final class IncidentObservations {
                     .ifPresent(nanos -> timeline.merge(TimelineEvent.SUSPECTED, nanos, Math::min));
         }
         if (report.hasLostContact()) {
-            symptoms.add(report.getLostContact().getSymptom());
+            symptoms.put(observer, report.getLostContact().getSymptom());
             // A delay of the report, or a stall of its agent, makes the time too late. So the earliest one counts.
             ReportedValues.before(notifiedNanos, report.getLostContact().getSilentMilliseconds())
                     .ifPresent(nanos -> timeline.merge(TimelineEvent.LAST_HEARD, nanos, Math::min));
@@ -128,7 +129,7 @@ final class IncidentObservations {
         if (!restored || !incident.cause().equals(cause)) {
             cause = incident.cause();
             members = named;
-            how = FailureKind.of(incident, symptoms, command);
+            how = FailureKind.of(incident, symptoms.values(), command);
             command.ifPresentOrElse(
                     failed -> timeline.set(TimelineEvent.COMMAND_FAILED, failed.beganNanos()),
                     () -> timeline.remove(TimelineEvent.COMMAND_FAILED));

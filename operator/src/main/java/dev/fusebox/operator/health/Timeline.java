@@ -62,6 +62,12 @@ final class Timeline {
         merge(event, atNanos, (known, given) -> given);
     }
 
+    /** Moves a known event back to the time of another one that cannot precede it. */
+    void noLaterThan(TimelineEvent event, TimelineEvent consequence) {
+        offsetMillis(consequence)
+                .ifPresent(limit -> offsets.computeIfPresent(event.word(), (word, known) -> Math.min(known, limit)));
+    }
+
     void remove(TimelineEvent event) {
         offsets.remove(event.word());
     }

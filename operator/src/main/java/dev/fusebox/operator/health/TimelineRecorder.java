@@ -125,6 +125,8 @@ final class TimelineRecorder {
         }
         timeline.watch(TimelineEvent.NEXT_EPOCH, () -> later, nowNanos);
         timeline.watch(TimelineEvent.INTACT, () -> intact, nowNanos);
+        // An agent counts a first step only in an intact epoch, of which the operator may hear later.
+        timeline.noLaterThan(TimelineEvent.INTACT, TimelineEvent.FIRST_STEP);
         timeline.watch(TimelineEvent.COMMANDS_STARTED, () -> intact && haveCommandsStarted(now), nowNanos);
     }
 

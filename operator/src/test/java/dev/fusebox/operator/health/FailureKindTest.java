@@ -2,14 +2,30 @@ package dev.fusebox.operator.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.proto.v1.LostContact;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class FailureKindTest {
+    @ParameterizedTest
+    @CsvSource({
+        "Silent, SILENT SILENT UNRESPONSIVE",
+        "Frozen, SILENT UNRESPONSIVE",
+        "Killed, REFUSED SYMPTOM_UNSPECIFIED SYMPTOM_UNSPECIFIED"
+    })
+    void majorityOfTheObserversThatSawSomethingGivesTheWord(String how, String seen) {
+        Incident incident = new Incident(1, "Unreachable a", List.of(), 1, Optional.empty(), Instant.EPOCH, false);
+        List<LostContact.Symptom> symptoms =
+                Stream.of(seen.split(" ")).map(LostContact.Symptom::valueOf).toList();
+
+        assertThat(FailureKind.of(incident, symptoms, Optional.empty())).isEqualTo(how);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             Unreachable | Unreachable a (4 of 5 votes)

@@ -58,6 +58,15 @@ class TimelineTest extends SupervisedGroupFixture {
     }
 
     @Test
+    void epochWasIntactNoLaterThanItsFirstStep() {
+        List.of(0, 1, 2).forEach(number -> report(number, frozen()));
+        reform();
+        firstStep(0, 2, 91, 40);
+
+        assertThat(points()).endsWith("Intact 12410", "FirstStep 12410");
+    }
+
+    @Test
     void timeLostIncludesTheDetection() {
         report(0, frozen());
 
@@ -70,7 +79,7 @@ class TimelineTest extends SupervisedGroupFixture {
         report(0, burnt());
 
         assertThat(details().how()).isEqualTo("Unreachable");
-        assertThat(points()).containsExactly("Suspected 0", "FirstNotified 400", "LastNotified 400", "Recorded 400");
+        assertThat(points()).containsExactly("Suspected 0", "FirstNotified 400", "Recorded 400");
 
         report(2, frozen());
         assertThat(details().how()).isEqualTo("Frozen");
@@ -85,7 +94,7 @@ class TimelineTest extends SupervisedGroupFixture {
                                 LostContact.newBuilder().setSymptomValue(99).setSilentMilliseconds(Long.MAX_VALUE))
                         .setLastStep(TimedStep.newBuilder().setNumber(1L << 53).setAgeMilliseconds(-1)));
 
-        assertThat(points()).containsExactly("FirstNotified 0", "LastNotified 0", "Recorded 0");
+        assertThat(points()).containsExactly("FirstNotified 0", "Recorded 0");
         assertThat(details().lastStep()).isEmpty();
     }
 
