@@ -8,7 +8,7 @@ _MASKS = {
     "POD-SUFFIX": r"(?<=-\d-)[b-z2-9]{5}\b",
     "GROUP-HASH": r"(?<=-)[0-9a-f]{8}\b",
     "NODE": r"\bnode\d\b",
-    "TIME": r"\b\d+(\.\d+)? ?(ms|min|s|m)( ?\d+ ?s)?\b",
+    "TIME": r"\b\d+(\.\d+)? ?(ns|ms|min|s|m)( ?\d+ ?s)?\b",
     "PROCESS": r"(?<=process )\d+",
     # Step 0 stays, because it tells a fresh start from one with a checkpoint.
     "STEP": r"(?<=at step )[1-9]\d*",
