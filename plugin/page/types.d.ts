@@ -103,7 +103,7 @@ interface Hang {
   output?: string[] | string;
 }
 
-/** An agent's answer to GET /v1/view: see docs/reference/agent.md. */
+/** An agent's answer to GET /v1/view: see docs/reference/view.md. */
 interface AgentView {
   self?: { name: string; node?: string };
   groups?: GroupView[];
