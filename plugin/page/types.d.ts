@@ -46,7 +46,7 @@ interface Pod {
 /** A FailureGroup: see docs/reference/failuregroup.md. */
 interface Group {
   metadata?: { ownerReferences?: { kind: string; name: string }[] };
-  spec?: { remediation?: { mode?: string; pauseRequests?: string[] } };
+  spec?: { detection?: { hang?: { burnAfterSeconds?: number } }; remediation?: { pauseRequests?: string[] } };
   status?: Status;
 }
 

@@ -1,6 +1,6 @@
 import { deepStrictEqual as equal } from "node:assert";
 import { test } from "node:test";
-import { describe, failureOf, failureOfSuspect } from "../static/model/failure.js";
+import { describe, failureOf, failureOfSuspect, hangOutlook } from "../static/model/failure.js";
 import { freeze, intact, time } from "./samples.js";
 
 const SENTENCE_OF_HOW = {
@@ -32,6 +32,15 @@ for (const [cause, sentence] of Object.entries(SENTENCE_OF_CAUSE)) {
     equal(failureOf({ id: "1-1", at: time(0), cause }).sentence, sentence);
   });
 }
+
+test("a hang is said to burn the fuse only if the group is set to, and is not paused", () => {
+  const detection = { hang: { burnAfterSeconds: 10 } };
+  const specs = [{}, { detection }, { detection, remediation: { pauseRequests: ["upgrade"] } }];
+  equal(
+    specs.map((spec) => hangOutlook(spec).includes("after 10 s")),
+    [false, true, false],
+  );
+});
 
 test("several members get the plural", () => {
   equal(describe("Silent", ["a", "b"]).sentence, "a and b were cut off from the network, or their hosts went down.");

@@ -54,6 +54,14 @@ test("detection ends with the first notification", () => {
   );
 });
 
+test("the time between the last step and the failure is detection only in a hang", () => {
+  const timeline = ["LastProgress", "Suspected", "Recorded"].map((event, index) => ({ event, milliseconds: index }));
+  equal(
+    ["Killed", "Hung"].map((how) => waterfall(freeze(0, { how, timeline }))[1]?.phase),
+    ["unfinished", "detection"],
+  );
+});
+
 test("repeated steps include the one at which the job resumed", () => {
   equal(
     repeatedSteps(freeze(0, { lastStep: 9, resumedStep: 9 })),

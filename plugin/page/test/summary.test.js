@@ -37,6 +37,10 @@ for (const [situation, changes, headline] of CASES) {
   });
 }
 
+test("an earlier recovery is not listed below a hang", () => {
+  equal(findingsOf(intact({ incidents: recent, hang }), NOW).length, 1);
+});
+
 test("a stall is listed below the failure that led to it", () => {
   const status = intact({ fuse: "Burnt", incidents: recent, ...having("Stalled", "True", "ReformManual") });
   equal(

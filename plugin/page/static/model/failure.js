@@ -1,6 +1,6 @@
 // Which members failed and how, in words that claim no more than the evidence shows.
 
-import { lookUp, nameList } from "./text.js";
+import { duration, lookUp, nameList } from "./text.js";
 
 /**
  * @typedef {object} Failure
@@ -88,6 +88,17 @@ export function failureOfSuspect(status, suspect) {
     .map(failureOf)
     .find((failure) => failure.names.includes(suspect.podName));
   return describe(recorded?.how ?? lookUp(HOW_OF_VERDICT, suspect.verdict) ?? "Failed", [suspect.podName]);
+}
+
+/**
+ * What Fusebox will do about a hang.
+ * @param {Group["spec"]} spec
+ */
+export function hangOutlook(spec) {
+  const seconds = spec?.detection?.hang?.burnAfterSeconds;
+  if (!seconds) return "A hang burns the fuse only if the group sets detection.hang.burnAfterSeconds.";
+  if (spec?.remediation?.pauseRequests?.length) return "The group is paused, so this hang does not burn the fuse.";
+  return `The group is set to burn the fuse after ${duration(seconds * 1000)} without progress.`;
 }
 
 /** @param {string} how @param {string[]} names @returns {Failure} */

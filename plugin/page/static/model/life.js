@@ -6,7 +6,7 @@ import { duration } from "./text.js";
 import { isInterrupted, spanOf } from "./timeline.js";
 
 /**
- * @typedef {{kind: "gap", start: number, burn: number, end: number, incident: Incident}} Gap
+ * @typedef {{kind: "gap", start: number, failure: number, burn: number, end: number, incident: Incident}} Gap
  * @typedef {Gap | {kind: "work" | "unknown" | "hang", start: number, end: number}} Segment
  */
 
@@ -33,7 +33,7 @@ export function lostMilliseconds({ timeLost }, now) {
  */
 export function lostText(status, now) {
   const lost = lostMilliseconds(status, now);
-  if (lost >= 1000) return duration(lost - (lost % 1000));
+  if (lost >= 1000) return duration(Math.round(lost / 1000) * 1000);
   return status.timeLost?.interruptions || status.timeLost?.ongoing ? "under 1 s" : "none";
 }
 
@@ -63,7 +63,14 @@ export function gapsOf(status, now) {
     const lasts = incident === status.incidents?.[0] && isInterrupted(status);
     const start = Math.max(span.start, gaps.at(-1)?.end ?? 0);
     const end = Math.max(start, span.end, lasts ? now : 0);
-    gaps.push({ kind: "gap", start, burn: Math.max(start, span.burn), end, incident });
+    gaps.push({
+      kind: "gap",
+      start,
+      failure: Math.max(start, span.failure),
+      burn: Math.max(start, span.burn),
+      end,
+      incident,
+    });
   }
   return gaps;
 }

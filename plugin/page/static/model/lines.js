@@ -45,9 +45,13 @@ function reportedLinks(status) {
 
 /** @param {Bundle} bundle */
 export function bundleText({ kind, from, to }) {
+  if (kind === "broken") {
+    // Only observers try to reach a member, so the sentence must not suggest that all others can.
+    const observers = from.length > 2 ? `${from.length} observers` : nameList(from);
+    return `${observers} cannot reach ${nameList([to])}`;
+  }
   const subject = from.length > 3 ? `${from.length} members` : nameList(from);
-  const waits = from.length > 1 ? "wait for" : "waits for";
-  return `${subject} ${kind === "waits" ? waits : "cannot reach"} ${nameList([to])}`;
+  return `${subject} ${from.length > 1 ? "wait" : "waits"} for ${nameList([to])}`;
 }
 
 /**

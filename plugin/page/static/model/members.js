@@ -100,6 +100,16 @@ export function liveFindings(members) {
   return names.length > 0 ? [{ tone: "warn", state: "Suspicion", sentence, detail }] : [];
 }
 
+/**
+ * The lowest step. The views have it live, and the status every 30 s.
+ * @param {Status} status
+ * @param {Member[]} members
+ */
+export function stepOf(status, members) {
+  const steps = members.map(({ own }) => own?.step).filter((step) => typeof step === "number");
+  return steps.length > 0 ? Math.min(...steps) : status.step;
+}
+
 /** @param {Member} member */
 export function memberSentences({ label, note, suspect, own }) {
   const repair = suspect?.action !== "None" && suspect?.action;

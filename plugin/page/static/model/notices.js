@@ -58,7 +58,7 @@ const WORDS = {
   ],
   OldOperator: [
     "Timelines, goodput and the kind of a failure are missing, as under an older operator.",
-    "They are recorded once the CustomResourceDefinition and all replicas of the operator are upgraded.",
+    "A group gets them with its next step or epoch once the CustomResourceDefinition and all replicas of the operator are upgraded. If watchNamespaces is set, it must include the operator's namespace.",
   ],
 };
 

@@ -37,7 +37,8 @@ export function findingsOf(status, now, live = []) {
   const [first = calm(status), ...others] = [...urgent, !explained && notReady(status), ...warnings(status), ...live]
     .filter((finding) => !!finding)
     .sort((a, b) => rank(a) - rank(b));
-  return [first, ...others];
+  // Below a new failure, "Recovered" would seem to be about that failure.
+  return [first, ...others.filter((finding) => finding.tone !== "past")];
 }
 
 /**

@@ -34,14 +34,17 @@ export function offsetOf(incident, event) {
 }
 
 /**
- * When the incident began, when the fuse burnt, and its last point, since 1970.
+ * When the incident began, the member failed, the fuse burnt, and its last point, since 1970. The time from the last
+ * step to the failure is lost, but there was nothing to detect yet, except in a hang.
  * @param {Incident} incident
  */
 export function spanOf(incident) {
   const recorded = offsetOf(incident, "Recorded") ?? 0;
   const start = Date.parse(incident.at) - recorded;
   const burn = start + (offsetOf(incident, "FirstNotified") ?? recorded);
-  return { start, burn, end: start + (incident.timeline?.at(-1)?.milliseconds ?? 0) };
+  const firstSign = incident.timeline?.find(({ event }) => event !== "LastProgress" || incident.how === "Hung");
+  const failure = Math.min(burn, start + (firstSign?.milliseconds ?? 0));
+  return { start, failure, burn, end: start + (incident.timeline?.at(-1)?.milliseconds ?? 0) };
 }
 
 /**
@@ -49,7 +52,12 @@ export function spanOf(incident) {
  * @param {Incident} incident
  */
 export function waterfall(incident) {
-  const { start, burn, end } = spanOf(incident);
+  const { start, failure, burn, end } = spanOf(incident);
+  /** @param {number} time */
+  const phaseUntil = (time) => {
+    if (time > burn) return "restart";
+    return time <= failure && failure > start ? "unfinished" : "detection";
+  };
   const whole = end - start || 1;
   return (incident.timeline ?? []).map(({ event, milliseconds = 0 }, index, points) => ({
     event,
@@ -57,7 +65,7 @@ export function waterfall(incident) {
     milliseconds,
     from: (points[index - 1]?.milliseconds ?? 0) / whole,
     to: milliseconds / whole,
-    phase: start + milliseconds <= burn ? "detection" : "restart",
+    phase: phaseUntil(start + milliseconds),
   }));
 }
 

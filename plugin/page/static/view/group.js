@@ -2,7 +2,7 @@
 
 import { goodput, lostText } from "../model/life.js";
 import { bundlesOf } from "../model/lines.js";
-import { liveFindings, membersOf } from "../model/members.js";
+import { liveFindings, membersOf, stepOf } from "../model/members.js";
 import { seenByName } from "../model/observations.js";
 import { findingsOf, reportFindings } from "../model/summary.js";
 import { number, percent } from "../model/text.js";
@@ -42,7 +42,7 @@ export function groupView(facts, { key, incident: wanted }, group, controls) {
     h("div.stack", {}, hangCard(facts, key, status), incidentCard(facts, key, incident, wanted)),
   ];
   return [
-    summary(facts, findings, figures(status, now)),
+    summary(facts, findings, figures({ ...status, step: stepOf(status, members) }, now)),
     demoBar(facts, members, controls),
     h(
       "div.columns",

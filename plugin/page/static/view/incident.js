@@ -1,6 +1,6 @@
 // An incident with its timeline and first error, and a hang that lasts.
 
-import { failureOf } from "../model/failure.js";
+import { failureOf, hangOutlook } from "../model/failure.js";
 import { hungMembers } from "../model/summary.js";
 import { duration, nameList, number, shorten, timestamp } from "../model/text.js";
 import { offsetOf, repeatedSteps, spanOf, waterfall } from "../model/timeline.js";
@@ -62,7 +62,7 @@ export function incidentCard(facts, key, incident, wanted) {
 
 /** @param {Incident} incident */
 function timeline(incident) {
-  const { start, burn, end } = spanOf(incident);
+  const { start, failure, burn, end } = spanOf(incident);
   return [
     h(
       "ol.timeline",
@@ -80,7 +80,8 @@ function timeline(incident) {
     h(
       "ul.legend",
       {},
-      burn > start && h("li", {}, h("span.swatch.detection"), `Detection: ${duration(burn - start)}`),
+      failure > start && h("li", {}, h("span.swatch.unfinished"), "Unfinished step"),
+      burn > failure && h("li", {}, h("span.swatch.detection"), `Detection: ${duration(burn - failure)}`),
       end > burn &&
         h(
           "li",
@@ -136,6 +137,6 @@ export function hangCard(facts, key, { hang, fuse }) {
     ranks.length > 0 && table(["Rank", "Member", "Process", "Where it is"], ranks),
     errors && [h("h3", {}, "Last lines of its standard error"), errors],
     diagnosis && [h("h3", {}, "Output of --on-hang"), diagnosis],
-    h("p.note", {}, "A hang burns the fuse only if the group sets ", h("code", {}, "hang.burnAfterSeconds"), "."),
+    h("p.note", {}, hangOutlook(facts.groups.get(key)?.spec)),
   );
 }

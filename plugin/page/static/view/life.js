@@ -14,7 +14,14 @@ import { card, when } from "./parts.js";
  * @import { Attributes } from "./dom.js"
  */
 
-const LABELS = { work: "Work", detection: "Detection", restart: "Restart", hang: "Hang", unknown: "Not recorded" };
+const LABELS = {
+  work: "Work",
+  unfinished: "Unfinished step",
+  detection: "Detection",
+  restart: "Restart",
+  hang: "Hang",
+  unknown: "Not recorded",
+};
 
 /** A gap below this share of the bar may be narrower than its minimum width in style/history.css. */
 const NARROW_SHARE = 0.01;
@@ -27,6 +34,7 @@ export function lifeCard(facts, key, status, selected) {
   const whole = Math.max(1, facts.now - start);
   const gaps = segments.filter((segment) => segment.kind === "gap");
   const kinds = segments.flatMap(({ kind }) => (kind === "gap" ? ["detection", "restart"] : kind));
+  if (gaps.some((gap) => gap.failure > gap.start)) kinds.push("unfinished");
   /**
    * The address of the newest incident has no id, so that the page follows the next one.
    * @param {Gap} gap
@@ -73,12 +81,13 @@ export function lifeCard(facts, key, status, selected) {
 }
 
 /** @param {Gap} gap @param {Attributes} attributes */
-function gapBar({ incident, start, burn, end }, attributes) {
+function gapBar({ incident, start, failure, burn, end }, attributes) {
   const title = `Incident ${incident.id}: ${failureOf(incident).sentence}`;
   return h(
     "a.gap",
     { ...attributes, "data-gap": incident.id, title, "aria-label": title },
-    h("span.detection", { "--length": burn - start }),
+    h("span.unfinished", { "--length": failure - start }),
+    h("span.detection", { "--length": burn - failure }),
     h("span.restart", { "--length": end - burn || 1 }),
   );
 }
