@@ -44,7 +44,7 @@ class Walkthrough:
                     changes += [(each.output_span, self._run(shell, each)) for each in block.commands()]
                     if block.marker == "picture" and self.picture:
                         self.picture(shell, block.argument)
-            except WrongPageError:
+            except Exception:
                 for block in (block for block in remaining if block.marker == "clean-up"):
                     for command in block.commands():
                         shell.run(command.text)
