@@ -22,3 +22,9 @@ def kube(root, cluster):
 def busybox(kube):
     """Loads the image of the pods that run this machine's own programs."""
     kube.output("./fusebox", "cluster", "load", kube.output("tools/launch/busybox-image").strip())
+
+
+@pytest.fixture
+def built_plugin(kube, kubectl_fusebox):
+    """Puts the plugin that the manual installs in front of the shell script."""
+    kube.environment["PATH"] = f"{kubectl_fusebox.parent}:{kube.environment['PATH']}"

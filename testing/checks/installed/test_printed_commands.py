@@ -10,7 +10,7 @@ import yaml
 from cluster_client import TIMEOUT, WAIT_SECONDS, failure_group, until
 from printed_page import Page, until_prints
 
-pytestmark = pytest.mark.long
+pytestmark = [pytest.mark.long, pytest.mark.usefixtures("built_plugin")]
 
 SNIPPET = "kubectl -n fusebox-system get configmap"
 DEPLOYED = "STATUS: deployed"
