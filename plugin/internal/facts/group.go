@@ -12,7 +12,7 @@ import (
 // shownFields are all that leaves the plugin. Annotations and application checks may hold secrets.
 var shownFields = []string{
 	"metadata.namespace", "metadata.name", "metadata.ownerReferences",
-	"spec.remediation.mode", "spec.remediation.pauseRequests",
+	"spec.detection.hang.burnAfterSeconds", "spec.remediation.mode", "spec.remediation.pauseRequests",
 	"status",
 }
 
