@@ -1,4 +1,4 @@
-"""Freezes one member of the web demo, later hangs another, and saves the page as a picture."""
+"""Kills one member of the web demo, later hangs another, and saves the page as a picture."""
 
 import argparse
 from pathlib import Path
@@ -26,7 +26,7 @@ def main() -> None:
     with chromium() as browser, web_demo.running() as demo:
         page = browser.new_page(viewport={"width": 1280, "height": 600}, color_scheme="light")
         page.goto(demo.url)
-        for action, member in (("freeze", "trainer-4"), ("hang", "trainer-3")):
+        for action, member in (("kill", "trainer-4"), ("hang", "trainer-3")):
             work(demo, steps=60)
             web_demo.press(page, action, member)
             expect(page.locator("#headline")).to_contain_text(member)
