@@ -13,6 +13,35 @@ from summary import Summary, lines_changed, seconds_text
 PUBLISHED = Path(__file__).resolve().with_name("results.jsonl")
 PAGE = PUBLISHED.parents[3] / "docs/start/comparison.md"
 CHART = PUBLISHED.parents[3] / "docs/images/comparison.svg"
+_SECTION = """
+
+![Seconds until training goes on, for each tool and fault](../images/comparison.svg)
+
+The table has the seconds until training goes on, as the median and the range of the
+[runs](../../testing/measure/rivals/results.jsonl). False restarts are counted at a healthy pause of 20 s.
+
+{times}
+
+{load}
+
+### Ratios
+
+Fusebox's median is divided by that of the best rival without a false restart. Above 1, the rival is faster.
+
+{ratios}
+
+A job without replicas of its model cannot use torchft. These are the ratios to the other rivals:
+
+{ratios without torchft}
+
+### Whether the culprit is named
+
+A run counts if the tool singles out the faulty host. Fusebox does so in the group's status, and `torchrun` and NVRx in
+that host's own log. For torchft, it counts that the host is missing from a quorum in the lighthouse's log.
+
+{named}
+
+"""
 
 
 def _table(header: list[str], rows: list[list[str]]) -> str:
@@ -61,7 +90,7 @@ def _load(summary: Summary) -> str:
 
 
 def tables(results: list[records.Record]) -> dict[str, str]:
-    """The generated parts of the page, by the names of their markers."""
+    """The generated parts of the page, by the names of their places."""
     summary = Summary(results)
     times, named = [], []
     for setup in summary.setups:
@@ -80,9 +109,8 @@ def tables(results: list[records.Record]) -> dict[str, str]:
 
 
 def filled(page: str, results: list[records.Record]) -> str:
-    parts = tables(results)
-    between_markers = r"(?s)(<!-- generated: (.+?) -->).*?(<!-- end -->)"
-    return re.sub(between_markers, lambda found: f"{found[1]}\n\n{parts[found[2]]}\n\n{found[3]}", page)
+    before, _, after = re.split(r"(?s)(?<=<!-- generated: results -->)(.*)(?=<!-- end -->)", page)
+    return before + _SECTION.format_map(tables(results)) + after
 
 
 def publish(file: Path) -> None:

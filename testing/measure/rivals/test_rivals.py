@@ -102,6 +102,14 @@ def test_run_without_recovery_counts_in_median_and_range():
     assert "| 3.0 (1.0–over 180) |" in comparison_page.tables(results)["times"]
 
 
+def test_publishing_again_replaces_the_earlier_figures():
+    page = comparison_page.PAGE.read_text(encoding="utf-8")
+    old, new = [Record("fusebox", "kill", 77.7)], [Record("fusebox", "kill", 88.8)]
+    again = comparison_page.filled(comparison_page.filled(page, old), new)
+    assert "88.8" in again
+    assert again == comparison_page.filled(page, new)
+
+
 def test_changed_lines_count_an_import_and_a_replaced_call():
     assert [lines_changed("plain.py"), lines_changed("one_timeout.py")] == [0, 2]
 
