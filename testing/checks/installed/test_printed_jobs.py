@@ -11,7 +11,7 @@ pytestmark = [pytest.mark.long, pytest.mark.usefixtures("built_plugin")]
 RANK = "-l job-name=train,batch.kubernetes.io/job-completion-index="
 LOG = f"kubectl -n ml logs {RANK}0 -c train --tail=-1"
 # As the guide says, a hang in the first seconds of training restarts nothing.
-HANG_ON_REQUEST =  """    step += 1
+HANG_ON_REQUEST = """    step += 1
     threading.Event().wait(0.1)
     if step > 200 and os.path.exists("/tmp/hang"):
         os.remove("/tmp/hang")
