@@ -2,6 +2,7 @@
 
 import argparse
 import os
+import signal
 import sys
 import time
 from pathlib import Path
@@ -25,6 +26,7 @@ def main() -> int:
     reader = Walkthrough(
         os.environ, record=options.record, picture=TutorialPictures().take if options.pictures else None
     )
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # so that the page cleans up
     failed = False
     for page in options.pages:
         began = time.monotonic()

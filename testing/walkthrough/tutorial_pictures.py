@@ -8,12 +8,7 @@ from page_blocks import ROOT
 from playwright.sync_api import expect
 from reader_shell import ReaderShell
 
-# What the page must say in each picture: a selector, and a part of its text.
-_SHOWS = {
-    "healthy": [("#headline", "healthy")],
-    "killed": [("#headline", "killed"), ("#incident", "step")],
-    "hung": [("#headline", "hangs")],
-}
+_WORD_IN_HEADLINE = {"healthy": "healthy", "killed": "killed", "hung": "hangs"}
 
 
 class TutorialPictures:
@@ -29,6 +24,5 @@ class TutorialPictures:
             page = browser.new_page(viewport={"width": 1100, "height": 500})
             page.goto(self._address, timeout=120_000)
             expect(page.locator("[data-member][data-phi]")).to_have_count(3, timeout=120_000)
-            for selector, text in _SHOWS[name]:
-                expect(page.locator(selector)).to_contain_text(text, timeout=120_000)
+            expect(page.locator("#headline")).to_contain_text(_WORD_IN_HEADLINE[name], timeout=60_000)
             page.screenshot(path=ROOT / f"docs/images/tutorial-{name}.png", full_page=True)

@@ -44,7 +44,7 @@ class Walkthrough:
                     changes += [(each.output_span, self._run(shell, each)) for each in block.commands()]
                     if block.marker == "picture" and self.picture:
                         self.picture(shell, block.argument)
-            except Exception:
+            except BaseException:
                 for block in (block for block in remaining if block.marker == "clean-up"):
                     for command in block.commands():
                         shell.run(command.text)
@@ -76,6 +76,8 @@ class Walkthrough:
             settled = self.record and now - changed > SETTLE_SECONDS
             if (code == 0 and (settled or _as_shown(command, output))) or now - began > WAIT_SECONDS:
                 return code, output
+            if changed == now:
+                print(f"    not yet: {last}", flush=True)
             time.sleep(1)
 
 
