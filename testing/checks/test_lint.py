@@ -26,10 +26,14 @@ TYPED_SOURCES = {
     "rank measurement": ["testing/measure/ranks/run"],
     "comparison": ["testing/measure/rivals/run"],
     "page helpers": [f"testing/checks/page/{name}.py" for name in ("fake_stream", "headless_browser", "scenes")],
+    "dashboard helpers": [
+        f"testing/checks/dashboard/{name}.py"
+        for name in ("fake_jobs", "job/lockstep", "lockstep_job", "running_dashboard", "silent_relay")
+    ],
     "client": ["client/python/src/fusebox", "client/python/measure_guard.py"],
 }
 MODULE_PATH = "testing/cluster:testing/measure:testing/measure/cost:testing/measure/frameworks:client/python/src"
-MODULE_PATH += ":testing/measure/ranks:testing/measure/rivals"
+MODULE_PATH += ":testing/measure/ranks:testing/measure/rivals:testing/checks:testing/checks/page"
 
 
 def run(*command, cwd=ROOT, **variables):

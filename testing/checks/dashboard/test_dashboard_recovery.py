@@ -1,0 +1,84 @@
+"""The page says what is missing, and recovers without a reload."""
+
+import pytest
+import scenes
+from fake_jobs import add_group, add_job
+from playwright.sync_api import expect
+from running_dashboard import notice, open_offline, save_report
+
+
+def test_page_follows_a_cluster_from_no_crd_over_no_groups_to_a_group_and_its_deletion(api, dashboard, page):
+    api.state["has_crd"] = False
+    page.goto(dashboard())
+    expect(notice(page, "NoCRD")).to_contain_text("Fusebox is not installed")
+
+    api.state["has_crd"] = True
+    expect(notice(page, "NoGroups")).to_contain_text("There are no FailureGroups")
+
+    group = add_job(api, scenes.calm())
+    page.locator("[data-group] a").click()
+    expect(page.locator("[data-phi]")).to_have_count(6)
+    expect(notice(page)).to_have_count(0)
+
+    api.delete("failuregroups", group)
+    expect(notice(page, "GroupMissing")).to_contain_text("This group does not exist")
+
+
+def test_page_reports_a_lost_cluster_and_then_shows_what_happened_meanwhile(api, dashboard, page, tmp_path):
+    group = add_job(api, scenes.recovered("Frozen"))
+    page.goto(dashboard("ml/trainer"))
+    expect(page.locator("[data-phi]")).to_have_count(6)
+
+    api.stop()
+    expect(notice(page, "ClusterUnreachable")).to_contain_text("The cluster does not answer")
+    expect(page.locator("[data-member]")).to_have_count(6)
+    saved_in_outage = save_report(page, tmp_path)
+
+    group["status"] = scenes.status_of(scenes.failed("Killed"))
+    api.start()
+    expect(page.locator("#headline")).to_contain_text("trainer-3 was killed")
+    expect(notice(page)).to_have_count(0)
+
+    open_offline(page, saved_in_outage)
+    expect(page.locator("#headline")).to_contain_text("trainer-3 froze")
+
+
+def test_dashboard_that_starts_without_a_cluster_shows_the_groups_once_it_answers(api, dashboard, page):
+    add_job(api, scenes.calm())
+    api.stop()
+    page.goto(dashboard())
+    expect(notice(page, "ClusterUnreachable")).to_contain_text("connection refused")
+    api.start()
+    expect(page.locator("[data-group]")).to_have_count(1)
+
+
+@pytest.mark.parametrize(("resource", "code"), [("failuregroups", "GroupsForbidden"), ("pods", "PodsForbidden")])
+def test_page_names_a_missing_right_until_it_is_granted(resource, code, api, dashboard, page):
+    add_job(api, scenes.calm())
+    api.state["forbidden"] = [resource]
+    page.goto(dashboard("ml/trainer"))
+    expect(notice(page, code)).to_contain_text("may not")
+    api.state["forbidden"] = []
+    expect(page.locator("[data-member]")).to_have_count(6)
+    expect(notice(page)).to_have_count(0)
+
+
+@pytest.mark.parametrize(("options", "groups"), [([], 2), (["-A"], 2), (["-n", "ml"], 1)])
+def test_overview_covers_all_namespaces_unless_one_is_given(options, groups, api, dashboard, page):
+    add_group(api, "other/job", add_job(api, scenes.calm()))
+    page.goto(dashboard(*options))
+    expect(page.locator("[data-group]")).to_have_count(groups)
+
+
+def test_status_without_the_new_fields_names_the_member_until_an_upgrade_adds_the_timeline(api, dashboard, page):
+    group = add_job(api, scenes.old_operator())
+    api.state["views"] = dict.fromkeys(api.state["views"], 404)
+    page.goto(dashboard("ml/trainer"))
+    expect(page.locator("#incident")).to_contain_text("trainer-3 stopped answering")
+    expect(notice(page, "OldOperator")).to_contain_text("older operator")
+    expect(notice(page, "ViewsUnsupported")).to_contain_text("older release")
+
+    group["status"] = scenes.status_of(scenes.recovered())
+    api.changed("failuregroups", group)
+    expect(page.locator("[data-event=FirstNotified]")).to_be_visible()
+    expect(notice(page, "OldOperator")).to_have_count(0)
