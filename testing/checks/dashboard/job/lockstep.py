@@ -6,7 +6,6 @@ It hangs while the file /tmp/hang exists. If /tmp/crash appears, it fails with t
 import itertools
 import os
 import socket
-import sys
 import time
 import urllib.request
 from pathlib import Path
@@ -32,7 +31,8 @@ def compute() -> None:
     while HANG.exists():
         time.sleep(STEP_SECONDS)
     if CRASH.exists():
-        sys.exit(CRASH.rename("/tmp/crashed").read_text())
+        # An exception is printed before the sockets close. sys.exit closes them first, so a peer could fail sooner.
+        raise RuntimeError(CRASH.rename("/tmp/crashed").read_text())
 
 
 def report(step: int) -> None:
@@ -46,7 +46,8 @@ def wait_for_all(peers: list[socket.socket]) -> None:
         for peer in peers:
             peer.sendall(b"x")
         if not all(peer.recv(1) for peer in peers):
-            raise ConnectionError("a rank closed its connection")
+            # These are the words of gloo, by which fusebox-run tells a victim from the rank that failed first.
+            raise ConnectionError("Connection closed by peer")
 
 
 def main() -> None:
