@@ -62,7 +62,7 @@ func removeRestartRule(agent object) {
 	}
 }
 
-// fusebox-run --warm waits for the agent by itself, and imports meanwhile.
+// fusebox-run --warm waits for the agent by itself, and imports during that wait.
 func startsWarm(c corev1.Container) bool {
 	return len(c.Command) > 0 && c.Command[0] == runProgram &&
 		slices.Contains(slices.Concat(c.Command, c.Args), "--warm") && (c.Lifecycle == nil || c.Lifecycle.PostStart == nil)
