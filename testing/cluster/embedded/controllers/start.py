@@ -23,7 +23,9 @@ def start(binaries: Binaries, controller: Controller) -> None:
     built = programs.obtain(controller)
     kubectl = partial(run, binaries.program("kubectl"), f"--kubeconfig={KUBECONFIG}", deadline=START_SECONDS)
     definitions = kubectl(*_APPLY, built / "definitions", "--output=name").split()
-    kubectl("wait", "--for=condition=Established", f"--timeout={START_SECONDS}s", *definitions)
+    # kubectl ends with an error if it looks for a condition while a new definition has none.
+    for state in ("jsonpath={.status.acceptedNames.listKind}", "condition=Established"):
+        kubectl("wait", f"--for={state}", f"--timeout={START_SECONDS}s", *definitions)
     if not processes.find(controller.name):
         _start_program(controller, built)
     if webhook := controller.webhook:
