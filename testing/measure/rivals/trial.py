@@ -16,6 +16,8 @@ from timetable import Timetable
 T = TypeVar("T")
 # Estimates for the timetable.
 _START_SECONDS, _RESTART_SECONDS = 8, 5
+# Fusebox takes a pause in the first eight seconds of training for part of the start, and restarts nothing.
+_WARM_UP_SECONDS = 10
 
 
 def _busy_seconds() -> float:
@@ -37,6 +39,7 @@ class Trial:
             with self._timetable.reserve(0, _START_SECONDS, timed=False):
                 self._job.start()
                 self._at_full_size(0)
+            self._timetable.sleep(_WARM_UP_SECONDS)
             for fault in faults:
                 self._at_full_size(time.monotonic())
                 self._need("the tool to be prepared", self._job.is_prepared, every=2)
