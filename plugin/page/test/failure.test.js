@@ -33,6 +33,11 @@ for (const [cause, sentence] of Object.entries(SENTENCE_OF_CAUSE)) {
   });
 }
 
+test("a member whose connections closed is named before any verdict", () => {
+  const cause = "ConnectionsClosed b (other commands failed because its connections closed)";
+  equal(failureOf(freeze(0, { how: "Unclear", cause })).sentence, "b dropped its connections.");
+});
+
 test("a hang is said to burn the fuse only if the group is set to, and is not paused", () => {
   const detection = { hang: { burnAfterSeconds: 10 } };
   const specs = [{}, { detection }, { detection, remediation: { pauseRequests: ["upgrade"] } }];

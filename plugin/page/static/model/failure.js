@@ -42,6 +42,11 @@ const WORDS = {
     "stopped answering",
     "The status does not say whether by a kill, a freeze or a lost network.",
   ],
+  ConnectionsClosed: [
+    "Disconnected",
+    "dropped its connections",
+    "The programs of other members failed for that reason.",
+  ],
   Failed: ["Failed", "failed", ""],
 };
 
@@ -53,7 +58,7 @@ const HOW_OF_VERDICT = {
   Unreachable: "Unreachable",
   Isolated: "CutOff",
   ApplicationFailed: "Failed",
-  ConnectionsClosed: "Failed",
+  ConnectionsClosed: "ConnectionsClosed",
   CommandFailed: "Crashed",
   Reported: "Failed",
   Left: "Left",
@@ -65,7 +70,9 @@ export function failureOf(incident) {
   const cause = incident.cause ?? "";
   const [, verdict, listed = "", detail = ""] = /^(\w+)([^(]*)(.*)/s.exec(cause) ?? [];
   const hung = verdict === "Signal" && /^\((MemberHangs|AllRanksWait)/.test(detail);
-  const how = incident.how ?? (hung ? "Hung" : lookUp(HOW_OF_VERDICT, verdict)) ?? "Unclear";
+  // The operator may know which member failed, although not how.
+  const known = incident.how === "Unclear" ? undefined : incident.how;
+  const how = known ?? (hung ? "Hung" : lookUp(HOW_OF_VERDICT, verdict)) ?? "Unclear";
   const inCause = incident.how ? [] : listed.replace(/ and \d+ more/, "").split(",");
   const names = incident.members?.map((member) => member.name) ?? inCause.map((name) => name.trim()).filter(Boolean);
   const recorded = cause && `The recorded cause is: ${cause}`;

@@ -120,16 +120,18 @@ final class ReportBuilder {
         }
     }
 
+    private static LostContact.Symptom symptom(Contact.Link link) {
+        return switch (link) {
+            case DIRECT, INDIRECT -> LostContact.Symptom.SYMPTOM_UNSPECIFIED;
+            case UNRESPONSIVE -> LostContact.Symptom.UNRESPONSIVE;
+            case REFUSED -> LostContact.Symptom.REFUSED;
+            case SILENT -> LostContact.Symptom.SILENT;
+        };
+    }
+
     private static LostContact lostContact(Contact contact) {
-        LostContact.Symptom symptom =
-                switch (contact.link()) {
-                    case DIRECT, INDIRECT -> LostContact.Symptom.SYMPTOM_UNSPECIFIED;
-                    case UNRESPONSIVE -> LostContact.Symptom.UNRESPONSIVE;
-                    case REFUSED -> LostContact.Symptom.REFUSED;
-                    case SILENT -> LostContact.Symptom.SILENT;
-                };
         return LostContact.newBuilder()
-                .setSymptom(symptom)
+                .setSymptom(symptom(contact.link()))
                 .setSilentMilliseconds(Nanos.toMillis(contact.silentNanos()))
                 .build();
     }
@@ -184,6 +186,8 @@ final class ReportBuilder {
                         .setState(MemberReport.State.FAILED)
                         .setVerdict(GroupCodec.encode(n.verdict().kind()))
                         .setUncorroborated(n.verdict().uncorroborated())
+                        .setSymptom(
+                                n.link().map(ReportBuilder::symptom).orElse(LostContact.Symptom.SYMPTOM_UNSPECIFIED))
                         .setVotes(n.votes())
                         .setObservers(n.observers())
                         .setLevelMilli(n.levelMilli())

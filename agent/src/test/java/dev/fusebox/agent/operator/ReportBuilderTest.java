@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.core.cut.Verdict;
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.member.Contact;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.RosterMember;
 import dev.fusebox.proto.v1.Detection;
+import dev.fusebox.proto.v1.LostContact;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -27,6 +29,15 @@ class ReportBuilderTest {
         Notice notice = new Notice.MemberFailed(EPOCH, new Verdict(B.id(), VerdictKind.UNREACHABLE, true, ""), 1, 3, 9);
 
         assertThat(ReportBuilder.member(EPOCH, view, false)).isEqualTo(ReportBuilder.member(notice, id -> false));
+    }
+
+    @Test
+    void ownVerdictIsReportedWithItsSymptom() {
+        Verdict verdict = new Verdict(B.id(), VerdictKind.UNREACHABLE, false, "");
+        Notice notice = new Notice.MemberFailed(EPOCH, verdict, 2, 3, 9, Optional.of(Contact.Link.REFUSED));
+
+        assertThat(ReportBuilder.member(notice, id -> false).orElseThrow().getSymptom())
+                .isEqualTo(LostContact.Symptom.REFUSED);
     }
 
     @Test

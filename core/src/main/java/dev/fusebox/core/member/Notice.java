@@ -20,9 +20,24 @@ public sealed interface Notice {
     /** The suspicion was cleared: no vote is active any more, and no verdict was reached. */
     record MemberRefuted(GroupEpoch groupEpoch, MemberId subject) implements Notice {}
 
-    /** A member was declared failed. */
-    record MemberFailed(GroupEpoch groupEpoch, Verdict verdict, int votes, int observers, int levelMilli)
-            implements Notice {}
+    /**
+     * A member was declared failed.
+     *
+     * @param link what this member sees of the subject, if it observes it and has reached the verdict itself
+     */
+    record MemberFailed(
+            GroupEpoch groupEpoch,
+            Verdict verdict,
+            int votes,
+            int observers,
+            int levelMilli,
+            Optional<Contact.Link> link)
+            implements Notice {
+        /** Creates a notice without an own observation. */
+        public MemberFailed(GroupEpoch groupEpoch, Verdict verdict, int votes, int observers, int levelMilli) {
+            this(groupEpoch, verdict, votes, observers, levelMilli, Optional.empty());
+        }
+    }
 
     /**
      * The members that failed together, reported once no further verdict has followed for a while. Comes after their

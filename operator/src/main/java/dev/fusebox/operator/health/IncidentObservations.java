@@ -2,6 +2,7 @@ package dev.fusebox.operator.health;
 
 import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.LostContact;
+import dev.fusebox.proto.v1.MemberReport;
 import dev.fusebox.proto.v1.TimedStep;
 import java.util.HashMap;
 import java.util.List;
@@ -47,6 +48,22 @@ final class IncidentObservations {
     /** Returns whether reports of the burn still count. A member that reports after the recovery was no survivor. */
     boolean needsBurns() {
         return restored ? !timeline.isAligned() : !timeline.has(TimelineEvent.NEXT_EPOCH);
+    }
+
+    /** Forgets what was seen of the subjects if the incident now has others. */
+    void followSubjects(Incident incident) {
+        if (!incident.subjects().equals(subjects)) {
+            subjects = incident.subjects();
+            symptoms.clear();
+            isolated = false;
+        }
+    }
+
+    /** Adds an observer's verdict. The burn has no symptom if a victim's command failed sooner than that. */
+    void addVerdict(String observer, MemberReport report) {
+        if (subjects.contains(report.getSubject()) && report.getSymptom() != LostContact.Symptom.SYMPTOM_UNSPECIFIED) {
+            symptoms.putIfAbsent(observer, report.getSymptom());
+        }
     }
 
     /** Adds the reports of the burn, by the UIDs of their pods. */
@@ -121,11 +138,6 @@ final class IncidentObservations {
             List<IncidentDetails.Member> named,
             Optional<CommandReport> command,
             boolean saysIsolated) {
-        if (!incident.subjects().equals(subjects)) {
-            subjects = incident.subjects();
-            symptoms.clear();
-            isolated = false;
-        }
         if (!restored || !incident.cause().equals(cause)) {
             cause = incident.cause();
             members = named;

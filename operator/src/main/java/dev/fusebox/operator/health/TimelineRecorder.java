@@ -85,8 +85,16 @@ final class TimelineRecorder {
 
     private void addReports(IncidentObservations observations, Incident incident, Evaluation now) {
         Timeline timeline = observations.timeline();
+        observations.followSubjects(incident);
         if (observations.needsBurns()) {
             observations.addBurns(burns(now.byUid().keySet()));
+        }
+        if (epoch.number() == newestEpoch && incident.cause().contains(EpochEvidence.DECLARED_FAILED)) {
+            for (String uid : now.byUid().keySet()) {
+                trackers.agentStates()
+                        .members(uid, epoch.groupEpoch())
+                        .forEach(report -> observations.addVerdict(uid, report));
+            }
         }
         boolean isolated = burns(incident.subjects()).entrySet().stream()
                 .anyMatch(burn -> burn.getValue().isByIsolationOf(burn.getKey()));

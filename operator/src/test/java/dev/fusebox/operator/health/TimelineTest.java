@@ -12,8 +12,10 @@ import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.LostContact;
+import dev.fusebox.proto.v1.MemberReport;
 import dev.fusebox.proto.v1.ProgressReport;
 import dev.fusebox.proto.v1.TimedStep;
+import dev.fusebox.proto.v1.VerdictKind;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
@@ -117,6 +119,30 @@ class TimelineTest extends SupervisedGroupFixture {
 
         assertThat(details().how()).isEqualTo("Hung");
         assertThat(points()).startsWith("LastProgress 0", "HangReported 3000", "FirstNotified 23000");
+    }
+
+    @Test
+    void killedPodIsKilledAlsoIfAVictimsCommandBurntTheFuseBeforeTheVerdict() {
+        CommandFailure.Builder victim =
+                FailingEpoch.failure(CommandFailure.Symptom.LOST_PEER, 1, 0, "Connection closed by peer");
+        MemberReport verdict = MemberReport.newBuilder()
+                .setGroupEpoch(epoch(1))
+                .setSubject(uid(1))
+                .setState(MemberReport.State.FAILED)
+                .setVerdict(VerdictKind.UNREACHABLE)
+                .setSymptom(LostContact.Symptom.REFUSED)
+                .build();
+        new FailingEpoch(cluster)
+                .after(List.of(
+                        FailingEpoch.burnsAndReports(0, victim),
+                        FailingEpoch.declaredFailed(1, VerdictKind.UNREACHABLE)));
+        assertThat(details().how()).isEqualTo("Unreachable");
+
+        cluster.agentStates.report(uid(2), verdict);
+        cluster.run(10);
+
+        assertThat(details().how()).isEqualTo("Killed");
+        assertThat(details().members()).containsExactly(new IncidentDetails.Member("cart-1", "node1"));
     }
 
     @Test

@@ -388,7 +388,7 @@ public final class GroupProtocol {
         // Also during revalidation: if no peer answers, only the isolation verdict can notify this member.
         if (needsPeers()) {
             isolation.advance(detection(), nowNanos, next).ifPresent(verdict -> {
-                verdicts.record(verdict, 0, nowNanos);
+                verdicts.record(verdict, nowNanos);
                 burn(verdict, nowNanos);
             });
         }

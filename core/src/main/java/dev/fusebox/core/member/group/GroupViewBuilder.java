@@ -52,7 +52,7 @@ record GroupViewBuilder(
         return new Notice.FuseBurnt(fuse.groupEpoch(), cause, detectionNanos, contact);
     }
 
-    private static Contact contact(SubjectMonitor monitor, long nowNanos) {
+    static Contact contact(SubjectMonitor monitor, long nowNanos) {
         Contact.Link link =
                 switch (monitor.reachability()) {
                     case REACHABLE -> Contact.Link.DIRECT;

@@ -171,8 +171,7 @@ final class VerdictEvaluator {
                 context.evaluatorSilent, reports(suspicion, context), is(monitor, Reachability.SILENT), tally, timeout);
         Optional<Verdict> verdict = VerdictTable.judge(input).flatMap(ruling -> verdictOf(suspicion.subject, ruling));
         verdict.ifPresentOrElse(
-                reached -> record(reached, levelMilli(monitor, now), now),
-                () -> suspicion.wakeAtTimeouts(timeout, now, next));
+                reached -> record(reached, monitor, now), () -> suspicion.wakeAtTimeouts(timeout, now, next));
         return verdict;
     }
 
@@ -222,7 +221,7 @@ final class VerdictEvaluator {
                 .peerVerdict
                 .takeDue(context.nowNanos, next)
                 .filter(verdict -> isCredible(verdict, context.evaluator))
-                .ifPresent(verdict -> record(verdict, 0, context.nowNanos));
+                .ifPresent(verdict -> record(verdict, context.nowNanos));
     }
 
     /**
@@ -251,8 +250,12 @@ final class VerdictEvaluator {
         return monitor.map(w -> w.levelMilli(nowNanos)).orElse(0);
     }
 
-    /** Stores and publishes a verdict, whether reached here or adopted from a peer. */
-    void record(Verdict verdict, int levelMilli, long nowNanos) {
+    /** Stores and publishes a verdict that is about this member itself, or adopted from a peer. */
+    void record(Verdict verdict, long nowNanos) {
+        record(verdict, Optional.empty(), nowNanos);
+    }
+
+    private void record(Verdict verdict, Optional<SubjectMonitor> monitor, long nowNanos) {
         Suspicion suspicion = of(verdict.subject());
         suspicion.conclude(verdict);
         if (verdict.kind() == VerdictKind.LEFT) {
@@ -271,8 +274,13 @@ final class VerdictEvaluator {
             flapDamping.declaredFailed(verdict.subject(), nowNanos);
         }
         int observers = suspicion.count().quorum().size();
-        out.publish(
-                new Notice.MemberFailed(groupEpoch, verdict, suspicion.count().votes(), observers, levelMilli));
+        out.publish(new Notice.MemberFailed(
+                groupEpoch,
+                verdict,
+                suspicion.count().votes(),
+                observers,
+                levelMilli(monitor, nowNanos),
+                monitor.map(own -> GroupViewBuilder.contact(own, nowNanos).link())));
     }
 
     // ---- notices ----

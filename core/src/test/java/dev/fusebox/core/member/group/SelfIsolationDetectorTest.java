@@ -92,8 +92,8 @@ class SelfIsolationDetectorTest {
     /** Their silence is known and explained. */
     @Test
     void silenceOfPeersAlreadyDeclaredFailedDoesNotCountTowardsSelfIsolation() {
-        fixture.verdicts.record(new Verdict(m(2), VerdictKind.UNREACHABLE, false, ""), 0, start);
-        fixture.verdicts.record(new Verdict(m(3), VerdictKind.UNREACHABLE, false, ""), 0, start);
+        fixture.verdicts.record(new Verdict(m(2), VerdictKind.UNREACHABLE, false, ""), start);
+        fixture.verdicts.record(new Verdict(m(3), VerdictKind.UNREACHABLE, false, ""), start);
         hearAt(1_000, 1);
         assertThat(isolatedAt(1_150)).isFalse();
     }
@@ -182,7 +182,7 @@ class SelfIsolationDetectorTest {
     @Test
     void selfIsolationIsDeclaredOnceAndLastsUntilPeersAreHeardAgain() {
         at(1_100);
-        fixture.verdicts.record(at(1_150).orElseThrow(), 0, start);
+        fixture.verdicts.record(at(1_150).orElseThrow(), start);
         assertThat(at(1_160)).isEmpty();
         assertThat(isolation.cutOff(DetectionSettings.DEFAULTS, start + Nanos.ofMillis(1_160)))
                 .isTrue();

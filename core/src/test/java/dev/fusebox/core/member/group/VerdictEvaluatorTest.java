@@ -180,7 +180,7 @@ class VerdictEvaluatorTest {
 
     @Test
     void selfIsolationVerdictIsClearedAfterTheThirtySecondHoldDown() {
-        fixture.verdicts.record(new Verdict(SELF, VerdictKind.ISOLATED, true, "nobody answers"), 0, fixture.now);
+        fixture.verdicts.record(new Verdict(SELF, VerdictKind.ISOLATED, true, "nobody answers"), fixture.now);
         fixture.judge(29_900);
         assertThat(fixture.verdicts.verdict(SELF)).isPresent();
         fixture.judge(200);
