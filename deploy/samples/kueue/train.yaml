@@ -15,6 +15,10 @@ spec:
         completions: 2
         parallelism: 2
         backoffLimit: 0
+        podFailurePolicy:
+          rules:
+          - action: Ignore
+            onPodConditions: [{type: DisruptionTarget, status: "True"}]
         template:
           metadata:
             labels:

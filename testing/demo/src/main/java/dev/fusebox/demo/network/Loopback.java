@@ -20,7 +20,7 @@ public final class Loopback {
 
     /**
      * Returns a port for a process that starts soon. A connection that is left in TIME_WAIT keeps the kernel from giving
-     * the port to a relay meanwhile, while a server that names it can still bind it.
+     * the port to a relay until then, but a server that names it can still bind it.
      */
     public static int reservePort() throws IOException {
         try (ServerSocket listener = new ServerSocket(0, 1, HOST);
