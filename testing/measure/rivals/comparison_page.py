@@ -80,11 +80,15 @@ def _ratios(summary: Summary, among: list[Setup]) -> str:
 
 def _load(summary: Summary) -> str:
     timed = [run for run in summary.records if run.seconds is not None and run.fault != "pause"]
-    if not timed:
+    setups = {setup.name: setup for setup in summary.setups}
+    shared = [run for run in timed if not setups[run.setup].runs_alone(run.fault)]
+    if not shared:
         return ""
+    busy = statistics.median(run.busy_cores for run in shared)
     return (
-        f"During the {len(timed)} timed runs, a median of {statistics.median(run.busy_cores for run in timed):.1f}"
-        f" cores was busy, the measured job included.\nIn {sum(run.overlap_seconds > 1 for run in timed)} of them,"
+        f"Of the {len(timed)} timed runs, {len(timed) - len(shared)} had the machine to themselves. The others, which"
+        f" wait for a timeout of over 20 s, ran side by side,\nwith a median of {busy:.1f} busy cores."
+        f" In {sum(run.overlap_seconds > 1 for run in shared)} of those,"
         " the time reserved for another job overlapped with the restart by more than a second."
     )
 

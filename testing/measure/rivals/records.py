@@ -55,7 +55,11 @@ def plan(setups: list[Setup], faults: list[str], runs: int, done: list[Record]) 
                 each for each in ["pause", *setup.idle_seconds] if each in faults and counts[setup.name, each] <= run
             ]
             endless = [fault for fault in due if setup.idle_seconds.get(fault, 0) >= LIMIT_SECONDS]
-            sequences = [[fault for fault in each if fault in due and fault not in endless] for each in _SEQUENCES]
+            sequences = [
+                [fault for fault in each if fault in due and fault not in endless and setup.runs_alone(fault) == alone]
+                for each in _SEQUENCES
+                for alone in (False, True)
+            ]
             sequences += [[fault] for fault in endless if run == 0]
             this_round += [(setup, sequence) for sequence in sequences if sequence]
         jobs += sorted(this_round, key=lambda job: -sum(job[0].idle_seconds.get(fault, 0) for fault in job[1]))

@@ -8,6 +8,7 @@ RANKS = 3
 FAULTS = {"kill": "killed process", "cut": "lost host", "freeze": "frozen host", "hang": "hang"}
 # The longest wait for training to go on.
 LIMIT_SECONDS = 180
+_LONG_WAIT_SECONDS = 20
 
 
 @dataclass(frozen=True)
@@ -16,7 +17,7 @@ class Setup:
     tool: str
     settings: str
     program: str
-    # The faults to measure, each with the time for which the tool is expected to wait. Only the timetable uses it.
+    # The faults to measure, each with the time for which the tool is expected to wait. Only the planning uses it.
     idle_seconds: dict[str, float]
     # A rival's shell command on each host, or the options of fusebox-run. Without options, the labels are used.
     words: list[str] = field(default_factory=list)
@@ -26,6 +27,10 @@ class Setup:
     @property
     def title(self) -> str:
         return f"{self.tool}, {self.settings}"
+
+    def runs_alone(self, fault: str) -> bool:
+        """Whether the time depends on free processors, and not mainly on a timeout."""
+        return self.idle_seconds.get(fault, LIMIT_SECONDS) < _LONG_WAIT_SECONDS
 
 
 def _idle(cut: float = 0, freeze: float = 0, hang: float = 0) -> dict[str, float]:
@@ -83,7 +88,7 @@ _ONLY_KILL = _idle(LIMIT_SECONDS, LIMIT_SECONDS, LIMIT_SECONDS)
 
 SETUPS = [
     Setup("fusebox", "Fusebox", "defaults", "plain.py", _ONLY_KILL),
-    Setup("fusebox-elastic", "Fusebox", "two settings", "plain.py", _idle(90, 90, 22), group=_ELASTIC_GROUP),
+    Setup("fusebox-elastic", "Fusebox", "two settings", "plain.py", _idle(90, 150, 22), group=_ELASTIC_GROUP),
     Setup("fusebox-tuned", "Fusebox", "tuned", "plain.py", _idle(3, 3, 22), _WARM, _ELASTIC_GROUP),
     Setup("torchrun", "torchrun", "defaults", "plain.py", _ONLY_KILL, _elastic(_ELASTIC_TORCHRUN, RANKS)),
     Setup("torchrun-long", "torchrun", "timeout 22 s", "one_timeout.py", _idle(22, 22, 22), _TUNED_TORCHRUN),

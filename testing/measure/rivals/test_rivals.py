@@ -85,6 +85,11 @@ def test_plan_has_only_the_runs_that_the_file_lacks(tmp_path):
     assert [faults for _, faults in jobs] == [["cut"], ["kill", "cut"]]
 
 
+def test_plan_gives_short_recoveries_other_jobs_than_long_waits():
+    jobs = records.plan([BY_NAME["fusebox-tuned"]], [*FAULTS, "pause"], 1, [])
+    assert sorted(faults for _, faults in jobs) == [["freeze"], ["hang"], ["kill", "cut"], ["pause"]]
+
+
 def test_plan_confirms_a_timeout_above_the_limit_once():
     jobs = records.plan([BY_NAME["torchrun"]], ["kill", "cut"], 2, [])
     assert [faults for _, faults in jobs] == [["cut"], ["kill"], ["kill"]]

@@ -39,7 +39,8 @@ class Trial:
             with self._timetable.reserve(0, _START_SECONDS, timed=False):
                 self._job.start()
                 self._at_full_size(0)
-            self._timetable.sleep(_WARM_UP_SECONDS)
+            if self._setup.tool == "Fusebox" and {"hang", "pause"} & set(faults):
+                self._timetable.sleep(_WARM_UP_SECONDS)
             for fault in faults:
                 self._at_full_size(time.monotonic())
                 self._need("the tool to be prepared", self._job.is_prepared, every=2)
