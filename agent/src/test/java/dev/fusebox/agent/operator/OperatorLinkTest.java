@@ -406,38 +406,6 @@ class OperatorLinkTest {
     }
 
     @Test
-    void reconnectDelayGrowsExponentiallyAndIsZeroAfterALostStream() {
-        ReconnectBackoff reconnect = new ReconnectBackoff(new SplittableRandom(7));
-        for (long limit : new long[] {200, 400, 800, 1_600, 3_200, 6_400, 12_800, 25_600, 30_000, 30_000}) {
-            assertThat(reconnect.nextMilliseconds(0)).isBetween(0L, limit);
-        }
-        reconnect.attached();
-        assertThat(reconnect.nextMilliseconds(0)).isZero();
-        assertThat(reconnect.nextMilliseconds(0)).isBetween(0L, ReconnectBackoff.MAX_MILLISECONDS);
-        assertThat(reconnect.nextMillisecondsAfter(5_000)).isBetween(5_000L, 6_000L);
-    }
-
-    @Test
-    void reportQueueIsBoundedAndKeepsOnlyTheLatestReportPerTopic() {
-        int[] dropped = {0};
-        ReportQueue uplink = new ReportQueue(() -> dropped[0]++);
-        for (int i = 0; i < ReportQueue.MAX_WAITING + 5; i++) {
-            uplink.put(
-                    new ReportQueue.Topic.OfMember(G, new MemberId("m" + i)),
-                    AgentMessage.newBuilder()
-                            .setMember(MemberReport.newBuilder().setVotes(i))
-                            .build());
-        }
-        assertThat(dropped[0]).isEqualTo(5);
-        assertThat(uplink.poll().orElseThrow().getMember().getVotes()).isEqualTo(5);
-        uplink.clear();
-        uplink.put(new ReportQueue.Topic.Idle(), AgentMessage.getDefaultInstance());
-        uplink.put(new ReportQueue.Topic.Idle(), AgentMessage.getDefaultInstance());
-        assertThat(uplink.poll()).isPresent();
-        assertThat(uplink.poll()).isEmpty();
-    }
-
-    @Test
     void healthyMemberIsReportedToTheOperatorOnlyToWithdrawASuspicion() throws Exception {
         view = MemberReportFilterTest.healthyGroup(G, 8);
         OperatorLink link = attach(operator.address());

@@ -17,6 +17,17 @@ class ReconnectBackoffTest {
     }
 
     @Test
+    void reconnectDelayGrowsExponentiallyAndIsZeroAfterALostStream() {
+        for (long limit : new long[] {200, 400, 800, 1_600, 3_200, 6_400, 12_800, 25_600, 30_000, 30_000}) {
+            assertThat(reconnect.nextMilliseconds(0)).isBetween(0L, limit);
+        }
+        reconnect.attached();
+        assertThat(reconnect.nextMilliseconds(0)).isZero();
+        assertThat(reconnect.nextMilliseconds(0)).isBetween(0L, ReconnectBackoff.MAX_MILLISECONDS);
+        assertThat(reconnect.nextMillisecondsAfter(5_000)).isBetween(5_000L, 6_000L);
+    }
+
+    @Test
     void reconnectDelayOfANewAgentGrowsFromShortToTheMaximum() {
         assertThat(longestOf(3)).isLessThanOrEqualTo(800);
         assertThat(longestOf(100)).isBetween(15_000L, ReconnectBackoff.MAX_MILLISECONDS);

@@ -2,79 +2,17 @@ package dev.fusebox.core.fuse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.Fate;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
-import dev.fusebox.core.roster.RosterMember;
-import dev.fusebox.core.roster.Session;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** One member's fuses, one input at a time. */
-class FuseTableTest {
-    private static final MemberId A = new MemberId("a");
-    private static final MemberId B = new MemberId("b");
-    private static final MemberId C = new MemberId("c");
-    private static final MemberId D = new MemberId("d");
-    private static final GroupEpoch FIRST = new GroupEpoch("g", 1);
-    private static final Session ONE = new Session(1, 1);
-    private static final Session TWO = new Session(2, 2);
-    private static final BurnCause SIGNAL = BurnCause.of(BurnCause.Kind.SIGNAL, List.of(A), A, "test");
-    private static final BurnCause HEARD = BurnCause.of(BurnCause.Kind.SIGNAL, List.of(B), B, "heard");
-
-    private final FuseTable fuseTable = new FuseTable(A);
-
-    private static Roster roster(long epoch, long revision, Fate fate, MemberId... ids) {
-        List<RosterMember> members = Stream.of(ids)
-                .map(id -> new RosterMember(id, id.toString(), id + ":1", "node-" + id, "z", 1))
-                .toList();
-        return new Roster(new GroupEpoch("g", epoch), revision, members, DetectionSettings.DEFAULTS, fate, false);
-    }
-
-    private static Roster roster(long epoch) {
-        return roster(epoch, 1, Fate.NOTIFY, A, B, C);
-    }
-
-    private static EpochAdvertisement list(GroupEpoch... epochs) {
-        return list(false, 0, false, epochs);
-    }
-
-    private static EpochAdvertisement list(boolean unsure, long nonce, boolean kept, GroupEpoch... epochs) {
-        return new EpochAdvertisement(
-                Stream.of(epochs).map(e -> new AdvertisedEpoch(e, 1, kept)).toList(), false, unsure, nonce);
-    }
-
-    private FuseTable intact() {
-        fuseTable.rosterReceived(roster(1), 0);
-        fuseTable.onAdvertisement(B, ONE, list(FIRST), 0);
-        fuseTable.onAdvertisement(C, ONE, list(FIRST), 0);
-        fuseTable.form(FIRST);
-        assertThat(state()).isEqualTo(FuseState.INTACT);
-        return fuseTable;
-    }
-
-    private FuseState state() {
-        return fuseTable.fuse("g").orElseThrow().state();
-    }
-
-    private static List<Class<?>> kinds(List<FuseEffect> effects) {
-        return effects.stream().<Class<?>>map(Object::getClass).toList();
-    }
-
-    private EpochFuse fuse() {
-        return fuseTable.fuse(FIRST).orElseThrow();
-    }
-
-    private static Roster otherGroup() {
-        return new Roster(
-                new GroupEpoch("h", 1), 1, roster(1).members(), DetectionSettings.DEFAULTS, Fate.NOTIFY, false);
-    }
-
+class FuseTableTest extends FuseTableFixture {
     // ---- rosters ----
 
     @Test
@@ -399,67 +337,6 @@ class FuseTableTest {
     void epochStaysIntactWhenAPeerRepeatsItsAdvertisementInTheSameSession() {
         intact().onAdvertisement(B, ONE, list(FIRST), 0);
         assertThat(state()).isEqualTo(FuseState.INTACT);
-    }
-    // ---- restart and stall ----
-
-    @Test
-    void epochIsInDoubtAfterAStallUntilAPeerConfirmsItWithTheRightNonce() {
-        intact();
-        fuseTable.stalled(() -> 7);
-        assertThat(fuseTable.inDoubt()).isTrue();
-        assertThat(fuseTable.advertise(B, true, 7).list().unsure()).isTrue();
-        fuseTable.onAdvertisement(B, ONE, list(false, 6, false, FIRST), 0);
-        assertThat(fuseTable.inDoubt()).isTrue();
-        fuseTable.onAdvertisement(B, ONE, list(false, 7, false, FIRST), 0);
-        assertThat(fuseTable.inDoubt()).isFalse();
-    }
-
-    @Test
-    void epochConfirmedOnlyByAnotherStalledPeerStaysInDoubtUntilTheWaitEnds() {
-        intact();
-        fuseTable.stalled(() -> 7);
-        fuseTable.onAdvertisement(B, ONE, list(true, 7, false, FIRST), 0);
-        fuseTable.settle(FIRST, List.of(B, C), false);
-        assertThat(fuseTable.inDoubt()).isTrue();
-        fuseTable.settle(FIRST, List.of(B, C), true);
-        assertThat(fuseTable.inDoubt()).isFalse();
-    }
-
-    @Test
-    void epochRestoredAfterARestartIsInDoubtAndIsAdvertisedAsPersisted() {
-        FuseTable restarted = new FuseTable(A);
-        restarted.restored(intact().persisted(), () -> 7, 0);
-        assertThat(restarted.inDoubt()).isTrue();
-        assertThat(restarted.advertisedTo(B)).containsExactly(new AdvertisedEpoch(FIRST, 1, true));
-    }
-
-    @Test
-    void epochBurnIsNotNotifiedASecondTimeAfterARestart() {
-        intact().burn(FIRST, SIGNAL, 0);
-        FuseTable restarted = new FuseTable(A);
-        restarted.restored(fuseTable.persisted(), () -> 7, 0);
-        assertThat(restarted.inDoubt()).isFalse();
-        assertThat(restarted.onPeerBurn(B, FIRST, HEARD, 0)).isEmpty();
-        assertThat(restarted.fuse(FIRST).orElseThrow().cause()).contains(SIGNAL);
-    }
-
-    @Test
-    void restoredFormingEpochDoesNotBecomeIntactUntilAPeerConfirmsIt() {
-        fuseTable.rosterReceived(roster(1), 0);
-        FuseTable restarted = new FuseTable(A);
-        restarted.restored(fuseTable.persisted(), () -> 7, 0);
-        restarted.acknowledged(FIRST, B);
-        restarted.acknowledged(FIRST, C);
-        assertThat(restarted.form(FIRST)).isEmpty();
-        restarted.onAdvertisement(B, ONE, list(false, 7, false, FIRST), 0);
-        assertThat(kinds(restarted.form(FIRST))).contains(FuseEffect.NotifyIntact.class);
-    }
-
-    @Test
-    void epochRestoredFromDiskStartsRevalidationWithTheGivenNonce() {
-        FuseTable restarted = new FuseTable(A);
-        restarted.restored(intact().persisted(), () -> 7, 0);
-        assertThat(restarted.fuse(FIRST).orElseThrow().doubt()).isEqualTo(RevalidationPoll.begun(7));
     }
     // ---- it is a value ----
 
