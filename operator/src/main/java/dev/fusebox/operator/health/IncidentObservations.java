@@ -145,6 +145,7 @@ final class IncidentObservations {
             command.ifPresentOrElse(
                     failed -> timeline.set(TimelineEvent.COMMAND_FAILED, failed.beganNanos()),
                     () -> timeline.remove(TimelineEvent.COMMAND_FAILED));
+            timeline.noLaterThan(TimelineEvent.COMMAND_FAILED, TimelineEvent.FIRST_NOTIFIED);
         }
         isolated |= saysIsolated;
         how = isolated ? FailureKind.afterIsolation(how) : how;

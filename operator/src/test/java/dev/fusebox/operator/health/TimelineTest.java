@@ -161,6 +161,16 @@ class TimelineTest extends SupervisedGroupFixture {
     }
 
     @Test
+    void commandWhoseReportWasDelayedFailedNoLaterThanTheBurn() {
+        report(1, signal("rank 1 ended with exit code 137"));
+        cluster.run(80);
+        CommandFailure.Builder killed = FailingEpoch.failure(CommandFailure.Symptom.KILLED, 137, 0, "");
+        new FailingEpoch(cluster).after(List.of(FailingEpoch.reports(1, killed.setBurntFuse(true))));
+
+        assertThat(points()).startsWith("CommandFailed 0", "FirstNotified 0");
+    }
+
+    @Test
     void onlyTheFirstStepOfAMemberInTheNextEpochChangesTheState() {
         List.of(0, 1, 2).forEach(number -> report(number, frozen()));
         assertThat(firstStep(0, 1, 1, 0)).as("of the burnt epoch").isFalse();
