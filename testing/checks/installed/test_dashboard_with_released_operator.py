@@ -4,7 +4,7 @@ import json
 import time
 
 import pytest
-from lockstep_job import GROUP, LockstepJob
+from lockstep_job import GROUP, NAMESPACE, LockstepJob
 from playwright.sync_api import expect
 from running_dashboard import notice, running_dashboard
 from test_job_with_released_pods import RELEASE, released_chart  # noqa: F401
@@ -35,7 +35,8 @@ def test_page_says_what_the_released_operator_lacks_until_it_is_upgraded(root, k
         (root / f"target/dashboard/statuses-{RELEASE}.json").write_text(json.dumps(statuses, indent=1) + "\n")
 
         kube.install("--reset-values")
-        job.until("the new operator's fields", lambda status: "runTime" in status)
+        # The new definition has ended the job's watch.
+        kube.kubectl("-n", NAMESPACE, "wait", "fgrp/trainer", "--for=jsonpath={.status.runTime.since}", "--timeout=2m")
         expect(notice(page, "OldOperator")).to_have_count(0)
         job.crash("trainer-2", "ValueError")
         expect(page.locator("#headline")).to_contain_text("trainer-2 crashed")
