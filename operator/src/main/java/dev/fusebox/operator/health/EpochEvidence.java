@@ -3,6 +3,7 @@ package dev.fusebox.operator.health;
 import dev.fusebox.operator.roster.PodFact;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +24,7 @@ final class EpochEvidence {
     private final Map<String, IncidentDetails.Member> names = new HashMap<>();
     private final Map<String, CommandReport> reports = new HashMap<>();
     private final Map<String, PodLoss> verdicts = new HashMap<>();
-    private final Map<String, PodLoss> endedPods = new HashMap<>();
+    private final Map<String, PodLoss> endedPods = new LinkedHashMap<>();
     private final Set<String> completed = new HashSet<>();
     private boolean changed;
 
@@ -81,6 +82,11 @@ final class EpochEvidence {
                 changed = true;
             }
         }
+    }
+
+    /** Returns the UID of the member whose pod ended first. */
+    Optional<String> firstEndedPod() {
+        return endedPods.keySet().stream().findFirst();
     }
 
     /** Returns whether the pods of all members with work left were deleted, and none was evicted or has failed. */

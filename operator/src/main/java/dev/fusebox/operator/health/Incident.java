@@ -62,6 +62,11 @@ public record Incident(
         return cause.startsWith("Left") || cause.endsWith(ALL_SAVE);
     }
 
+    /** Returns whether the subject is a survivor, which burnt the fuse because it saw another pod end. */
+    boolean isByWitnessOfDeletion() {
+        return cause.endsWith("(another member's pod ends, " + ALL_SAVE);
+    }
+
     boolean isByJoin() {
         return cause.endsWith(JOINED);
     }

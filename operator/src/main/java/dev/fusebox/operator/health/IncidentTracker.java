@@ -91,10 +91,11 @@ final class IncidentTracker {
         return runIsOver;
     }
 
-    /** Returns the names and nodes of the incident's subjects, as far as this leader has known their pods. */
+    /** Returns the names and nodes of the members that failed or left, as far as this leader has known their pods. */
     List<IncidentDetails.Member> membersOf(Incident incident, Map<String, PodFact> pods) {
-        return incident.subjects().stream()
-                .flatMap(uid -> evidenceOf(incident.epoch()).name(uid, pods).stream())
+        EpochEvidence known = evidenceOf(incident.epoch());
+        return (incident.isByWitnessOfDeletion() ? known.firstEndedPod().stream() : incident.subjects().stream())
+                .flatMap(uid -> known.name(uid, pods).stream())
                 .limit(MAX_NAMED)
                 .toList();
     }

@@ -110,6 +110,17 @@ class TimelineTest extends SupervisedGroupFixture {
     }
 
     @Test
+    void drainedPodIsNamedAndNotTheSurvivorThatBurntTheFuseForIt() {
+        new FailingEpoch(cluster)
+                .after(List.of(
+                        FailingEpoch.deleted(1),
+                        FailingEpoch.signals(0, "another member's pod ends, so all members save")));
+
+        assertThat(details().how()).isEqualTo("Left");
+        assertThat(details().members()).containsExactly(new IncidentDetails.Member("cart-1", "node1"));
+    }
+
+    @Test
     void hangIsDatedByItsOwnPauseAndNotByAnEarlierOne() {
         progress(ProgressReport.State.MEMBER_HANGS, 9_000);
         progress(ProgressReport.State.PROGRESSING, 0);
