@@ -9,10 +9,11 @@ import (
 )
 
 type incident struct {
-	At, Message, Cause    string
-	Epoch                 int64
-	LastStep, ResumedStep *int64
-	Timeline              []struct {
+	At, Message, Cause, How string
+	Members                 []struct{ Name string }
+	Epoch                   int64
+	LastStep, ResumedStep   *int64
+	Timeline                []struct {
 		Event        string
 		Milliseconds int64
 	}
@@ -42,6 +43,10 @@ var timelineLabels = map[string]string{
 
 func (i incident) text(width int) string {
 	text := terminal.Sentence(fmt.Sprintf("%s  epoch %d: %s", i.At, i.Epoch, cmp.Or(i.Message, i.Cause)), width)
+	// The message may name a survivor that burnt the fuse for that member.
+	if i.How == "Left" && len(i.Members) == 1 {
+		text += terminal.Sentence(i.Members[0].Name+" left the group.", width)
+	}
 	for _, point := range i.Timeline {
 		text += fmt.Sprintf("%9d ms  %s\n", point.Milliseconds, cmp.Or(timelineLabels[point.Event], terminal.Line(point.Event)))
 	}

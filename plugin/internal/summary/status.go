@@ -30,6 +30,7 @@ type statusRow struct {
 	Step      json.Number `json:"step,omitempty"`
 	Created   time.Time   `json:"created"`
 	Problems  []Condition `json:"problems"`
+	Pauses    []string    `json:"pauses,omitempty"`
 }
 
 // NewStatus has the columns of kubectl get failuregroups, and the conditions that say what is wrong.
@@ -41,7 +42,7 @@ func NewStatus(groups []Group, view View) Status {
 			Namespace: g.Namespace, Name: g.Name, Fuse: g.Status.Fuse, Epoch: g.Status.Epoch,
 			Members: g.Status.Members.Selected, Healthy: g.Status.Members.Healthy, Mode: g.Spec.Remediation.Mode,
 			Ready: ready.Status, Reason: ready.Reason, Step: g.Status.Step, Created: g.CreationTimestamp.UTC(),
-			Problems: []Condition{},
+			Problems: []Condition{}, Pauses: g.Spec.Remediation.PauseRequests,
 		}
 		for _, condition := range g.Status.Conditions {
 			if condition.isProblem() {
@@ -53,7 +54,7 @@ func NewStatus(groups []Group, view View) Status {
 	return status
 }
 
-// Text is a table, with a line for each problem below it.
+// Text is a table, with a line for each problem and each paused group below it.
 func (s Status) Text() string {
 	if len(s.Groups) == 0 {
 		return s.view.NoGroups()
@@ -71,6 +72,10 @@ func (s Status) Text() string {
 		}[first:])
 		for _, c := range g.Problems {
 			line := fmt.Sprintf("%s/%s %s=%s %s: %s", g.Namespace, g.Name, c.Type, c.Status, c.Reason, c.Message)
+			problems.WriteString(terminal.Sentence(line, s.view.Width))
+		}
+		if len(g.Pauses) > 0 {
+			line := fmt.Sprintf("%s/%s is paused: %s", g.Namespace, g.Name, strings.Join(g.Pauses, "; "))
 			problems.WriteString(terminal.Sentence(line, s.view.Width))
 		}
 	}

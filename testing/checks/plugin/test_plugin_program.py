@@ -25,6 +25,18 @@ def test_why_prints_the_status_when_events_are_forbidden(program):
     assert "the events of a/first are left out" in done.stderr
 
 
+def test_status_names_the_paused_groups_with_their_reasons(program):
+    for reason in ("Kim looks", "upgrade"):
+        program.output("pause", "a/second", "--reason", reason)
+    assert [row for row in program.rows("status") if "paused" in row] == ["a/second is paused: Kim looks; upgrade"]
+
+
+def test_why_names_the_member_that_left_when_a_survivor_burnt_the_fuse(program):
+    incident = {"cause": "Signal survivor", "how": "Left", "members": [{"name": "drained"}]}
+    program.groups()["a/first"]["status"] = {"incidents": [incident]}
+    assert "drained left the group." in program.output("why", "a/first").splitlines()
+
+
 def test_cost_prints_the_goodput_of_the_groups_that_have_a_run_time(program):
     program.groups()["a/first"]["status"] = {"timeLost": {"seconds": 25}, "runTime": {"seconds": 1000}}
     program.groups()["a/second"]["status"] = {"timeLost": {"seconds": 500}}
