@@ -27,12 +27,15 @@ type event struct {
 	Message string    `json:"message"`
 }
 
-// NewWhy joins a group's status with its events, oldest first.
+// NewWhy joins a group's status with its events, oldest first. A repeated event has its first and its last time.
 func NewWhy(group Group, events []corev1.Event, view View) Why {
 	why := Why{group.Namespace, group.Name, group.status, []event{}, group, view}
 	for _, e := range events {
 		at := cmp.Or(e.LastTimestamp.Time, e.EventTime.Time, e.CreationTimestamp.Time)
 		why.Events = append(why.Events, event{at.UTC(), e.Reason, e.Message})
+		if e.Series != nil && e.Series.LastObservedTime.After(at) {
+			why.Events = append(why.Events, event{e.Series.LastObservedTime.UTC(), e.Reason, e.Message})
+		}
 	}
 	slices.SortStableFunc(why.Events, func(a, b event) int { return a.At.Compare(b.At) })
 	return why
