@@ -1,4 +1,4 @@
-"""The cluster's programs: built once from Go modules (and one npm package), then kept outside the work tree.
+"""The cluster's programs: built once from one Go module (and one npm package), then kept outside the work tree.
 
 The cache folder's name holds a hash of all inputs. A build works in a folder of its own and is renamed
 when it is whole, so a killed build leaves no half cache.
@@ -28,6 +28,7 @@ CLIENTS_SHA256 = "ccfe163c2eff9d4f6e58f416faba27abc03066bf2f6a41977d617630a240b7
 _SOURCES = Path(__file__).resolve().parent.parent / "build"
 _KUBERNETES_NAMES = ("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy")
 _CONTAINERD = "github.com/containerd/containerd/v2/cmd"
+_OTHER_PROGRAMS = ("./coredns", *(f"{_CONTAINERD}/{name}" for name in ("containerd", "containerd-shim-runc-v2", "ctr")))
 
 
 @dataclass(frozen=True)
@@ -89,12 +90,8 @@ def _steps(go: Path, into: Path) -> list[tuple[str, Callable[[], None]]]:
     return [
         ("kubectl and helm", lambda: _clients(into)),
         ("the pause image", lambda: _pause(go, into)),
-        ("containerd (about 2 minutes)", lambda: _containerd(go, into)),
-        (
-            "CoreDNS (about 2 minutes)",
-            lambda: _go_build(go, "coredns", into / "bin" / "coredns", "github.com/coredns/coredns"),
-        ),
         (f"Kubernetes {KUBERNETES} and etcd (about 6 minutes)", lambda: _kubernetes(go, into)),
+        ("containerd and CoreDNS (about a minute)", lambda: _go_build(go, into / "bin", *_OTHER_PROGRAMS)),
     ]
 
 
@@ -102,25 +99,20 @@ def _kubernetes(go: Path, into: Path) -> None:
     major, minor, _ = KUBERNETES.split(".")
     version = "k8s.io/component-base/version"
     stamps = f"-X {version}.gitVersion=v{KUBERNETES} -X {version}.gitMajor={major} -X {version}.gitMinor={minor}"
-    _go_build(go, "kube", into / "bin" / "kube", ".", "-tags", "providerless", flags=stamps)
+    _go_build(go, into / "bin" / "kube", "./kube", flags=stamps)
     for name in ("etcd", *_KUBERNETES_NAMES):
         (into / "bin" / name).symlink_to("kube")
 
 
-def _containerd(go: Path, into: Path) -> None:
-    for name in ("containerd", "containerd-shim-runc-v2", "ctr"):
-        _go_build(go, "containerd", into / "bin" / name, f"{_CONTAINERD}/{name}")
-
-
 def _pause(go: Path, into: Path) -> None:
     program = into / "pause"
-    _go_build(go, "pause", program, ".")
+    _go_build(go, program, "./pause")
     archive.write(into / "images" / "pause.tar", PAUSE_IMAGE, {"pause": program}, ["/pause"])
     program.unlink()
 
 
-def _go_build(go: Path, module: str, output: Path, package: str, *options: str, flags: str = "") -> None:
-    golang.build(go, _SOURCES / module, *options, "-ldflags", f"-s -w {flags}".strip(), "-o", output, package)
+def _go_build(go: Path, output: Path, *packages: str, flags: str = "") -> None:
+    golang.build(go, _SOURCES, "-ldflags", f"-s -w {flags}".strip(), "-o", output, *packages)
 
 
 def _clients(into: Path) -> None:

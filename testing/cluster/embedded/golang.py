@@ -15,7 +15,8 @@ BUILD_SECONDS = 3600
 
 # No C compiler and no paths of this machine, so that the result runs on any x86_64 Linux and is the same everywhere.
 ENVIRONMENT = {"CGO_ENABLED": "0", "GOWORK": "off", "GOFLAGS": ""}
-OPTIONS = ("-mod=readonly", "-trimpath")
+# The options of tools/go, so that the plugin and the cluster share their compiled packages.
+OPTIONS = ("-mod=readonly", "-trimpath", "-gcflags=all=-dwarf=false")
 
 
 def find() -> Path:
@@ -45,7 +46,7 @@ def build(go: Path, module: Path, *arguments: object) -> None:
 
 def call(go: Path, module: Path, verb: str, *arguments: object) -> str:
     """The output of a go command in the module's folder."""
-    environment = {"GOTOOLCHAIN": "auto", **os.environ, **ENVIRONMENT}
+    environment = {"GOTOOLCHAIN": "auto", "GOGC": "400", **os.environ, **ENVIRONMENT}
     done = subprocess.run(
         [*DIES_WITH_US, str(go), verb, *map(str, arguments)],
         check=False,

@@ -1,3 +1,0 @@
-module fusebox.dev/testing/cluster/pause
-
-go 1.26.0
