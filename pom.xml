@@ -38,26 +38,25 @@
 
   <properties>
     <!-- The version of Fusebox. tools/generate copies it to the files that cannot read it from here. -->
-    <revision>0.3.0</revision>
+    <revision>0.4.0</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>21</maven.compiler.release>
 
     <grpc.version>1.85.1</grpc.version>
-    <!-- The version of BoringSSL that fits the Netty of this gRPC. -->
-    <tcnative.version>2.0.81.Final</tcnative.version>
+    <!-- It also selects BoringSSL, whose checksums are in tools/image/parts. -->
+    <netty.version>4.2.21.Final</netty.version>
     <protobuf.version>4.36.2</protobuf.version>
     <protoc-gen-grpc.version>1.83.1</protoc-gen-grpc.version>
-    <fabric8.version>7.8.0</fabric8.version>
-    <fabric8.annotations.version>7.7.0</fabric8.annotations.version>
-    <crd-generator.version>7.5.2</crd-generator.version>
-    <josdk.version>5.2.3</josdk.version>
+    <!-- fabric8 8 has moved to Jackson 3, and the operator SDK has not. -->
+    <fabric8.version>7.9.0</fabric8.version>
+    <josdk.version>5.5.0</josdk.version>
     <slf4j.version>2.0.18</slf4j.version>
-    <logback.version>1.5.20</logback.version>
+    <logback.version>1.5.38</logback.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <picocli.version>4.7.7</picocli.version>
     <commons-cli.version>1.11.0</commons-cli.version>
-    <jackson.version>2.21.4</jackson.version>
+    <jackson.version>2.21.9</jackson.version>
     <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
     <prometheus.version>1.8.0</prometheus.version>
     <jspecify.version>1.0.0</jspecify.version>
@@ -85,11 +84,12 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- The annotations are one step behind the client and must win over its BOM. -->
       <dependency>
-        <groupId>io.fabric8</groupId>
-        <artifactId>generator-annotations</artifactId>
-        <version>${fabric8.annotations.version}</version>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>io.fabric8</groupId>
@@ -114,13 +114,13 @@
       </dependency>
       <dependency>
         <groupId>io.javaoperatorsdk</groupId>
-        <artifactId>operator-framework</artifactId>
+        <artifactId>operator-framework-core</artifactId>
         <version>${josdk.version}</version>
       </dependency>
       <dependency>
         <groupId>io.fabric8</groupId>
         <artifactId>crd-generator-api-v2</artifactId>
-        <version>${crd-generator.version}</version>
+        <version>${fabric8.version}</version>
       </dependency>
       <dependency>
         <groupId>org.junit</groupId>
@@ -307,7 +307,7 @@
         <plugin>
           <groupId>io.fabric8</groupId>
           <artifactId>crd-generator-maven-plugin</artifactId>
-          <version>${crd-generator.version}</version>
+          <version>${fabric8.version}</version>
         </plugin>
       </plugins>
     </pluginManagement>

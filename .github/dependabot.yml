@@ -1,5 +1,5 @@
-# Once a month, one pull request for each ecosystem. Kubernetes and its tools in testing/cluster are pinned by hand,
-# and the plugin follows their versions.
+# Once a month, one pull request for each ecosystem. Kubernetes and its tools in testing/cluster are pinned by hand.
+# docs/develop/releasing.md says why their libraries should follow an update of the plugin's.
 version: 2
 updates:
 - package-ecosystem: maven
@@ -8,7 +8,7 @@ updates:
   groups:
     java: {patterns: ["*"]}
 - package-ecosystem: gomod
-  directory: /run
+  directory: /plugin
   schedule: {interval: monthly}
   groups:
     go: {patterns: ["*"]}

@@ -18,7 +18,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 ---
 # The sidecar of this release, as a patch for a workload's pod template. The operator does not read this ConfigMap.
 apiVersion: v1
@@ -30,7 +30,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 data:
   # What kubectl fusebox inject needs besides the patches below.
   inject.yaml: |
@@ -85,7 +85,7 @@ data:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            image: fusebox/agent:0.3.0
+            image: fusebox/agent:0.4.0
             imagePullPolicy: Never
             lifecycle:
               preStop:
@@ -196,7 +196,7 @@ data:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            image: fusebox/agent:0.3.0
+            image: fusebox/agent:0.4.0
             imagePullPolicy: Never
             lifecycle:
               preStop:
@@ -289,7 +289,7 @@ data:
           initContainers:
           # A native sidecar: it starts before the application and stops after it.
           - name: fusebox-agent
-            image: fusebox/agent:0.3.0
+            image: fusebox/agent:0.4.0
             imagePullPolicy: Never
             restartPolicy: Always
             # Kubernetes >= 1.36: the agent's exit code 88 makes the kubelet restart all containers of this pod in place,
@@ -372,7 +372,7 @@ metadata:
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
   name: failuregroupprofiles.fusebox.dev
 spec:
   group: fusebox.dev
@@ -905,7 +905,7 @@ metadata:
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
   name: failuregroups.fusebox.dev
 spec:
   group: fusebox.dev
@@ -2165,7 +2165,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 rules:
 - apiGroups: [fusebox.dev]
   resources: [failuregroups]
@@ -2220,7 +2220,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 rules:
 # Verifies the agents' tokens.
 - apiGroups: [authentication.k8s.io]
@@ -2239,7 +2239,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 rules:
 - apiGroups: [""]
   resources: [nodes]
@@ -2259,7 +2259,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
 - apiGroups: [fusebox.dev]
@@ -2274,7 +2274,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
@@ -2290,7 +2290,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -2308,7 +2308,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -2326,7 +2326,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -2345,7 +2345,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
@@ -2375,7 +2375,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
@@ -2390,7 +2390,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -2409,7 +2409,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -2428,7 +2428,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 spec:
   selector:
     app.kubernetes.io/name: fusebox-operator
@@ -2447,7 +2447,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 spec:
   replicas: 2
   strategy:
@@ -2463,7 +2463,7 @@ spec:
         app.kubernetes.io/name: fusebox-operator
         app.kubernetes.io/instance: fusebox
         app.kubernetes.io/part-of: fusebox
-        app.kubernetes.io/version: "0.3.0"
+        app.kubernetes.io/version: "0.4.0"
       annotations:
         kubectl.kubernetes.io/default-container: operator
         prometheus.io/scrape: "true"
@@ -2474,7 +2474,7 @@ spec:
       terminationGracePeriodSeconds: 15
       containers:
       - name: operator
-        image: fusebox/operator:0.3.0
+        image: fusebox/operator:0.4.0
         imagePullPolicy: Never
         args:
         - --trust-domain=cluster.local
@@ -2545,7 +2545,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 spec:
   priorityLevelConfiguration: {name: leader-election}
   matchingPrecedence: 200

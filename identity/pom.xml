@@ -21,12 +21,10 @@
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-tcnative-classes</artifactId>
-      <version>${tcnative.version}</version>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-tcnative-boringssl-static</artifactId>
-      <version>${tcnative.version}</version>
       <classifier>linux-x86_64</classifier>
       <scope>runtime</scope>
       <exclusions>
@@ -36,7 +34,6 @@
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-tcnative-boringssl-static</artifactId>
-      <version>${tcnative.version}</version>
       <classifier>linux-aarch_64</classifier>
       <scope>runtime</scope>
       <exclusions>

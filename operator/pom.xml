@@ -55,7 +55,7 @@
     </dependency>
     <dependency>
       <groupId>io.javaoperatorsdk</groupId>
-      <artifactId>operator-framework</artifactId>
+      <artifactId>operator-framework-core</artifactId>
       <exclusions>
         <exclusion>
           <groupId>io.fabric8</groupId>
