@@ -1,17 +1,16 @@
 """Fixtures for all pytest cases. Each one builds or starts what it provides, so that any case can run alone."""
 
 import functools
-import os
-import shlex
 import shutil
 import subprocess
 from pathlib import Path
 
 import headless_browser
 import pytest
+from driver.cluster import IMAGE_ARCHIVES
+from driver.host import ROOT, tool
 
-ROOT = Path(__file__).resolve().parent
-BUILD_SECONDS = 3600
+pytest_plugins = ["driver.fixtures"]
 
 # A case that uses one of these fixtures gets its marker. ./fusebox test selects cases by marker.
 MARKER_OF_FIXTURE = {
@@ -45,10 +44,6 @@ def pytest_collection_modifyitems(items):
             item.add_marker(MARKER_OF_FIXTURE[fixture])
 
 
-def output_of(*command):
-    return subprocess.run(command, stdout=subprocess.PIPE, text=True, check=True, timeout=BUILD_SECONDS).stdout.strip()
-
-
 @pytest.fixture(scope="session")
 def root():
     """The checkout."""
@@ -57,31 +52,31 @@ def root():
 
 @pytest.fixture(scope="session")
 def version():
-    return output_of(ROOT / "tools/version")
+    return tool("tools/version")
 
 
 @pytest.fixture(scope="session")
 def agent_home():
     """The folder of the agent that runs outside Kubernetes, with bin/fusebox-agent."""
-    return Path(output_of(ROOT / "tools/launch/build-agent"))
+    return Path(tool("tools/launch/build-agent"))
 
 
 @pytest.fixture(scope="session")
 def fusebox_run():
-    output_of(ROOT / "run/build")
+    tool("run/build")
     return ROOT / "run/target/fusebox-run"
 
 
 @pytest.fixture(scope="session")
 def kubectl_fusebox():
     """The built kubectl plugin."""
-    return Path(output_of(ROOT / "plugin/build"))
+    return Path(tool("plugin/build"))
 
 
 @pytest.fixture(scope="session")
 def torch_environment(pytestconfig):
     """The folder of a Python environment with PyTorch."""
-    return Path(output_of(ROOT / "tools/torch-environment", pytestconfig.getoption("torch")))
+    return Path(tool("tools/torch-environment", pytestconfig.getoption("torch")))
 
 
 @pytest.fixture(scope="session")
@@ -89,7 +84,7 @@ def helm():
     """A program that runs helm. The embedded cluster's build provides one where the machine has none."""
     program = ROOT / "tools/helm"
     if subprocess.run([program, "version"], capture_output=True, timeout=60).returncode != 0:
-        output_of(ROOT / "fusebox", "cluster", "build")
+        tool("fusebox", "cluster", "build")
     return program
 
 
@@ -110,31 +105,14 @@ def promtool(root):
 @pytest.fixture(scope="session")
 def image_archives():
     """The archive of each image, by the names agent, operator and sample."""
-    output_of(ROOT / "tools/launch/build-images")
-    modules = map(Path, ("agent", "operator", "testing/sample"))
-    return {module.name: ROOT / module / f"target/{module.name}-image.tar" for module in modules}
-
-
-@pytest.fixture(scope="session")
-def cluster(image_archives):
-    """The environment in which kubectl and helm reach the embedded cluster. A cluster that was up before stays up."""
-    launcher = ROOT / "fusebox"
-    was_up = subprocess.run([launcher, "cluster", "status"], capture_output=True, timeout=120).returncode == 0
-    try:
-        output_of(launcher, "cluster", "up")
-        for archive in image_archives.values():
-            output_of(launcher, "cluster", "load", archive)
-        script = f'eval "$({shlex.quote(str(launcher))} cluster env)" && env -0'
-        yield os.environ | dict(line.split("=", 1) for line in output_of("sh", "-c", script).split("\0") if line)
-    finally:
-        if not was_up:
-            output_of(launcher, "cluster", "down")
+    tool("tools/launch/build-images")
+    return IMAGE_ARCHIVES
 
 
 @pytest.fixture(scope="session")
 def node_modules():
     """The folder with the page's linters and axe."""
-    return Path(output_of(ROOT / "tools/node-environment"))
+    return Path(tool("tools/node-environment"))
 
 
 @pytest.fixture(scope="module")

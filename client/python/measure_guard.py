@@ -1,17 +1,20 @@
 """How long after a fault the collectives of guarded gloo ranks raise, each rank beside an agent, all on this machine.
 
-usage: measure_guard.py [PYTHON-WITH-TORCH [RUNS]]; run it with the client installed, or PYTHONPATH=src
+usage: measure_guard.py [PYTHON-WITH-TORCH [RUNS]]
 """
 
 from __future__ import annotations
 
-import os
 import signal
-import subprocess
 import sys
+import tempfile
 import time
+from pathlib import Path
 
-from tests.real_agents import RealAgents, free_port
+sys.path.append(str(Path(__file__).resolve().parents[2] / "testing/cluster"))
+
+from driver import LocalAgents
+from driver.host import free_port, tool
 
 RANKS = 4
 
@@ -29,7 +32,7 @@ def main():
         while True:
             torch.distributed.all_reduce(gradients)
     finally:
-        print(time.monotonic(), flush=True)
+        print("raised at", time.monotonic(), flush=True)
 
 main()
 """
@@ -37,41 +40,20 @@ main()
 
 def run(python: str, fault: str) -> list[float]:
     """Break the last rank; the seconds after which each other one's collective raised."""
-    with RealAgents(RANKS) as agents:
-        port = str(free_port())
-        common = {"WORLD_SIZE": str(RANKS), "MASTER_ADDR": "127.0.0.1", "MASTER_PORT": port, "GLOO_SOCKET_IFNAME": "lo"}
-        ranks = [
-            subprocess.Popen(
-                [python, "-c", TRAIN],
-                env={
-                    **os.environ,
-                    **common,
-                    "OMP_NUM_THREADS": "1",
-                    "RANK": str(rank),
-                    "FUSEBOX_ENDPOINT": agent.endpoint,
-                },
-                stdout=subprocess.PIPE,
-                stderr=subprocess.PIPE,
-                text=True,
-            )
-            for rank, agent in enumerate(agents.clients)
-        ]
-        try:
-            for rank in ranks:
-                assert rank.stdout and rank.stdout.readline() == "training\n"
-            began = time.monotonic()
-            if fault == "kill":
-                ranks[-1].kill()
-            else:
-                ranks[-1].send_signal(signal.SIGSTOP)
-                agents.processes[-1].send_signal(signal.SIGSTOP)
-            said = [rank.communicate(timeout=60) for rank in ranks[:-1]]
-        finally:
-            for rank in ranks:
-                rank.kill()
-                rank.wait()
-        assert all("FuseBurntError" in errors for _, errors in said), said
-        return [float(out) - began for out, _ in said]
+    with tempfile.TemporaryDirectory() as folder, LocalAgents(Path(folder)) as local:
+        agents = local.start([Path(tool("tools/launch/build-agent"))] * RANKS, detection=lambda _: {})
+        common = {"WORLD_SIZE": RANKS, "MASTER_ADDR": "127.0.0.1", "MASTER_PORT": free_port(), "OMP_NUM_THREADS": 1}
+        common |= {"GLOO_SOCKET_IFNAME": "lo", "PYTHONPATH": Path(__file__).resolve().with_name("src")}
+        ranks = [agent.start([python, "-c", TRAIN], f"rank-{n}", RANK=n, **common) for n, agent in enumerate(agents)]
+        local.until("all ranks to train", lambda: all("training\n" in rank.output() for rank in ranks))
+        victim, began = ranks.pop(), time.monotonic()
+        if fault == "kill":
+            victim.kill()
+        else:
+            victim.popen.send_signal(signal.SIGSTOP)
+            local.processes[f"m{RANKS - 1}-agent"].popen.send_signal(signal.SIGSTOP)
+        assert all(rank.wait() and "FuseBurntError" in rank.output() for rank in ranks)
+        return [float(rank.output().partition("raised at ")[2].split()[0]) - began for rank in ranks]
 
 
 def main(python: str = sys.executable, runs: str = "10") -> None:

@@ -1,8 +1,6 @@
 """What the tests of ./fusebox release share."""
 
-import socket
 import subprocess
-import time
 
 import yaml
 
@@ -15,18 +13,6 @@ def run(*command, **options):
     done = subprocess.run(command, capture_output=True, text=True, timeout=DEADLINE_SECONDS, **options)
     assert done.returncode == 0, f"{command} exited with {done.returncode}:\n{done.stdout}{done.stderr}"
     return done
-
-
-def wait_until(condition, what):
-    deadline = time.monotonic() + DEADLINE_SECONDS
-    while not condition():
-        assert time.monotonic() < deadline, f"timed out waiting until {what}"
-        time.sleep(0.1)
-
-
-def free_port():
-    with socket.create_server(("127.0.0.1", 0)) as server:
-        return server.getsockname()[1]
 
 
 def objects_in(manifest):

@@ -4,8 +4,8 @@ import re
 import shutil
 import subprocess
 
-import cluster as measurement
 import pytest
+from driver import output, until
 from embedded import prerequisites
 from embedded.failure import Failure
 
@@ -120,15 +120,15 @@ def test_measure_without_a_name_fails_and_prints_the_list_of_measurements(measur
 
 
 def test_measurement_prints_its_table_as_markdown_with_escaped_bars(capsys):
-    measurement.header("what", "runs")
-    measurement.row("a|b", 3)
+    output.header("what", "runs")
+    output.row("a|b", 3)
     assert capsys.readouterr().out == "| what | runs |\n|---|---|\n| a\\|b | 3 |\n"
 
 
 def test_wait_in_a_measurement_returns_the_value_that_it_waited_for():
-    assert measurement.until("a pod", lambda: "pod-1", 60) == "pod-1"
+    assert until("a pod", lambda: "pod-1", 60) == "pod-1"
 
 
 def test_wait_that_times_out_ends_the_measurement_with_one_line():
-    with pytest.raises(SystemExit, match=r"\Ameasure: waited 0 s for a pod; it is Pending\Z"):
-        measurement.run("measure", lambda: measurement.until("a pod", lambda: None, 0, lambda: "it is Pending"))
+    with pytest.raises(SystemExit, match=r"\Ameasure: waited 0 s for a pod\Z"):
+        output.run("measure", lambda: until("a pod", lambda: None, 0))

@@ -1,24 +1,19 @@
 """Each file of a release does its job outside the checkout, in a folder with a space in its name."""
 
-import json
 import os
-import shlex
-import signal
-import socket
-import subprocess
 import sys
 import tarfile
-import uuid
 import zipfile
-from contextlib import ExitStack
 from xml.etree import ElementTree
 
 import pytest
 import yaml
-from release_support import DEADLINE_SECONDS, free_port, objects_in, run, wait_until
+from driver import until
+from driver.cluster import SYSTEM, TIMEOUT
+from driver.host import free_port
+from driver.manifests import one
+from release_support import objects_in, run
 
-CRD = "customresourcedefinition/failuregroups.fusebox.dev"
-TIMEOUT = f"--timeout={DEADLINE_SECONDS - 60}s"
 DOWNLOADS = "https://downloads.example/fusebox/"
 ARCHITECTURE = {"x86_64": "amd64", "aarch64": "arm64"}[os.uname().machine]
 
@@ -38,22 +33,10 @@ def agent_program(release, version, tmp_path_factory):
 
 
 @pytest.fixture
-def agent_environment(agent_program, tmp_path):
+def agent_environment(agent_program, local):
     """The environment in which a client reaches a released agent, which is the only member of the group trainer."""
-    member = {"id": "a", "address": f"127.0.0.1:{free_port()}", "node": "n1"}
-    roster, output = tmp_path / "roster.json", tmp_path / "endpoint"
-    roster.write_text(json.dumps({"group": "trainer", "epoch": 1, "members": [member]}))
-    options = ["--self", "a", "--insecure", "--local-port", "0", "--health-port", "0", "--print-endpoint"]
-    with (
-        output.open("w") as file,
-        subprocess.Popen([agent_program, "--roster", roster, *options], stdout=file) as agent,
-    ):
-        try:
-            wait_until(lambda: output.read_text().endswith("\n") or agent.poll() is not None, "the agent listens")
-            assert agent.poll() is None
-            yield os.environ | {"FUSEBOX_ENDPOINT": output.read_text().strip(), "PYTHONPATH": ""}
-        finally:
-            agent.kill()
+    (agent,) = local.start([agent_program.parents[1]])
+    return os.environ | {"FUSEBOX_ENDPOINT": agent.endpoint, "PYTHONPATH": ""}
 
 
 def test_checksums_cover_every_file_and_verify(release):
@@ -124,32 +107,14 @@ def test_krew_manifest_names_an_archive_with_the_plugin_and_all_its_licences(rel
     assert [module for module in modules if module not in notices] == []
 
 
-def two_free_ports():
-    """Returns a port that is free, like the next one, on the two addresses of the next test."""
-    while True:
-        port = free_port()
-        try:
-            for address in ((host, port + offset) for host in ("127.0.0.2", "127.0.0.3") for offset in (0, 1)):
-                socket.create_server(address).close()
-        except OSError:
-            continue
-        return port
-
-
-def test_fusebox_run_with_members_gives_two_hosts_their_ranks_through_the_released_agent(release, agent_program):
+def test_fusebox_run_with_members_gives_two_hosts_their_ranks_through_the_released_agent(release, agent_program, local):
     hosts = ["127.0.0.2", "127.0.0.3"]
     job = [release / f"fusebox-run-linux-{ARCHITECTURE}", "--members", ",".join(hosts), "--wait-for-all"]
-    job += ["--members-port", str(two_free_ports())]
+    job += ["--members-port", free_port()]
     command = ["--", "sh", "-c", 'echo "$FUSEBOX_RANK of $FUSEBOX_WORLD_SIZE"']
-    options = {"env": os.environ | {"FUSEBOX_AGENT": str(agent_program)}, "cwd": release, "stdout": subprocess.PIPE}
-    with ExitStack() as started:
-        members = []
-        for host in hosts:
-            members.append(started.enter_context(subprocess.Popen([*job, "--self", host, *command], **options)))
-            started.callback(members[-1].send_signal, signal.SIGKILL)
-        outputs = [member.communicate(timeout=DEADLINE_SECONDS)[0] for member in members]
-    assert [output.splitlines()[-1:] for output in outputs] == [[b"0 of 2"], [b"1 of 2"]]
-    assert [member.returncode for member in members] == [0, 0]
+    members = [local.spawn([*job, "--self", host, *command], FUSEBOX_AGENT=agent_program) for host in hosts]
+    assert [member.wait() for member in members] == [0, 0]
+    assert [member.output().splitlines()[-1:] for member in members] == [["0 of 2"], ["1 of 2"]]
 
 
 def test_wheel_replaces_the_previous_client_and_talks_to_the_released_agent(
@@ -200,79 +165,44 @@ def test_java_clients_pom_names_its_version_and_needs_no_other_pom_of_fusebox(re
 
 
 @pytest.fixture
-def in_release(release, cluster):
-    """Runs a command line in the release's folder, against the embedded cluster."""
-    return lambda line, **options: run(*shlex.split(line), cwd=release, env=cluster, **options).stdout
-
-
-@pytest.fixture
-def install_chart(in_release, version):
-    """Installs the chart's archive into a new namespace, beside any other installation, and returns the namespace."""
-    name = f"release-{uuid.uuid4().hex[:8]}"
-    crds = "crds.enabled=false" if in_release(f"kubectl get {CRD} --ignore-not-found") else "crds.keep=false"
-
-    def install(options):
-        values = f"--set {crds},replicas=1,watchNamespaces={{{name}}}"
-        in_release(f"helm install {name} fusebox-{version}.tgz -n {name} {values} {options}")
-        return name
-
-    in_release(f"kubectl create namespace {name}")
-    try:
-        yield install
-    finally:
-        in_release(f"helm uninstall {name} -n {name} --ignore-not-found --wait {TIMEOUT}")
-        in_release(f"kubectl delete namespace {name} {TIMEOUT}")
+def install_chart(release, cluster, empty_cluster, version):
+    chart = ["fusebox", release / f"fusebox-{version}.tgz", SYSTEM, "--create-namespace", "--set=replicas=1"]
+    return lambda *options: cluster.output("helm", "install", *chart, *options)
 
 
 @pytest.mark.parametrize("name", ["agent", "operator", "sample"])
-def test_image_archive_loads_into_the_nodes_under_its_default_name(release, root, cluster, version, name):
-    loaded = run(root / "fusebox", "cluster", "load", release / f"{name}-image.tar")
-    assert loaded.stdout.endswith(f"fusebox/{name}:{version}\n")
+def test_image_archive_loads_into_the_nodes_under_its_default_name(release, cluster, version, name):
+    assert cluster.control("load", release / f"{name}-image.tar").endswith(f"fusebox/{name}:{version}\n")
 
 
-def test_chart_archive_installs_becomes_ready_and_passes_the_plugins_check(install_chart, in_release):
-    name = install_chart(f"--wait {TIMEOUT}")
-    assert in_release(f"kubectl -n {name} get deployment {name}-operator -o jsonpath={{.status.readyReplicas}}") == "1"
-    assert "operator" in in_release("./kubectl-fusebox check")
+@pytest.mark.long
+def test_chart_archive_installs_becomes_ready_and_passes_the_plugins_check(install_chart, release, cluster):
+    install_chart("--wait", TIMEOUT)
+    assert cluster.get(SYSTEM, "deployment/fusebox-operator")["status"]["readyReplicas"] == 1
+    assert "operator" in cluster.output(release / "kubectl-fusebox", "check")
 
 
-def test_operator_is_not_pulled_by_default_when_the_node_lacks_its_image(install_chart, in_release):
-    name = install_chart("--set image.tag=absent")
-    reason = f"kubectl -n {name} get pods -o jsonpath={{..waiting.reason}}"
-    wait_until(lambda: in_release(reason) not in ("", "ContainerCreating"), "the kubelet has looked for the image")
-    assert in_release(reason) == "ErrImageNeverPull"
+@pytest.mark.long
+def test_operator_is_not_pulled_by_default_when_the_node_lacks_its_image(install_chart, cluster):
+    install_chart("--set=image.tag=absent")
+    reason = [SYSTEM, "get", "pods", "-o=jsonpath={..waiting.reason}"]
+    until("the kubelet to look for the image", lambda: cluster.kubectl(*reason) not in ("", "ContainerCreating"))
+    assert cluster.kubectl(*reason) == "ErrImageNeverPull"
 
 
-def test_snippet_adds_an_agent_that_starts_beside_the_sample_application(release, in_release):
-    name = f"release-{uuid.uuid4().hex[:8]}"
-    (sample,) = (found for found in objects_in((release / "trainer.yaml").read_text()) if found["kind"] == "Deployment")
-    sample["metadata"]["namespace"] = name
+def test_snippet_adds_an_agent_that_starts_beside_the_sample_application(release, job):
+    sample = one(objects_in((release / "trainer.yaml").read_text()), "Deployment")
     sample["spec"]["replicas"] = 0
     del sample["spec"]["template"]["spec"]["initContainers"]
-    in_release(f"kubectl create namespace {name}")
-    try:
-        in_release("kubectl create -f -", input=json.dumps(sample))
-        in_release(f"kubectl -n {name} patch deployment trainer --patch-file sidecar-snippet.yaml")
-        in_release(f"kubectl -n {name} scale deployment trainer --replicas=1")
-        started = f"kubectl -n {name} get pods -o jsonpath={{..initContainerStatuses[*].started}}"
-        wait_until(lambda: in_release(started) == "true", "the agent has passed its startup probe")
-    finally:
-        in_release(f"kubectl delete namespace {name} {TIMEOUT}")
+    job.apply([sample])
+    job.kubectl("patch", "deployment/trainer", f"--patch-file={release}/sidecar-snippet.yaml")
+    job.kubectl("scale", "deployment/trainer", "--replicas=1")
+    started = ["get", "pods", "-o=jsonpath={..initContainerStatuses[*].started}"]
+    job.until("the agent to pass its startup probe", lambda: job.kubectl(*started) == "true")
 
 
-def test_plain_manifest_applies_and_its_operator_becomes_ready(release, in_release):
-    if in_release("kubectl get namespace fusebox-system --ignore-not-found"):
-        # The manifest would replace the installation that is there, so the API server only validates it.
-        applied = in_release("kubectl apply --server-side --force-conflicts --dry-run=server -f fusebox.yaml")
-        assert "deployment.apps/fusebox-operator serverside-applied" in applied
-        return
-    objects = objects_in((release / "fusebox.yaml").read_text())
-    if in_release(f"kubectl get {CRD} --ignore-not-found"):
-        objects = [found for found in objects if found["kind"] != "CustomResourceDefinition"]
-    manifest = yaml.safe_dump_all(objects)
-    try:
-        in_release("kubectl apply --server-side -f -", input=manifest)
-        rollout = in_release(f"kubectl -n fusebox-system rollout status deployment/fusebox-operator {TIMEOUT}")
-        assert "successfully rolled out" in rollout
-    finally:
-        in_release(f"kubectl delete --ignore-not-found {TIMEOUT} -f -", input=manifest)
+@pytest.mark.long
+def test_plain_manifest_applies_and_its_operator_becomes_ready(release, cluster, empty_cluster):
+    cluster.kubectl("apply", "--server-side", f"-f={release}/fusebox.yaml")
+    rollout = cluster.kubectl(SYSTEM, "rollout", "status", "deployment/fusebox-operator", TIMEOUT)
+    assert "successfully rolled out" in rollout

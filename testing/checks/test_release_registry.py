@@ -8,7 +8,9 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
-from release_support import free_port, images_in, objects_in, run, wait_until
+from driver import until
+from driver.host import free_port
+from release_support import images_in, objects_in, run
 
 
 @dataclass
@@ -28,7 +30,7 @@ def registry_host(tmp_path_factory):
     command = ["docker-registry", "serve", configuration]
     with log.open("w") as file, subprocess.Popen(command, stdout=file, stderr=file) as server:
         try:
-            wait_until(lambda: "listening on" in log.read_text() or server.poll() is not None, "the registry listens")
+            until("the registry to listen", lambda: "listening on" in log.read_text() or server.poll() is not None)
             assert server.poll() is None, log.read_text()
             yield host
         finally:

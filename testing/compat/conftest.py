@@ -1,29 +1,19 @@
 """Fixtures for the compatibility tests. Every case gets agents of its own."""
 
-import contextlib
-
 import pytest
-from loopback_group import start_group
 from released_clients import Clients
 
 
 @pytest.fixture
-def processes():
-    """An ExitStack that ends what the test has started."""
-    with contextlib.ExitStack() as stack:
-        yield stack
-
-
-@pytest.fixture
-def agent(agent_home, tmp_path, processes):
+def agent(agent_home, local):
     """The only member of a group, with default options."""
-    return start_group([agent_home], tmp_path, processes)[0]
+    return local.start([agent_home])[0]
 
 
 @pytest.fixture
-def pair(agent_home, tmp_path, processes):
+def pair(agent_home, local):
     """The two members of a group, with default options."""
-    return start_group([agent_home] * 2, tmp_path, processes)
+    return local.start([agent_home] * 2)
 
 
 @pytest.fixture(scope="session")

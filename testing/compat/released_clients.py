@@ -5,8 +5,6 @@ import subprocess
 import sys
 from pathlib import Path
 
-from loopback_group import program
-
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
 PROGRAMS = HERE / "programs"
@@ -55,7 +53,9 @@ class Clients:
         """Returns the fusebox-run of an earlier release."""
         built = self._folder / f"fusebox-run-{release}"
         if not built.exists():
-            build(ROOT / "tools/go", "build", "-buildvcs=false", "-o", built, cwd=self._checkout(release) / "run")
+            module = self._checkout(release) / "run"
+            package = "./cmd/fusebox-run" if (module / "cmd/fusebox-run").exists() else "."
+            build(ROOT / "tools/go", "build", "-buildvcs=false", "-o", built, package, cwd=module)
         return built
 
     def _checkout(self, release):
@@ -63,7 +63,7 @@ class Clients:
             return ROOT
         checkout = self._folder / release
         if not checkout.exists():
-            command = [program("git"), "-C", ROOT, "archive", COMMITS[release], "client", "run"]
+            command = ["git", "-C", ROOT, "archive", COMMITS[release], "client", "run"]
             archive = subprocess.run(command, stdout=subprocess.PIPE, timeout=BUILD_SECONDS)
             assert archive.returncode == 0, f"release {release} is not in this clone: run git fetch --unshallow"
             checkout.mkdir()

@@ -8,7 +8,8 @@ import socketserver
 import threading
 from urllib.parse import parse_qs, urlsplit
 
-from loopback_group import DEADLINE_SECONDS, program, wait_for
+from driver import until
+from driver.waiting import WAIT_SECONDS
 from released_clients import HERE
 
 WAYS = ["fetch", "no-cors-post", "no-cors-get", "form", "image", "event-source", "web-socket", "navigation"]
@@ -35,7 +36,7 @@ class Relay(socketserver.StreamRequestHandler):
             head.append(line)
         if not head:
             return  # Chromium opens connections in advance.
-        with socket.create_connection(("127.0.0.1", self.server.agent_port), DEADLINE_SECONDS) as agent:
+        with socket.create_connection(("127.0.0.1", self.server.agent_port), WAIT_SECONDS) as agent:
             agent.sendall(b"".join(head) + b"\r\n")
             status = int(agent.makefile("rb").readline().split()[1])
         for way in parse_qs(urlsplit(head[0].split()[1].decode()).query).get("by", []):
@@ -43,22 +44,22 @@ class Relay(socketserver.StreamRequestHandler):
         self.wfile.write(b"HTTP/1.1 %d Relayed\r\nContent-Length: 1\r\nConnection: close\r\n\r\n." % status)
 
 
-def serve(handler, processes):
-    server = processes.enter_context(http.server.ThreadingHTTPServer(("127.0.0.1", 0), handler))
+def serve(handler, local):
+    server = local.enter_context(http.server.ThreadingHTTPServer(("127.0.0.1", 0), handler))
     threading.Thread(target=server.serve_forever, daemon=True).start()
-    processes.callback(server.shutdown)
+    local.callback(server.shutdown)
     return server
 
 
-def test_every_kind_of_request_from_a_web_page_is_refused(agent, processes, tmp_path):
-    relay = serve(Relay, processes)
+def test_every_kind_of_request_from_a_web_page_is_refused(agent, local, tmp_path):
+    relay = serve(Relay, local)
     relay.agent_port, relay.statuses = agent.port, {}
-    pages = serve(functools.partial(http.server.SimpleHTTPRequestHandler, directory=HERE / "http_clients"), processes)
+    pages = serve(functools.partial(http.server.SimpleHTTPRequestHandler, directory=HERE / "http_clients"), local)
     page = f"http://127.0.0.1:{pages.server_port}/page.html?agent=127.0.0.1:{relay.server_port}"
     as_root = ["--no-sandbox"] if os.geteuid() == 0 else []
 
-    agent.start([program("chromium"), *CHROMIUM_OPTIONS, *as_root, f"--user-data-dir={tmp_path / 'profile'}", page])
-    wait_for("the page to try every kind of request", lambda: len(relay.statuses) == len(WAYS))
+    agent.start(["chromium", *CHROMIUM_OPTIONS, *as_root, f"--user-data-dir={tmp_path / 'profile'}", page])
+    until("the page to try every kind of request", lambda: len(relay.statuses) == len(WAYS))
 
     assert relay.statuses == dict.fromkeys(WAYS, 403)
     assert (agent.group()["fuse"], agent.get("/v1/groups")["leaving"]) == ("Intact", False)

@@ -3,15 +3,16 @@
 import socket
 
 import pytest
-from loopback_group import GROUP, start_group, wait_for
+from driver import until
+from driver.agents import GROUP
 
 CLIENT = {"Fusebox-Client": "test"}
 LIMIT = 16
 
 
 @pytest.fixture
-def strict_agent(agent_home, tmp_path, processes):
-    return start_group([agent_home], tmp_path, processes, options=["--require-client-header"])[0]
+def strict_agent(agent_home, local):
+    return local.start([agent_home], "--require-client-header")[0]
 
 
 @pytest.mark.parametrize("route", ["terminating", "leave"])
@@ -48,15 +49,15 @@ def test_application_gets_an_event_stream_when_fetches_without_the_header_hold_a
     assert fetched == own == [200] * LIMIT + [429]
 
 
-def test_application_can_await_when_fetches_without_the_header_hold_all_of_their_waits(strict_agent, processes):
+def test_application_can_await_when_fetches_without_the_header_hold_all_of_their_waits(strict_agent, local):
     path = f"/v1/groups/{GROUP}/await"
     request = f"GET {path}?epoch=2&timeoutMilliseconds=300000 HTTP/1.1\r\nHost: localhost\r\n\r\n".encode()
     for _ in range(LIMIT):
-        processes.enter_context(socket.create_connection(("127.0.0.1", strict_agent.port))).sendall(request)
+        local.enter_context(socket.create_connection(("127.0.0.1", strict_agent.port))).sendall(request)
 
     def is_full():
         with strict_agent.request("GET", path) as response:
             return response.status == 429
 
-    wait_for("all waits without the header to be taken", is_full)
+    until("all waits without the header to be taken", is_full)
     assert strict_agent.request("GET", path, headers=CLIENT).status == 200

@@ -4,7 +4,7 @@ import json
 import sys
 
 import pytest
-from loopback_group import GROUP, program
+from driver.agents import GROUP
 from released_clients import HERE, ROOT, build, java, jdk_tool
 
 SOURCES = HERE / "http_clients"
@@ -17,9 +17,9 @@ def command(request, tmp_path):
     """Returns the command for a GET, or with a body a POST. It prints the response, and fails on an error status."""
     name = request.param
     if name == "curl":
-        return lambda url, *body: [program("curl"), "-fsSN", url, *(f"-d{text}" for text in body)]
+        return lambda url, *body: ["curl", "-fsSN", url, *(f"-d{text}" for text in body)]
     if name == "wget":
-        return lambda url, *body: [program("wget"), "-qO-", url, *(f"--post-data={text}" for text in body)]
+        return lambda url, *body: ["wget", "-qO-", url, *(f"--post-data={text}" for text in body)]
     if name in PYTHON_LIBRARIES:
         start = [sys.executable, "-u", SOURCES / "fetch.py", name]
     elif name in JAVA_CLASSES:
@@ -30,7 +30,7 @@ def command(request, tmp_path):
         # The module of fusebox-run selects the version of Go.
         build(ROOT / "tools/go", "build", "-o", *start, SOURCES / "fetch.go", cwd=ROOT / "run")
     else:
-        start = [program("node", "nodejs"), SOURCES / "fetch.mjs"]
+        start = ["node", SOURCES / "fetch.mjs"]
     return lambda url, *body: [*start, url, *body]
 
 

@@ -1,7 +1,6 @@
 """Two processes of a pod hold a lifeline each, and only the first leaves. How the second ends decides."""
 
 import pytest
-from loopback_group import program
 from released_clients import PROGRAMS, TODAY
 
 PYTHON = PROGRAMS / "0.1.0/one_of_several.py"
@@ -97,7 +96,7 @@ def test_crash_with_the_client_of_0_2_0_is_a_failure_after_another_process_has_l
 
 
 def test_lifeline_held_by_curl_may_close_after_a_python_process_has_left(clients, agent):
-    curl = hold(agent, [program("curl"), "-sN", f"{agent.endpoint}/v1/lifeline"])
+    curl = hold(agent, ["curl", "-sN", f"{agent.endpoint}/v1/lifeline"])
     end(hold(agent, [*clients.python(TODAY, PYTHON), "block"]), "leave")
     curl.kill()
     assert agent.outcome() == "Left"

@@ -5,7 +5,7 @@ release. Each worker holds a lifeline, prints its rank, waits for a burn, prints
 """
 
 import pytest
-from loopback_group import GROUP, program
+from driver.agents import GROUP
 from released_clients import COMMITS, PROGRAMS, TODAY
 
 
@@ -14,7 +14,9 @@ def releases_with(file):
 
 
 def with_both_clients(file):
-    cases = [(release, client) for release in releases_with(file) for client in (release, TODAY)]
+    """Each program runs with the client of its release, with that of the last release, and with today's."""
+    last = list(COMMITS)[-1]
+    cases = [(release, client) for release in releases_with(file) for client in dict.fromkeys((release, last, TODAY))]
     return pytest.mark.parametrize(("release", "client"), cases)
 
 
@@ -29,18 +31,17 @@ def assert_hears_a_burn_and_leaves(pair, command):
 
 
 def test_every_release_in_the_table_has_programs():
-    assert releases_with("worker.sh") == releases_with("worker.mjs") == list(COMMITS)
+    assert {folder.name for folder in PROGRAMS.iterdir()} == COMMITS.keys()
 
 
 @pytest.mark.parametrize("release", releases_with("worker.sh"))
 def test_curl_worker_of_a_release_hears_a_burn_and_leaves(pair, release):
-    program("curl")
     assert_hears_a_burn_and_leaves(pair, ["sh", PROGRAMS / release / "worker.sh"])
 
 
 @pytest.mark.parametrize("release", releases_with("worker.mjs"))
 def test_node_worker_of_a_release_hears_a_burn_and_leaves(pair, release):
-    assert_hears_a_burn_and_leaves(pair, [program("node", "nodejs"), PROGRAMS / release / "worker.mjs"])
+    assert_hears_a_burn_and_leaves(pair, ["node", PROGRAMS / release / "worker.mjs"])
 
 
 @with_both_clients("worker.py")

@@ -3,6 +3,7 @@
 import json
 from pathlib import Path
 
+from driver import ROOT
 from sample_job import SampleJob
 
 _MINUTES = 2
@@ -11,7 +12,7 @@ _MINUTES = 2
 def fires(promtool: Path, alert: str, job: SampleJob, folder: Path) -> bool:
     """Whether the alert fires for the job's group, if its metrics stay as they are for two minutes."""
     own = f'namespace="{job.namespace}"'
-    metrics = [(name, value) for name, value in job.operator_metrics().items() if own in name]
+    metrics = [(name, value) for name, value in job.cluster.operator_metrics().items() if own in name]
     expectation = {
         "expr": f'count(ALERTS{{alertname="{alert}", alertstate="firing", {own}}})',
         "eval_time": f"{_MINUTES}m",
@@ -20,7 +21,5 @@ def fires(promtool: Path, alert: str, job: SampleJob, folder: Path) -> bool:
     series = [{"series": name, "values": f"{value}+0x{_MINUTES}"} for name, value in metrics]
     case = {"interval": "1m", "input_series": series, "promql_expr_test": [expectation]}
     file = folder / f"{job.namespace}-alert.json"
-    file.write_text(
-        json.dumps({"rule_files": [str(job.kube.root / "helm/fusebox/files/alerts.yaml")], "tests": [case]})
-    )
-    return bool(job.kube.run(promtool, "test", "rules", file).returncode == 0)
+    file.write_text(json.dumps({"rule_files": [str(ROOT / "helm/fusebox/files/alerts.yaml")], "tests": [case]}))
+    return bool(job.cluster.run(promtool, "test", "rules", file).returncode == 0)

@@ -1,39 +1,25 @@
-"""The jobs of one test: starts them side by side, makes faults, reports times, and keeps the logs."""
+"""The jobs of one test: runs them side by side, and reports their times."""
 
-import json
-import time
-import uuid
 from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack, closing
 from pathlib import Path
 
 import python_image
-from cluster_client import ClusterClient, until
-from object_watch import ObjectWatch
-from pod_logs import PodLogs
+from driver import Cluster, until
 from sample_job import SampleJob
 from samples import SAMPLES
 
-# The operator runs there, and no test takes that node away.
-OPERATOR_NODE = "node1"
-
 
 class Bench:
-    def __init__(self, kube: ClusterClient, folder: Path, print_line: Callable[[str], None]) -> None:
-        self.kube = kube
+    def __init__(self, cluster: Cluster, folder: Path, print_line: Callable[[str], None]) -> None:
+        self.cluster = cluster
         self.folder = folder
         self._print_line = print_line
         self._jobs: list[SampleJob] = []
-        self.cleanup = ExitStack()
-
-    def need(self, *controllers: str) -> None:
-        self.kube.output("./fusebox", "cluster", "up", "--controllers", ",".join(controllers))
 
     def job(self, controller: str, fusebox: bool = True) -> SampleJob:
         """A job that has not started yet."""
-        namespace = f"{controller}-{'with' if fusebox else 'without'}-{uuid.uuid4().hex[:4]}"
-        self._jobs.append(SampleJob(self.kube, SAMPLES[controller], fusebox, namespace))
+        self._jobs.append(SampleJob(self.cluster, SAMPLES[controller], self.folder, fusebox))
         return self._jobs[-1]
 
     def start(self, jobs: list[SampleJob]) -> None:
@@ -59,18 +45,6 @@ class Bench:
             for outcome in [pool.submit(run, job) for job in jobs]:
                 outcome.result()
 
-    def watch(self, job: SampleJob, version: str, resource: str, selector: str = "") -> ObjectWatch:
-        path = f"/apis/{version}/namespaces/{job.namespace}/{resource}?watch=1&labelSelector={selector}"
-        return self.cleanup.enter_context(closing(ObjectWatch(self.kube.environment, path)))
-
-    def fault(self, kind: str, target: str) -> float:
-        """Returns when it took effect, on the wall clock."""
-        record = json.loads(self.kube.output("./fusebox", "cluster", "fault", kind, target, "--json"))
-        return time.time() - time.monotonic() + int(record["atNanos"]) / 1e9
-
-    def heal(self) -> None:
-        self.kube.output("./fusebox", "cluster", "fault", "heal")
-
     def report(self, job: SampleJob, what: str, result: float | str) -> None:
         text = result if isinstance(result, str) else f"{result:.1f} s"
         row = f"| {what} | {job.sample.kind} | {'with' if job.fusebox else 'without'} Fusebox | {text} |"
@@ -79,21 +53,15 @@ class Bench:
             file.write(row + "\n")
 
     def remove(self, jobs: list[SampleJob]) -> None:
-        """Saves their logs and objects, and deletes their namespaces."""
-        self._jobs = [job for job in self._jobs if job not in jobs]
         for job in jobs:
-            job.save(self.folder)
-            self.kube.kubectl("delete", "namespace", "--ignore-not-found", "--wait=false", job.namespace)
+            self._jobs.remove(job)
+            job.close()
 
     def close(self) -> None:
         """Leaves healthy nodes on which no job runs."""
-        jobs = self._jobs
+        jobs = list(self._jobs)
         try:
-            self.cleanup.close()
-            PodLogs("fusebox-system").save_and_close(self.folder / "operator.log")
             self.remove(jobs)
         finally:
-            self.heal()
-            self.kube.kubectl("uncordon", "--selector=kubernetes.io/os")
+            self.cluster.restore_nodes()
         until("the pods to end", lambda: not any(job.pods() for job in jobs))
-        until("nodes without taints", lambda: not self.kube.kubectl("get", "nodes", "-o=jsonpath={..taints}"))

@@ -4,10 +4,9 @@ import time
 from collections.abc import Collection
 
 from bench import Bench
-from created_groups import CreatedGroups
+from driver import Json
+from driver.manifests import GROUP, STAY, batch_job, job_set, pair_of
 from sample_job import SampleJob
-from samples import GROUP, Json
-from workloads import STAY, batch_job, job_set, pair_of
 
 # A wrapped program would not be process 1.
 _SAY = "echo runs as process $$ with index $JOB_COMPLETION_INDEX and rank $RANK"
@@ -34,9 +33,9 @@ WORKLOADS = {
 
 def run(bench: Bench, job: SampleJob, profile: str, names: Collection[str]) -> list[tuple[str, str]]:
     """Runs these workloads to their end, checks their groups, and returns what each has printed."""
-    groups, since = CreatedGroups(bench, job), time.time()
+    since = time.time()
     chosen = [WORKLOADS[name] for name in names]
-    job.apply(chosen, {GROUP: profile} if job.fusebox else {})
+    job.apply(chosen, {GROUP: profile})
     job.until("all workloads to succeed", lambda: all(_has_succeeded(job, each) for each in chosen))
     bench.report(job, "a mixed namespace: all have succeeded", time.time() - since)
     for pod in job.pods():
@@ -45,8 +44,8 @@ def run(bench: Bench, job: SampleJob, profile: str, names: Collection[str]) -> l
     output = sorted((line.pod.split("-")[0], line.text) for line in job.logs.lines() if line.container == "program")
     job.delete_workloads(",".join({each["kind"] for each in chosen}))
     if job.fusebox:
-        assert groups.sizes() == [(name, 2) for name in ("mpi", "pair") if name in names], groups.sizes()
-        groups.assert_no_failure()
+        assert job.group_sizes() == [(name, 2) for name in ("mpi", "pair") if name in names], job.group_sizes()
+        job.assert_no_failure()
     return output
 
 
@@ -54,5 +53,5 @@ def _has_succeeded(job: SampleJob, workload: Json) -> bool:
     found = job.items(workload["apiVersion"], f"{workload['kind'].lower()}s")
     (status,) = (each.get("status", {}) for each in found if each["metadata"]["name"] == workload["metadata"]["name"])
     conditions = {each["type"] for each in status.get("conditions", []) if each["status"] == "True"}
-    assert "Failed" not in conditions, job.describe()
+    assert "Failed" not in conditions
     return bool(conditions & {"Available", "Complete", "Completed"})

@@ -1,17 +1,14 @@
 """The shipped samples, and the same jobs without Fusebox."""
 
 import shlex
-from collections.abc import Iterator
 from dataclasses import dataclass
-from pathlib import Path
-from typing import Any
 
 import yaml
+from driver import ROOT, Json
+from driver.manifests import pod_templates
 
-Json = dict[str, Any]
 PODS = 3
-GROUP, RUN = "fusebox.dev/group", "fusebox.dev/run"
-_FOLDER = Path(__file__).resolve().parents[2] / "deploy/samples"
+_FOLDER = ROOT / "deploy/samples"
 
 
 @dataclass(frozen=True)
@@ -30,7 +27,7 @@ class Sample:
         for template in pod_templates(objects):
             (container,) = template["spec"]["containers"]
             container["image"] = image
-            if not fusebox and template.pop("metadata", None):
+            if not fusebox:
                 container["command"] = ["sh", "-c", f"{self.ranks} exec {shlex.join(container['command'])}"]
         return objects
 
@@ -64,20 +61,3 @@ _ALL = (
     Sample("pytorchjob", "PyTorchJob", "kubeflow.org/v1", "Succeeded", ""),
 )
 SAMPLES = {sample.controller: sample for sample in _ALL}
-
-
-def pod_templates(part: object) -> Iterator[Json]:
-    if isinstance(part, dict) and "containers" in part.get("spec", {}):
-        yield part
-    elif isinstance(part, dict | list):
-        for child in part.values() if isinstance(part, dict) else part:
-            yield from pod_templates(child)
-
-
-def pod_specs(objects: list[Json]) -> list[Json]:
-    return [template["spec"] for template in pod_templates(objects)]
-
-
-def one(objects: list[Json], kind: str) -> Json:
-    (found,) = (each for each in objects if each["kind"] == kind)
-    return found

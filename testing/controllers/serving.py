@@ -1,27 +1,27 @@
 """The LeaderWorkerSet sample as the clients of its Service see it."""
 
-import json
 import subprocess
 import sys
 import time
 
 import python_image
 import steady_requests
-from bench import OPERATOR_NODE, Bench
-from cluster_driver import in_node
+from driver import Json
+from driver.cluster import OPERATOR_NODE
+from driver.host import in_node
+from driver.manifests import one
 from sample_job import SampleJob
-from samples import PODS, Json, one
+from samples import PODS
 
 _SERVICE = "serve-leaders"
 
 
 class Serving:
-    def __init__(self, bench: Bench, job: SampleJob) -> None:
+    def __init__(self, job: SampleJob) -> None:
         self.job = job
-        self._bench = bench
-        self._requests = bench.folder / f"{job.namespace}-requests.log"
+        self._requests = job.folder / f"{job.namespace}-requests.log"
         selector = f"kubernetes.io/service-name={_SERVICE}"
-        self._slices = bench.watch(job, "discovery.k8s.io/v1", "endpointslices", selector)
+        self._slices = job.watch("discovery.k8s.io/v1", "endpointslices", selector)
 
     def submit(self, size: int = PODS, **spec: object) -> None:
         objects = self.job.sample.objects(python_image.WORKING, self.job.fusebox)
@@ -30,7 +30,7 @@ class Serving:
         self.job.apply(objects)
 
     def patch(self, **spec: object) -> None:
-        self.job.kubectl("patch", "leaderworkerset", "serve", "--type=merge", "--patch", json.dumps({"spec": spec}))
+        self.job.patch("leaderworkerset/serve", spec=spec)
 
     def begin_update(self) -> None:
         self.patch(leaderWorkerTemplate={"workerTemplate": {"metadata": {"labels": {"updated": "true"}}}})
@@ -43,7 +43,7 @@ class Serving:
         """The ready replicas at that time, and after each later change."""
         slices: dict[str, list[Json]] = {}
         states: list[tuple[float, set[int]]] = [(0, set())]
-        for at, change, part in self._slices.changes():
+        for at, change, part in self._slices:
             slices[part["metadata"]["name"]] = [] if change == "DELETED" else part["endpoints"] or []
             ready = [each for listed in slices.values() for each in listed if each["conditions"]["ready"]]
             if at <= since:
@@ -61,8 +61,8 @@ class Serving:
 
     def break_replica(self, replica: int, fault: str) -> float:
         """Makes a fault in one worker, and returns its time. With Fusebox, waits until the replica has left."""
-        assert replica in self.endpoints()[-1][1], self.job.describe()
-        since = self._bench.fault(fault, f"pod/{self.job.namespace}/serve-{replica}-1")
+        assert replica in self.endpoints()[-1][1]
+        since = self.job.fault(fault, f"serve-{replica}-1").at
         if self.job.fusebox:
             self.job.until("the replica to leave the endpoints", lambda: self.left_after(replica, since))
         return since
@@ -75,8 +75,8 @@ class Serving:
         address = self.job.kubectl("get", "service", _SERVICE, "--output=jsonpath={.spec.clusterIP}")
         command = [*in_node(OPERATOR_NODE), sys.executable, steady_requests.__file__, address]
         with self._requests.open("ab") as log:
-            client = self._bench.cleanup.enter_context(subprocess.Popen(command, stdout=log))
-        self._bench.cleanup.callback(client.kill)
+            client = self.job.cleanup.enter_context(subprocess.Popen(command, stdout=log))
+        self.job.cleanup.callback(client.kill)
         self.until_all_requests_succeed()
 
     def until_all_requests_succeed(self) -> None:

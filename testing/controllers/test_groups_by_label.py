@@ -6,12 +6,10 @@ import time
 
 import mixed_namespace
 import pytest
-from created_groups import CreatedGroups
-from samples import GROUP, PODS, RUN, SAMPLES, pod_templates
+from driver.manifests import GROUP, RUN, STAY, TRAINING, batch_job, job_set, pair_of, pod_templates
+from samples import PODS, SAMPLES
 from serving import Serving
-from workloads import STAY, batch_job, job_set, pair_of
 
-WRAPPED = {GROUP: "training", RUN: "torchrun"}
 JOBS = 50
 # All agents of the cluster share one machine.
 JOBS_AT_ONCE = 5
@@ -36,17 +34,17 @@ class TestGroupsByLabel:
             indices = [re.findall(r"-(\d)\b", job.ranks[rank].pod)[-1] for rank in range(PODS)]
             assert indices == list("001" if job.sample.kind == "PyTorchJob" else "012"), job.ranks
             job.delete_workloads()
-            assert [size for _, size in groups[job].sizes()] == [PODS]
-            groups[job].assert_no_failure()
+            assert [size for _, size in job.group_sizes()] == [PODS]
+            job.assert_no_failure()
 
-        groups = {job: CreatedGroups(bench, job) for job in jobs if job.fusebox}
-        bench.start(list(groups))
-        bench.each(groups, scenario)
+        watched = [job for job in jobs if job.fusebox]
+        bench.start(watched)
+        bench.each(watched, scenario)
 
     def test_jobset_of_several_roles_keeps_its_order_and_its_master_port(self, bench):
-        bench.need("jobset")
+        bench.cluster.add_controllers("jobset")
         job, script = bench.job("jobset"), "echo rank $RANK of $WORLD_SIZE at $MASTER_PORT"
-        roles = job_set("roles", [batch_job(name, 1, script, WRAPPED) for name in ("server", "client")])
+        roles = job_set("roles", [batch_job(name, 1, script, TRAINING) for name in ("server", "client")])
         roles["spec"]["replicatedJobs"][1]["replicas"] = 2
         for template in pod_templates(roles):
             template["spec"]["containers"][0]["env"] = [{"name": "MASTER_PORT", "value": "23456"}]
@@ -57,31 +55,29 @@ class TestGroupsByLabel:
 
     def test_fifty_jobs_with_generated_names_get_one_group_each(self, bench):
         job, sizes, since = bench.job("jobset"), {}, time.time()
-        groups = CreatedGroups(bench, job)
-        job.apply([])
 
         def unfinished():
             jobs = job.items("batch/v1", "jobs")
-            assert not any(each["status"].get("failed") for each in jobs), job.describe()
+            assert not any(each["status"].get("failed") for each in jobs)
             return sum("completionTime" not in each["status"] for each in jobs)
 
         for number in range(1, JOBS + 1):
             job.until("room for a Job", lambda: unfinished() < JOBS_AT_ONCE)
             size = 2 if number % 10 else 3
-            made = batch_job("run-", size, "echo rank $RANK of $WORLD_SIZE", WRAPPED, ttlSecondsAfterFinished=10)
+            made = batch_job("run-", size, "echo rank $RANK of $WORLD_SIZE", TRAINING, ttlSecondsAfterFinished=10)
             sizes[job.kubectl("create", "-f-", "-o=jsonpath={.metadata.name}", stdin=json.dumps(made))] = size
             if number % 10 == 0:
                 bench.report(job, f"{number} Jobs are submitted", time.time() - since)
         job.until("all Jobs, pods and groups to go", lambda: not (unfinished() or job.pods() or job.groups()))
-        assert groups.sizes() == sorted(sizes.items())
+        assert job.group_sizes() == sorted(sizes.items())
         ranks = [(f"{name}-{rank}", f"rank {rank} of {size}") for name, size in sizes.items() for rank in range(size)]
         assert printed(job) == sorted(ranks)
-        groups.assert_no_failure()
+        job.assert_no_failure()
 
     def test_replicas_that_scaling_and_a_surge_add_get_one_group_each(self, bench):
-        bench.need("lws")
+        bench.cluster.add_controllers("lws")
         job = bench.job("lws")
-        groups, serving = CreatedGroups(bench, job), Serving(bench, job)
+        serving = Serving(job)
         surge = {"type": "RollingUpdate", "rollingUpdateConfiguration": {"maxSurge": 1, "maxUnavailable": 0}}
         serving.submit(size=2, rolloutStrategy=surge)
         serving.until_ready(1)
@@ -92,7 +88,7 @@ class TestGroupsByLabel:
             serving.until_ready(replicas)
             job.until("one group for each replica", lambda wanted=replicas: len(job.groups()) == wanted)
             bench.report(job, f"scaled to {replicas}: as many groups", time.time() - since)
-        assert groups.sizes() == [("serve", 2)] * 5
+        assert job.group_sizes() == [("serve", 2)] * 5
         assert serving.left_after(0, began) is None
 
         since = time.time()
@@ -102,12 +98,12 @@ class TestGroupsByLabel:
         bench.report(job, "an update with a surge: one group is left", time.time() - since)
         assert all(ready for _, ready in serving.endpoints(began))
         job.delete_workloads()
-        assert groups.sizes() == [("serve", 2)] * 6
-        groups.assert_no_failure()
+        assert job.group_sizes() == [("serve", 2)] * 6
+        job.assert_no_failure()
 
     @pytest.mark.parametrize("profile", ["training", "serving"])
     def test_programs_in_a_labelled_namespace_run_as_without_the_label(self, profile, bench):
-        bench.need("jobset")
+        bench.cluster.add_controllers("jobset")
         output = {}
 
         def scenario(job):
@@ -119,14 +115,13 @@ class TestGroupsByLabel:
 
     def test_group_of_a_deleted_job_stays_while_its_programs_save(self, bench):
         job = bench.job("jobset")
-        groups = CreatedGroups(bench, job)
         script = "trap 'sleep 20; echo rank $RANK has saved; exit' TERM; echo rank $RANK runs; sleep 3600 & wait"
-        job.apply([batch_job("saves", 2, script, WRAPPED)])
+        job.apply([batch_job("saves", 2, script, TRAINING)])
         job.until("both programs", lambda: len(printed(job)) == 2)
         job.kubectl("delete", "job", "saves")
         job.until("the group to go", lambda: not job.groups())
-        assert len(printed(job)) == 4, job.describe()
-        groups.assert_no_failure()
+        assert len(printed(job)) == 4
+        job.assert_no_failure()
 
     def test_pods_run_under_an_unknown_profile_and_get_their_group_when_it_is_defined(self, bench, root):
         job, labels = bench.job("jobset"), {GROUP: "by-run", "example.com/run": "first"}

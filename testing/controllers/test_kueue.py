@@ -5,8 +5,9 @@ import time
 import pytest
 import python_image
 import yaml
-from created_groups import CreatedGroups
-from samples import PODS, one, pod_specs
+from driver import ROOT
+from driver.manifests import one, pod_specs
+from samples import PODS
 
 pytestmark = pytest.mark.long
 
@@ -23,7 +24,7 @@ def kueue(kind, name, **fields):
 @pytest.fixture
 def queue(bench):
     """A ClusterQueue with room for one job."""
-    bench.need("kueue")
+    bench.cluster.add_controllers("kueue")
     flavor = {"name": "any", "resources": [{"name": name, "nominalQuota": most} for name, most in ONE_JOB.items()]}
     spec = {
         "namespaceSelector": {},
@@ -31,9 +32,11 @@ def queue(bench):
         "preemption": {"withinClusterQueue": "LowerPriority"},
     }
     priority = kueue("WorkloadPriorityClass", "urgent", value=100)
-    bench.kube.apply("default", kueue("ResourceFlavor", "any"), priority, kueue("ClusterQueue", "one-job", spec=spec))
+    bench.cluster.apply(
+        "default", kueue("ResourceFlavor", "any"), priority, kueue("ClusterQueue", "one-job", spec=spec)
+    )
     yield "one-job"
-    bench.kube.kubectl(
+    bench.cluster.kubectl(
         "delete", "--wait=false", "clusterqueue/one-job", "resourceflavor/any", "workloadpriorityclass/urgent"
     )
 
@@ -55,7 +58,7 @@ def submit(job, queue, labels, count_agent=pod_requests):
     objects = job.sample.objects(python_image.WORKING, job.fusebox)
     one(objects, "JobSet")["metadata"]["labels"] = {"kueue.x-k8s.io/queue-name": "jobs", **labels}
     for spec in pod_specs(objects):
-        count_agent(spec, job.kube.root)
+        count_agent(spec, ROOT)
     since = time.time()
     job.apply([kueue("LocalQueue", "jobs", spec={"clusterQueue": queue}), *objects])
     return since
@@ -64,7 +67,6 @@ def submit(job, queue, labels, count_agent=pod_requests):
 @pytest.mark.parametrize("count_agent", [pod_requests, sidecar_in_template])
 def test_kueue_counts_the_agent_and_its_preemption_is_no_incident(count_agent, bench, queue):
     job, urgent = bench.job("jobset"), bench.job("jobset", fusebox=False)
-    groups = CreatedGroups(bench, job)
     bench.report(job, "Kueue admits: all run", job.until_running(submit(job, queue, {}, count_agent)))
     (workload,) = job.items(API, "workloads")
     assert workload["status"]["admission"]["podSetAssignments"][0]["resourceUsage"] == ONE_JOB
@@ -84,5 +86,5 @@ def test_kueue_counts_the_agent_and_its_preemption_is_no_incident(count_agent, b
     assert job.incidents() == []
     assert job.charged_restarts() == 0
     job.delete_workloads()
-    assert groups.sizes() == [("train", PODS)]
-    groups.assert_no_failure()
+    assert job.group_sizes() == [("train", PODS)]
+    job.assert_no_failure()

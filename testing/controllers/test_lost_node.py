@@ -4,12 +4,10 @@ import time
 
 import alerts
 import pytest
-from bench import OPERATOR_NODE
 from checked_jobset import CheckedJobSet
-from running_job import processes_where
+from driver.cluster import OPERATOR_NODE
+from driver.host import processes_in
 from samples import PODS
-
-pytestmark = pytest.mark.long
 
 RECOVERY_SECONDS = 120
 # Kubernetes evicts the pods of a lost node after about 350 s.
@@ -23,9 +21,19 @@ def start_and_lose_node(bench, jobs, force_delete):
         assert len({line.node for line in job.ranks.values()}) == PODS, f"{job.namespace} is not on all nodes"
         if job.fusebox:
             job.allow_repairs(force_delete)
-    return bench.fault("kill", "node/node3")
+    return bench.cluster.fault("kill", "node/node3").at
 
 
+def test_jobset_runs_again_without_a_restart_of_its_own_after_a_node_is_lost(bench):
+    bench.cluster.add_controllers("jobset")
+    job = bench.job("jobset")
+    lost = start_and_lose_node(bench, [job], force_delete=True)
+    bench.report(job, "a node is lost: all run again", job.until_running(lost))
+    assert "node3" not in job.nodes().values()
+    assert job.charged_restarts() == 0
+
+
+@pytest.mark.long
 class TestLostNode:
     def test_forced_deletion_brings_all_ranks_back_in_time(self, bench, jobs):
         def after_loss(job):
@@ -64,10 +72,9 @@ class TestLostNode:
     def test_node_that_comes_back_ends_its_old_commands_and_the_weights_stay_right(
         self, fault, bench, torch_environment
     ):
-        bench.need("jobset")
+        bench.cluster.add_controllers("jobset")
         job = bench.job("jobset")
-        training = CheckedJobSet(job, bench.folder, torch_environment)
-        training.submit()
+        training = CheckedJobSet(job, torch_environment)
         job.allow_repairs(force_delete=True)
         epoch = training.until_training()
         job.until("a checkpoint", (bench.folder / "checkpoint.pt").exists)
@@ -76,17 +83,17 @@ class TestLostNode:
         name, uid = pod["metadata"]["name"], pod["metadata"]["uid"]
 
         training.note_fault(name, epoch, f"{fault} node")
-        lost = bench.fault(fault, f"node/{pod['spec']['nodeName']}")
+        lost = bench.cluster.fault(fault, f"node/{pod['spec']['nodeName']}").at
         if fault == "freeze":
             training.note(name, epoch, "frozen")
         next_epoch = training.until_training(after_epoch=epoch)
         bench.report(job, f"{fault} of the node of {name}: PyTorch trains again", time.time() - lost)
         assert name not in training.pods
 
-        bench.heal()
+        bench.cluster.heal()
         back = time.monotonic()
         training.note(name, epoch, "woken")
-        job.until("the old pod to end", lambda: not processes_where(lambda each: uid in (each / "cgroup").read_text()))
+        job.until("the old pod to end", lambda: not processes_in(uid))
         last = max(line.at for line in training.events(epoch) if line.pod == name and line.process != "test")
         bench.report(job, "the node is back: last sign of its old command", last - back)
         assert training.training_epoch() == next_epoch

@@ -38,7 +38,7 @@ def causes_since(job, epoch):
 
 
 def complete(bench, job):
-    epoch = job.fusebox and job.group()["status"]["epoch"]
+    epoch = job.fusebox and job.status()["epoch"]
     since = job.send(HURRY, *range(PODS))
     job.until("the job to complete", lambda: job.owner_is(job.sample.completed))
     bench.report(job, "the programs end: the job is complete", time.time() - since)
@@ -54,15 +54,15 @@ def failure(bench, jobs):
 
 def kill(bench, jobs):
     def scenario(job):
-        bench.report(job, "a pod is killed: all run again", recovery(job, bench.fault("kill", job.target(1))))
+        bench.report(job, "a pod is killed: all run again", recovery(job, job.fault("kill", job.ranks[1].pod).at))
 
     bench.each(jobs, scenario)
 
 
 def freeze(bench, jobs):
     def scenario(job):
-        epoch = job.fusebox and job.group()["status"]["epoch"]
-        since = bench.fault("freeze", job.target(1))
+        epoch = job.fusebox and job.status()["epoch"]
+        since = job.fault("freeze", job.ranks[1].pod).at
         if job.fusebox:
             job.until("the pod to be named", lambda: job.ranks[1].pod in " ".join(causes_since(job, epoch)))
             bench.report(job, "a pod freezes: it is named", time.time() - since)
@@ -72,7 +72,7 @@ def freeze(bench, jobs):
 
     bench.each(jobs, scenario)
     woken = time.time()
-    bench.heal()
+    bench.cluster.heal()
     watched = [job for job in jobs if job.fusebox]
     bench.each(watched, lambda job: bench.report(job, "the pod wakes: all run again", job.until_running(woken)))
 
@@ -84,9 +84,9 @@ def drain(bench, jobs):
         assert not job.fusebox or job.charged_restarts() == 0
 
     since = time.time()
-    bench.kube.kubectl("drain", "node3", "--delete-emptydir-data")
+    bench.cluster.kubectl("drain", "node3", "--delete-emptydir-data")
     bench.each(jobs, scenario)
-    bench.kube.kubectl("uncordon", "node3")
+    bench.cluster.kubectl("uncordon", "node3")
 
 
 def late_failure(bench, jobs):
@@ -111,7 +111,7 @@ SCENARIOS = {each.__name__: each for each in (failure, late_failure, freeze, dra
 
 class TestShortForm:
     def test_jobset_and_leader_worker_set_survive_faults_and_leave_only_their_history(self, bench):
-        bench.need("jobset", "lws")
+        bench.cluster.add_controllers("jobset", "lws")
         jobs = [bench.job("jobset"), bench.job("lws")]
         bench.start(jobs)
 
@@ -120,26 +120,26 @@ class TestShortForm:
             assert group["spec"]["minMembers"] == PODS
             fail_program(bench, job)
             since = time.time()
-            assert job.evict(job.ranks[2].pod)
+            job.evict(job.ranks[2].pod)
             bench.report(job, "a pod is evicted: all run again", job.until_running(since))
             assert job.group()["metadata"]["uid"] == group["metadata"]["uid"]
             if job.sample.completed:
                 assert job.charged_restarts() == 0
                 complete(bench, job)
             else:
-                serving = Serving(bench, job)
+                serving = Serving(job)
                 serving.until_ready(1)
                 serving.break_replica(0, "freeze")
-                bench.heal()
+                bench.cluster.heal()
                 serving.until_ready(1)
             job.delete_workloads()
             job.until("the sums", lambda: job.total("incidents") and job.total("lost_member_seconds"))
-            assert job.operator_metrics()[f'fusebox_node_incidents_total{{node="{failed_node}"}}']
+            assert job.cluster.operator_metrics()[f'fusebox_node_incidents_total{{node="{failed_node}"}}']
 
         bench.each(jobs, scenario)
 
     def test_hung_rank_of_a_jobset_is_named_in_kubectl_describe_and_in_every_log(self, bench, torch_environment):
-        bench.need("jobset")
+        bench.cluster.add_controllers("jobset")
         hung_rank.check_report_under_jobset(bench, torch_environment)
 
     def test_labelled_namespace_groups_only_the_job_whose_pods_run_together(self, bench):
@@ -147,7 +147,7 @@ class TestShortForm:
         mixed_namespace.run(bench, job, "training", ["web", "single", "pair"])
 
     def test_page_for_jobset_prints_what_it_shows(self, installed, root):
-        installed.output("./fusebox", "cluster", "pytorch")
+        installed.control("pytorch")
         Walkthrough(installed.environment).follow(root / "docs/workloads/jobset.md")
 
 

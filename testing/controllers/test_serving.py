@@ -1,21 +1,20 @@
 """A broken serving replica leaves its Service, and a healthy one stays."""
 
+import contextlib
 import time
 
 import pytest
-from samples import GROUP, RUN
+from driver.api import RefusedError
+from driver.manifests import GROUP, RUN, STAY, headless_service, manifest, pair_of, template
 from serving import Serving
-from workloads import STAY, headless_service, manifest, pair_of, template
-
-pytestmark = pytest.mark.long
 
 LEAVES_WITHIN_SECONDS = {"cut": 2, "freeze": 4, "kill": 2}
 COUNTED_SECONDS = 15
 
 
 def two_replicas(bench, *variants):
-    bench.need("lws")
-    servers = [Serving(bench, bench.job("lws", fusebox)) for fusebox in variants]
+    bench.cluster.add_controllers("lws")
+    servers = [Serving(bench.job("lws", fusebox)) for fusebox in variants]
     for serving in servers:
         serving.submit(replicas=2)
     for serving in servers:
@@ -32,10 +31,17 @@ def report_fault(bench, serving, what, since):
     return left
 
 
-def scale_operator(bench, replicas):
-    bench.kube.kubectl("-n", "fusebox-system", "scale", "deployment/fusebox-operator", f"--replicas={replicas}")
+def test_replica_whose_worker_is_cut_off_leaves_its_service_and_the_other_answers_every_request(bench):
+    (serving,) = two_replicas(bench, True)
+    since = serving.break_replica(1, "cut")
+    serving.until_all_requests_succeed()
+    assert serving.endpoints()[-1][1] == {0}
+    bench.cluster.heal()
+    serving.until_ready(2)
+    assert serving.left_after(0, since) is None
 
 
+@pytest.mark.long
 class TestServing:
     def test_replica_with_a_lost_worker_leaves_the_endpoints_in_time(self, bench):
         watched, compared = two_replicas(bench, True, False)
@@ -45,7 +51,7 @@ class TestServing:
             seconds[fault] = report_fault(bench, watched, f"{fault} of a worker", since)
             report_fault(bench, compared, f"{fault} of a worker", compared_since)
             assert fault == "kill" or watched.endpoints()[-1][1] == {0}
-            bench.heal()
+            bench.cluster.heal()
             for serving in (watched, compared):
                 serving.until_ready(2)
                 serving.until_all_requests_succeed()
@@ -65,19 +71,19 @@ class TestServing:
             job.until(f"a budget of {evictions}", lambda: allowed() == evictions)
 
         until_budget_allows(1)
-        bench.cleanup.callback(scale_operator, bench, 1)
-        scale_operator(bench, 0)
-        job.until("the operator to end", lambda: not bench.kube.get("pods", "-n", "fusebox-system")["items"])
+        outage = job.cleanup.enter_context(contextlib.ExitStack())
+        outage.enter_context(bench.cluster.operator_stopped())
         assert serving.failed_requests(began, time.time() + COUNTED_SECONDS)[0] == 0
         assert serving.left_after(1, began) is None
 
         seconds = report_fault(bench, serving, "cut of a worker, no operator", serving.break_replica(1, "cut"))
         until_budget_allows(0)
-        assert not job.evict("serve-0")
-        assert job.evict("serve-1", dry_run=True)
+        with pytest.raises(RefusedError, match="disruption budget"):
+            job.evict("serve-0")
+        job.evict("serve-1", dry_run=True)
 
         # The new replica cannot form without the operator, so the update must not go on to the healthy one.
-        bench.heal()
+        bench.cluster.heal()
         since = time.time()
         serving.begin_update()
         job.until(
@@ -88,7 +94,7 @@ class TestServing:
         assert serving.left_after(0, began) is None
 
         since = time.time()
-        scale_operator(bench, 1)
+        outage.close()
         serving.until_updated(2)
         bench.report(job, "the operator is back: the update is complete", time.time() - since)
         until_budget_allows(1)
@@ -96,7 +102,7 @@ class TestServing:
         assert seconds <= LEAVES_WITHIN_SECONDS["cut"]
 
     def test_workloads_that_would_deadlock_start_and_an_event_says_why(self, bench):
-        bench.need("lws")
+        bench.cluster.add_controllers("lws")
         job = bench.job("lws")
         script, labels = f"echo runs; {STAY}", {GROUP: "serving", RUN: "plain"}
         pods = {"size": 2, "workerTemplate": template(script, labels)}

@@ -1,50 +1,35 @@
 """A job on the embedded cluster whose pods are evicted, and the checks of one drain."""
 
-import json
 from collections import Counter
-from pathlib import Path
 from typing import Any
 
 import checker
-from cluster_client import ClusterClient
-from cluster_job import NAMESPACE, ClusterJob
+from cluster_job import ClusterJob
+from driver import Json
 
 # Keeps an evicted pod until its exit code has been read, as the finalizer of a Job does.
 FINALIZER = "fusebox.dev/test"
 
 
 class DrainedJob(ClusterJob):
-    def __init__(self, folder: Path, kube: ClusterClient, torch_environment: Path, python_path: list[Path]) -> None:
-        super().__init__(folder, kube, torch_environment)
-        self._python_path = python_path
-
-    def _manifest(self, name: str, index: int) -> dict[str, Any]:
-        pod = super()._manifest(name, index)
-        container = pod["spec"]["containers"][0]
-        for number, folder in enumerate(self._python_path):
-            container["volumeMounts"].append({"name": f"path-{number}", "mountPath": str(folder), "readOnly": True})
-            pod["spec"]["volumes"].append({"name": f"path-{number}", "hostPath": {"path": str(folder)}})
-        variables = {"PYTHONPATH": ":".join(map(str, self._python_path)), "HF_HUB_OFFLINE": "1"}
-        container["env"] += [{"name": key, "value": value} for key, value in variables.items()]
+    def _spec(self, index: int) -> Json:
+        spec = super()._spec(index)
         if index == 1:
             # This pod is out of the roster before its SIGTERM, so the other members have to end the epoch.
-            container["lifecycle"] = {"preStop": {"sleep": {"seconds": 3}}}
-        pod["spec"]["terminationGracePeriodSeconds"] = 90
-        return pod
+            spec["containers"][0]["lifecycle"] = {"preStop": {"sleep": {"seconds": 3}}}
+        return spec | {"terminationGracePeriodSeconds": 90}
 
     def drain(self, index: int, replaces_at_once: bool) -> int:
         """Evicts a pod, as kubectl drain does, and replaces it at once or after its end. Returns its exit code."""
         pod = self.pods[index]
-        self._set_finalizers(pod, [FINALIZER])
+        self.driver.patch(f"pod/{pod}", metadata={"finalizers": [FINALIZER]})
         try:
-            eviction = {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": pod}}
-            path = f"/api/v1/namespaces/{NAMESPACE}/pods/{pod}/eviction"
-            self.kube.kubectl("create", "--raw", path, "-f", "-", stdin=json.dumps(eviction))
+            self.driver.evict(pod)
             if replaces_at_once:
                 self.pods[index] = self.create_pod(index)
             end = self.until(f"{pod} to end", lambda: self._container(pod)["state"].get("terminated"))
         finally:
-            self._set_finalizers(pod, [])
+            self.driver.patch(f"pod/{pod}", metadata={"finalizers": []})
         if not replaces_at_once:
             self.pods[index] = self.create_pod(index)
         return end["exitCode"]
@@ -84,15 +69,10 @@ class DrainedJob(ClusterJob):
     def _ended_containers(self) -> list[str]:
         return [
             f"the container of {pod['metadata']['name']} has ended: {status['state']}, before {status['lastState']}"
-            for pod in self.get("pods")["items"]
+            for pod in self.driver.pods()
             for status in pod["status"].get("containerStatuses", [])
             if pod["metadata"]["name"] in self.pods and (status["restartCount"] or "terminated" in status["state"])
         ]
 
     def _container(self, pod: str) -> dict[str, Any]:
-        return self.get("pod", pod)["status"]["containerStatuses"][0]
-
-    def _set_finalizers(self, pod: str, finalizers: list[str]) -> None:
-        self.kubectl(
-            "patch", "pod", pod, "--type=merge", "--patch", json.dumps({"metadata": {"finalizers": finalizers}})
-        )
+        return self.driver.pod(pod)["status"]["containerStatuses"][0]

@@ -1,15 +1,13 @@
 """Makes the faults of a plan on the embedded cluster, and waits after each until the job trains again."""
 
 import contextlib
-import json
 import os
 import signal
 import time
 
 import blame
 import checker
-from cluster_job import NAMESPACE
-from running_job import processes_where
+from driver.host import processes_in, send
 
 
 def run_faults(job, faults, warm, report):
@@ -18,7 +16,6 @@ def run_faults(job, faults, warm, report):
     for number, fault in enumerate(faults, 1):
         job.until_training(warm=warm)
         time.sleep(fault.delay_seconds)  # Moves the fault to a random place among the steps and saves.
-        job.hold_logs()
         epoch = job.until_training(warm=warm)
         pod, began = job.pods[fault.pod], time.monotonic()
         what = f"kill {fault.process}" if fault.kind == "kill process" else fault.kind
@@ -33,7 +30,7 @@ def run_faults(job, faults, warm, report):
             raise
         step = next(line.value for line in job.events(next_epoch) if line.what == "loaded")
         report(f"{title}: epoch {next_epoch} trains from step {step} after {time.monotonic() - began:.1f} s")
-        incidents = job.get("failuregroup", "train")["status"].get("incidents", [])
+        incidents = job.driver.incidents()
         logs = {name: job.output(name) for name in job.pods}
         blames.append(blame.Blame.of(fault.kind, title, pod, epoch, incidents, logs))
         report(f"  {blames[-1].summary()}")
@@ -43,10 +40,6 @@ def run_faults(job, faults, warm, report):
 def inject(job, fault, epoch):
     """Returns when a fault that lasts has been healed."""
     pod = job.pods[fault.pod]
-    target = f"pod/{NAMESPACE}/{pod}"
-
-    def cluster_fault(*words):
-        job.kube.output("./fusebox", "cluster", "fault", *words)
 
     def hold():
         def has_reacted():
@@ -62,27 +55,25 @@ def inject(job, fault, epoch):
         case "raise exception":
             os.kill(job.pid(pod, epoch, "rank", fault.local_rank), signal.SIGUSR1)
         case "kill pod":
-            cluster_fault("kill", target)
+            job.driver.fault("kill", pod)
         case "kill agent":
-            cluster_fault("kill", target, "--container", "fusebox-agent")
+            job.driver.fault("kill", pod, "--container", "fusebox-agent")
         case "delete pod":
-            job.kubectl("delete", "pod", pod, "--wait=false")
+            job.driver.kubectl("delete", "pod", pod, "--wait=false")
             job.pods[fault.pod] = job.create_pod(fault.pod)
         case "evict pod":
-            eviction = {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": pod}}
-            path = f"/api/v1/namespaces/{NAMESPACE}/pods/{pod}/eviction"
-            job.kube.kubectl("create", "--raw", path, "-f", "-", stdin=json.dumps(eviction))
+            job.driver.evict(pod)
             job.pods[fault.pod] = job.create_pod(fault.pod)
         case "freeze pod":
-            cluster_fault("freeze", target)
+            job.driver.fault("freeze", pod)
             job.note(pod, epoch, "frozen")
             hold()
-            cluster_fault("heal")
+            job.cluster.heal()
             job.note(pod, epoch, "woken")
         case "cut node":
-            cluster_fault("cut", f"node/node{fault.pod + 1}")
+            job.cluster.fault("cut", f"node/node{fault.pod + 1}")
             hold()
-            cluster_fault("heal")
+            job.cluster.heal()
         case "stop agent":
             with agent_stopped(job, pod):
                 hold()
@@ -94,17 +85,12 @@ def inject(job, fault, epoch):
 def agent_stopped(job, pod):
     def find_agent():
         # The status can still name the container from before a restart.
-        container = job.get("pod", pod)["status"]["initContainerStatuses"][0].get("containerID", "").partition("//")[2]
-        return container and processes_where(lambda folder: container in (folder / "cgroup").read_text())
-
-    def send(number):
-        for pid in pids:
-            with contextlib.suppress(ProcessLookupError):
-                os.kill(pid, number)
+        container = job.driver.pod(pod)["status"]["initContainerStatuses"][0].get("containerID", "").partition("//")[2]
+        return container and processes_in(container)
 
     pids = job.until(f"the agent's process in {pod}", find_agent)
-    send(signal.SIGSTOP)
+    send(signal.SIGSTOP, pids)
     try:
         yield
     finally:
-        send(signal.SIGCONT)
+        send(signal.SIGCONT, pids)

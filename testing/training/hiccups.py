@@ -5,7 +5,7 @@ import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
-from cluster_job import NAMESPACE, ClusterJob
+from cluster_job import ClusterJob
 from fault_injection import agent_stopped
 from fault_plan import PODS
 
@@ -19,8 +19,8 @@ Hiccup = Callable[[ClusterJob, str], None]
 
 def cut_pod(seconds: float) -> Hiccup:
     def cut(job: ClusterJob, pod: str) -> None:
-        fault = job.fault("cut", f"pod/{NAMESPACE}/{pod}", "--for", f"{seconds}s")
-        time.sleep(max(0, fault["doneNanos"] / 1e9 + seconds - time.monotonic()))
+        fault = job.driver.fault("cut", pod, "--for", f"{seconds}s")
+        time.sleep(max(0, fault.done_nanos / 1e9 + seconds - time.monotonic()))
 
     return cut
 
@@ -30,7 +30,7 @@ def kill_agent(job: ClusterJob, pod: str) -> None:
         return job.output(pod).count("fusebox-run: the agent is back")
 
     before = returns()
-    job.fault("kill", f"pod/{NAMESPACE}/{pod}", "--container", "fusebox-agent")
+    job.driver.fault("kill", pod, "--container", "fusebox-agent")
     job.until(f"the agent of {pod} to be back", lambda: returns() > before)
 
 
@@ -40,16 +40,11 @@ def stop_agent(job: ClusterJob, pod: str) -> None:
 
 
 def kill_leader(job: ClusterJob, _: str) -> None:
-    def leader() -> str:
-        holder = job.kube.get("-n", "fusebox-system", "lease", "fusebox-operator")["spec"].get("holderIdentity", "")
-        pods = job.kube.get("-n", "fusebox-system", "pods")["items"]
-        return next((name for pod in pods if (name := pod["metadata"]["name"]) in holder), "")
-
-    killed = job.until("the operator to have a leader", leader)
-    job.fault("kill", f"pod/fusebox-system/{killed}")
+    killed = job.until("the operator to have a leader", job.cluster.leader)
+    job.cluster.fault("kill", f"pod/fusebox-system/{killed}")
     # A new pod spares the next kill the kubelet's back-off.
-    job.kube.kubectl("-n", "fusebox-system", "delete", "pod", killed, "--grace-period=1", "--wait=false")
-    job.until("another leader of the operator", lambda: leader() not in ("", killed))
+    job.cluster.kubectl("-n", "fusebox-system", "delete", "pod", killed, "--grace-period=1", "--wait=false")
+    job.until("another leader of the operator", lambda: job.cluster.leader() not in ("", killed))
 
 
 KINDS: dict[str, Hiccup] = {
@@ -85,7 +80,6 @@ class Hiccups:
         for number in range(rounds):
             for offset, kind in enumerate(kinds):
                 pod, began = self._job.pods[(number + offset) % PODS], time.monotonic()
-                self._job.hold_logs()
                 self._job.note_fault(pod, self._epoch, kind)
                 KINDS[kind](self._job, pod)
                 self._await_recovery()
@@ -116,7 +110,7 @@ class Hiccups:
             stepped = {line.process for line in job.events()[since:] if line.what == "step"}
             if len(stepped) < PODS * job.ranks_per_pod:
                 return False
-            status = job.get("fgrp", "train")["status"]
+            status = job.driver.status()
             assert (status["epoch"], status["fuse"]) == (self._epoch, "Intact"), f"see {job.folder}"
             members = status["members"]
             return members.get("healthy") == members.get("reporting") == PODS and not status.get("suspects")

@@ -1,14 +1,15 @@
 """What a test sees of the job, in pods or on loopback: its log and its processes."""
 
-import contextlib
 import json
 import os
+import re
 import time
 from collections import Counter, defaultdict
 from pathlib import Path
 
 import checker
 import events
+from driver.host import proc, processes_where
 
 SOURCES = Path(__file__).resolve().parent / "job"
 WAIT_SECONDS = 600
@@ -21,40 +22,19 @@ def under_torchrun(sources):
     return [*launcher, f"{sources}/train.py", "--loaders-ignore-sigterm"]
 
 
-def variables(pod, folder, interface):
-    return {
-        "JOB_POD": pod,
-        "JOB_FOLDER": str(folder),
-        "GLOO_SOCKET_IFNAME": interface,
-        "OMP_NUM_THREADS": "1",
-        "MKL_NUM_THREADS": "1",
-        "OPENBLAS_NUM_THREADS": "1",
-        "PYTHONDONTWRITEBYTECODE": "1",
-    }
-
-
-def processes_where(matches):
-    """The IDs of this machine's processes whose folder below /proc matches."""
-    found = []
-    for folder in Path("/proc").glob("[0-9]*"):
-        with contextlib.suppress(OSError):
-            if matches(folder):
-                found.append(int(folder.name))
-    return found
-
-
 class RunningJob:
     """A subclass starts the pods, keeps `pods` and `ranks_per_pod` current, and has output() and has_succeeded()."""
 
-    def __init__(self, folder):
-        self.folder = folder
+    def __init__(self, driver):
+        """`driver` is a Job or LocalAgents."""
+        self.driver, self.folder = driver, driver.folder
         self.ranks_per_pod = 0
         self.pods = []
         self._events = []
         self._by_epoch = defaultdict(list)
         self._bytes_read = 0
         self._lines_before_fault = 0
-        (folder / events.FILE).touch()
+        (self.folder / events.FILE).touch()
 
     def events(self, epoch=None):
         """All lines so far, or those of one epoch."""
@@ -82,12 +62,7 @@ class RunningJob:
         assert not violations, "\n".join([*violations, f"see {self.folder}"])
 
     def until(self, what, condition):
-        """Polls the condition, and returns its first true result."""
-        deadline = time.monotonic() + WAIT_SECONDS
-        while not (result := condition()):
-            assert time.monotonic() < deadline, f"waited {WAIT_SECONDS} s for {what}; see {self.folder}"
-            time.sleep(0.25)
-        return result
+        return self.driver.until(what, condition, WAIT_SECONDS)
 
     def training_epoch(self):
         """The newest epoch, if all ranks of the current pods have made a step in it and none was interrupted."""
@@ -121,11 +96,9 @@ class RunningJob:
         matching = sorted((line.process, line.value) for line in started if line.process.startswith(kind))
         namespace, inner_pid = matching[local_rank % len(matching)][1]
 
-        def matches(folder):
-            if os.readlink(folder / "ns/pid") != namespace:
-                return False
-            ids = next(line for line in (folder / "status").read_text().splitlines() if line.startswith("NSpid:"))
-            return int(ids.split()[-1]) == inner_pid
+        def matches(pid):
+            is_inside = os.readlink(f"/proc/{pid}/ns/pid") == namespace
+            return is_inside and re.search(rf"NSpid:.*\t{inner_pid}\n", proc(pid, "status"))
 
         found = processes_where(matches)
         assert found, f"the {kind} of epoch {epoch} in {pod} has ended without a fault; see {self.folder}"

@@ -1,15 +1,15 @@
 """With --save-within, a job on the embedded cluster loses no step in a drain, and never ends early."""
 
-import contextlib
-import subprocess
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-from cluster_client import ClusterClient
-from cluster_job import MOUNTED_SOURCES, PATIENT
+from cluster_job import MOUNTED_SOURCES
 from drained_job import DrainedJob
+from driver import ROOT
+from driver.host import tool
+from driver.manifests import PATIENT
 from fault_plan import PODS
 
 # A save takes longer than --grace, and one charged restart ends the container.
@@ -24,19 +24,9 @@ PROGRAMS = {
 
 
 @pytest.fixture
-def job(
-    root: Path,
-    torch_environment: Path,
-    job_folder: Path,
-    kube: ClusterClient,
-    busybox: None,
-    pytestconfig: pytest.Config,
-) -> Iterator[DrainedJob]:
-    install = [root / "tools/frameworks-packages", pytestconfig.getoption("torch")]
-    frameworks = subprocess.check_output(install, text=True, timeout=3600).strip()
-    python_path = [Path(frameworks), root / "deploy/samples/save"]
-    with contextlib.closing(DrainedJob(job_folder, kube, torch_environment, python_path)) as job:
-        yield job
+def job(torch_environment, job, pytestconfig):
+    frameworks = tool("tools/frameworks-packages", pytestconfig.getoption("torch"))
+    return DrainedJob(job, torch_environment, [Path(frameworks), ROOT / "deploy/samples/save"])
 
 
 @pytest.mark.long
@@ -47,13 +37,11 @@ def test_drained_job_resumes_from_a_save_after_the_signal_and_never_ends_early(
 ) -> None:
     ranks_per_pod, options, command = PROGRAMS[program]
     drains = pytestconfig.getoption("drains")
-    job.kube.install()
     job.start(command, ranks_per_pod, [*OPTIONS, *options], PATIENT)
     epoch = job.until_resumed(after_epoch=0)
     for number in range(drains):
         index = number % PODS
         title = f"{program}, drain {number + 1} of {drains}, {job.pods[index]}"
-        job.hold_logs()
         began = time.monotonic()
         exit_code = job.drain(index, replaces_at_once=number % 2 == 0)
         next_epoch = job.until_resumed(after_epoch=epoch)

@@ -5,7 +5,8 @@ The incident of each fault names the pod that was hit.
 
 import blame
 import pytest
-from cluster_job import MOUNTED_SOURCES, PATIENT
+from cluster_job import MOUNTED_SOURCES
+from driver.manifests import PATIENT
 from fault_injection import run_faults
 from fault_plan import Fault, draw
 from hiccups import Hiccups
@@ -13,7 +14,6 @@ from running_job import under_torchrun
 
 
 def start_job(job, warm, detection=None):
-    job.kube.install()
     job.start(under_torchrun(MOUNTED_SOURCES), 2, ["--wait-for-all", *(["--warm"] if warm else [])], detection)
 
 

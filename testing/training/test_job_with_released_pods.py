@@ -1,35 +1,14 @@
-"""Pods of the last release and of this checkout share a group under fusebox-run. Builds that release with Maven."""
+"""Pods of an earlier release and of this checkout share a group under fusebox-run. Builds that release with Maven."""
 
 import os
 import signal
-import subprocess
 
 import pytest
 from cluster_job import MOUNTED_SOURCES
 
-RELEASE = "0.2.0"
-BUILD_IMAGES = """
-set -eu
-root=$0 command_name=testing/training
-for script in progress packages java built; do . "$root/tools/launch/$script.sh"; done
-. "$root/testing/compat/release.sh"
-use_maven
-build_release_images
-"""
-
-
-@pytest.fixture
-def released_chart(root, kube):
-    """The chart of the release, whose images the nodes then have."""
-    subprocess.run(["sh", "-c", BUILD_IMAGES, root, RELEASE], check=True, timeout=3600)
-    folder = root / "target/compat" / RELEASE
-    for module in ("agent", "operator"):
-        kube.output("./fusebox", "cluster", "load", str(folder / module / f"target/{module}-image.tar"))
-    return folder / "helm/fusebox"
-
 
 def agent_tags(job):
-    return [job.get("pod", pod)["spec"]["initContainers"][0]["image"].rpartition(":")[2] for pod in job.pods]
+    return [job.driver.pod(pod)["spec"]["initContainers"][0]["image"].rpartition(":")[2] for pod in job.pods]
 
 
 def assert_kill_restarts_all(job, index):
@@ -42,13 +21,12 @@ def assert_kill_restarts_all(job, index):
 
 def assert_exchange_is_no_failure(job, index):
     epoch = job.until_training()
-    job.hold_logs()
-    job.kubectl("delete", "pod", job.pods[index])
+    job.driver.kubectl("delete", "pod", job.pods[index])
     job.pods[index] = job.create_pod(index)
     assert job.until_training() == epoch
 
     def settled_status():
-        status = job.get("fgrp", "train")["status"]
+        status = job.driver.status()
         return status["members"].get("healthy") == status["members"].get("reporting") == len(job.pods) and status
 
     status = job.until("the status to show three healthy members", settled_status)
@@ -57,21 +35,20 @@ def assert_exchange_is_no_failure(job, index):
 
 @pytest.mark.long
 @pytest.mark.timeout(7200)
+@pytest.mark.parametrize("release", ["0.2.0", "0.3.0"])
 def test_group_of_released_and_new_pods_restarts_together_and_takes_an_exchange_for_no_failure(
-    released_chart, cluster_job, version
+    release, empty_cluster, cluster_job, version
 ):
     job = cluster_job
-    release = ["fusebox", str(released_chart), "-n", "fusebox-system", "--create-namespace", "--wait"]
-    job.kube.output("helm", "install", *release, "--set-string", f"image.tag={RELEASE},agentImage.tag={RELEASE}")
+    job.cluster.install(release=release)
     # The ranks do not talk to each other and a join burns nothing, so only Fusebox can take an exchange for a failure.
     job.start(["python3", f"{MOUNTED_SOURCES}/idle.py"], 1, ["--on-join=continue"])
     job.until_training()
-    job.kube.install("--reset-values")
-    job.until("the API server to inject the new agent", lambda: job.injected_image().endswith(f":{version}"))
+    job.cluster.install()
     assert_kill_restarts_all(job, 1)
 
     assert_exchange_is_no_failure(job, 0)
-    assert agent_tags(job) == [version, RELEASE, RELEASE]
+    assert agent_tags(job) == [version, release, release]
     assert_kill_restarts_all(job, 0)
     assert_kill_restarts_all(job, 2)
 

@@ -4,7 +4,8 @@ import time
 from collections.abc import Callable
 
 import pytest
-from cluster_job import MOUNTED_SOURCES, NAMESPACE, PATIENT, ClusterJob
+from cluster_job import MOUNTED_SOURCES, ClusterJob
+from driver.manifests import PATIENT
 from hiccups import KINDS, Hiccups
 from running_job import under_torchrun
 
@@ -17,10 +18,12 @@ pytestmark = [pytest.mark.long, pytest.mark.timeout(7200)]
 
 
 @pytest.fixture
-def job(cluster_job: ClusterJob) -> ClusterJob:
-    cluster_job.kube.install()
-    cluster_job.start(under_torchrun(MOUNTED_SOURCES), 2, ["--wait-for-all"], PATIENT)
-    return cluster_job
+def job(empty_cluster, job, torch_environment):
+    """One hiccup kills the operator's leader, so this installation has the default of two replicas."""
+    job.cluster.install()
+    training = ClusterJob(job, torch_environment)
+    training.start(under_torchrun(MOUNTED_SOURCES), 2, ["--wait-for-all"], PATIENT)
+    return training
 
 
 def test_job_keeps_its_processes_through_hiccups(job: ClusterJob, report: Report, pytestconfig: pytest.Config) -> None:
@@ -41,12 +44,11 @@ def notify_of_lasting_failure(job: ClusterJob, kind: str, index: int, timeout: f
     frozen = kind == "freeze"
     running = [pod for pod in job.pods if not (frozen and pod == hit)]
     job.note_fault(hit, epoch, kind)
-    fault = job.fault(kind, f"pod/{NAMESPACE}/{hit}" if frozen else f"node/node{index + 1}")
-    began = fault["atNanos"] / 1e9 + time.time() - time.monotonic()
+    began = (job.driver.fault(kind, hit) if frozen else job.cluster.fault(kind, f"node/node{index + 1}")).at
     if frozen:
         job.note(hit, epoch, "frozen")
     job.until("all members to be notified", lambda: all(job.burns(pod, epoch) for pod in running))
-    job.kube.output("./fusebox", "cluster", "fault", "heal")
+    job.cluster.heal()
     if frozen:
         job.note(hit, epoch, "woken")
     job.until_training(after_epoch=epoch)

@@ -1,20 +1,15 @@
 """A program observes the same with and without --warm, except for what the manual lists."""
 
-import contextlib
 import json
-import os
 import re
 import shutil
-import signal
-import subprocess
 import sys
-import time
-import urllib.request
 from pathlib import Path
 
 import pytest
-from loopback_job import free_ports
-from running_job import processes_where
+from driver import LocalAgents
+from driver.agents import Agent
+from driver.host import free_port
 
 OBSERVER = Path(__file__).parent / "observer/observer.py"
 WAIT_SECONDS = 600
@@ -52,14 +47,13 @@ class Observers:
 
     def __init__(self, folder, fusebox_run, agent_home):
         self._folder, self._fusebox_run = folder, fusebox_run
-        self._environment = os.environ | {
+        self._environment = {
             "FUSEBOX_AGENT": str(agent_home),
             "PYTHONPATH": str(folder / "site-packages"),
             "PYTHONDONTWRITEBYTECODE": "1",
             "OMPI_ALLOW_RUN_AS_ROOT": "1",
             "OMPI_ALLOW_RUN_AS_ROOT_CONFIRM": "1",
         }
-        self._environment.pop("PYTHONHASHSEED", None)
         self.write({"work/observer.py": OBSERVER.read_text(), "bin/observe": COMMAND})
         self.write({"site-packages/installed/observer.py": OBSERVER.read_text()})
 
@@ -91,11 +85,20 @@ class Observers:
         records, log = self._folder / "records", self._folder / f"{'warm' if options else 'cold'}.log"
         records.mkdir()
         self.write({"work/checkpoint": "44"})
-        with self._running(command, options, log) as until:
+        members = ["--members=127.0.0.1", f"--members-port={free_port()}"]
+        words = ["env", "--chdir=work", "--unset=PYTHONHASHSEED", self._fusebox_run, *options, *members]
+
+        def until(what, condition):
+            local.until(what, lambda: condition() or re.search(FAILURE, log.read_text()), WAIT_SECONDS)
+            assert condition(), log.read_text()
+
+        with LocalAgents(self._folder) as local:
+            local.spawn([*words, "--", "sh", "-c", command], log.stem, **self._environment)
             until("the first records", lambda: len(list(records.glob("1 *.json"))) == observers)
             until("the successors", lambda: log.read_text().count(" is ready, with ") >= successors)
             self.write({"work/checkpoint": "94"})
-            burn(json.loads(next(records.glob("1 *.json")).read_text())["variable FUSEBOX_ENDPOINT"])
+            endpoint = json.loads(next(records.glob("1 *.json")).read_text())["variable FUSEBOX_ENDPOINT"]
+            Agent(local, endpoint).burn("job")
             until("the second records", lambda: len(list(records.glob("2 *.json"))) == observers)
             until("the takeovers", lambda: log.read_text().count("starts in its successor") == successors)
         found = {}
@@ -105,40 +108,6 @@ class Observers:
             found.setdefault(record.stem.partition(" ")[2], []).append(observed)
         records.rename(log.with_suffix(""))
         return found
-
-    @contextlib.contextmanager
-    def _running(self, command, options, log):
-        def until(what, condition):
-            deadline = time.monotonic() + WAIT_SECONDS
-            while not condition():
-                is_well = supervisor.poll() is None and not re.search(FAILURE, log.read_text())
-                assert is_well and time.monotonic() < deadline, f"waited in vain for {what}:\n{log.read_text()}"
-                time.sleep(0.05)
-
-        options = [*options, "--members=127.0.0.1", f"--members-port={free_ports(['127.0.0.1'])[0]}"]
-        with log.open("wb") as output:
-            supervisor = subprocess.Popen(
-                [self._fusebox_run, *options, "--", "sh", "-c", command],
-                cwd=self._folder / "work",
-                env=self._environment,
-                stdin=subprocess.DEVNULL,
-                stdout=output,
-                stderr=output,
-                start_new_session=True,
-            )
-        try:
-            yield until
-        finally:
-            while left := processes_where(lambda process: (process / "cwd").readlink() == self._folder / "work"):
-                for pid in left:
-                    with contextlib.suppress(ProcessLookupError):
-                        os.kill(pid, signal.SIGKILL)
-            supervisor.wait(WAIT_SECONDS)
-
-
-def burn(endpoint):
-    request = urllib.request.Request(f"{endpoint}/v1/groups/job/signal", b"", {"Fusebox-Client": "test"})
-    urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=WAIT_SECONDS).close()
 
 
 @pytest.fixture

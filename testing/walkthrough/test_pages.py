@@ -3,7 +3,6 @@
 import os
 
 import pytest
-from installed.conftest import kube  # noqa: F401
 from page_blocks import PAGES, ROOT, TUTORIAL, blocks
 from varying_output import masked
 from walkthrough import Walkthrough, WrongPageError
@@ -45,8 +44,7 @@ def test_other_output_or_a_failed_command_fails_the_page_and_cleans_up(block, tm
 
 @pytest.mark.long
 @pytest.mark.timeout(3600)
-def test_reader_installs_fusebox_by_the_tutorial_and_follows_every_page(kube, kubectl_fusebox):  # noqa: F811
+def test_reader_installs_fusebox_by_the_tutorial_and_follows_every_page(cluster, empty_cluster, built_plugin):
     Walkthrough(os.environ, set_up=True).follow(TUTORIAL)
-    environment = kube.environment | {"PATH": f"{kubectl_fusebox.parent}{os.pathsep}{kube.environment['PATH']}"}
     for page in PAGES[1:]:
-        Walkthrough(environment).follow(page)
+        Walkthrough(cluster.environment).follow(page)

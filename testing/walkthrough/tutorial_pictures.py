@@ -2,7 +2,7 @@
 
 import re
 
-from cluster_client import until
+from driver import until
 from headless_browser import chromium
 from page_blocks import ROOT
 from playwright.sync_api import expect

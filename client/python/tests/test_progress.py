@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import http.client
 import json
 import os
 import queue
@@ -11,16 +10,16 @@ import socket
 import subprocess
 import sys
 import threading
-import time
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any, Callable
 
 import pytest
+from driver import LocalAgents
+from driver.host import free_port
 
 import fusebox
 from tests import testing_agent as answers
-from tests.real_agents import RealAgents, free_port
 from tests.testing_agent import GUARD, TestingAgent
 
 Start = Callable[[str, str], "subprocess.Popen[str]"]
@@ -201,55 +200,48 @@ with agent.lifeline():
 """
 
 
-def step_known_to(agent: fusebox.Agent) -> Any:
-    connection = http.client.HTTPConnection(*agent.address, timeout=GUARD)
-    try:
-        connection.request("GET", "/v1/groups/trainer")
-        return json.load(connection.getresponse()).get("step")
-    finally:
-        connection.close()
-
-
-def train_while_the_agent_fails(start: Start, steps: int) -> dict[str, list[float]]:
+def train_while_the_agent_fails(
+    start: Start, local: LocalAgents, agent_home: Path, steps: int
+) -> dict[str, list[float]]:
     """Returns the sorted durations of `progress()` in milliseconds, for each state of a real agent."""
-    with RealAgents(2, fate="None") as agents:
-        program = start(agents.clients[0].endpoint, TRAINING_LOOP)
-        printed = queue.Queue()
-        threading.Thread(target=lambda: list(map(printed.put, program.stdout)), daemon=True).start()
+    agent, _ = local.start([agent_home] * 2, fate="None")
+    process = local.processes["m0-agent"].popen
+    program = start(agent.endpoint, TRAINING_LOOP)
+    printed = queue.Queue()
+    threading.Thread(target=lambda: list(map(printed.put, program.stdout)), daemon=True).start()
 
-        def train() -> Any:
-            print(steps, file=program.stdin, flush=True)
-            return json.loads(printed.get(timeout=4 * GUARD))
+    def train() -> Any:
+        print(steps, file=program.stdin, flush=True)
+        return json.loads(printed.get(timeout=4 * GUARD))
 
-        calls = {"running": train()}
-        agents.processes[0].send_signal(signal.SIGSTOP)
-        os.waitpid(agents.processes[0].pid, os.WUNTRACED)
-        calls["stopped"] = train()
-        agents.processes[0].send_signal(signal.SIGCONT)
-        deadline = time.monotonic() + GUARD
-        while step_known_to(agents.clients[0]) != 2 * steps - 1:
-            assert time.monotonic() < deadline, "the agent did not get the last step after it went on"
-            time.sleep(0.05)
-        calls["continued"] = train()
-        agents.processes[0].kill()
-        agents.processes[0].wait()
-        calls["killed"] = train()
-        program.stdin.close()
-        assert program.wait(GUARD) == 0, program.stderr.read()
+    calls = {"running": train()}
+    process.send_signal(signal.SIGSTOP)
+    os.waitpid(process.pid, os.WUNTRACED)
+    calls["stopped"] = train()
+    process.send_signal(signal.SIGCONT)
+    local.until("the agent to get the last step", lambda: agent.group().get("step") == 2 * steps - 1)
+    calls["continued"] = train()
+    process.kill()
+    process.wait()
+    calls["killed"] = train()
+    program.stdin.close()
+    assert program.wait(GUARD) == 0, program.stderr.read()
     return calls
 
 
-@pytest.mark.usefixtures("agent_home")
-def test_training_loop_goes_on_while_its_real_agent_is_stopped_or_killed(start: Start) -> None:
-    calls = train_while_the_agent_fails(start, 50)
+def test_training_loop_goes_on_while_its_real_agent_is_stopped_or_killed(
+    start: Start, local: LocalAgents, agent_home: Path
+) -> None:
+    calls = train_while_the_agent_fails(start, local, agent_home, 50)
 
     assert [len(durations) for durations in calls.values()] == [50] * 4
 
 
-@pytest.mark.long
-@pytest.mark.usefixtures("agent_home")
-def test_no_step_is_late_by_10_ms_while_its_real_agent_is_stopped_or_killed(start: Start) -> None:
-    calls = train_while_the_agent_fails(start, 1000)
+@pytest.mark.measurement
+def test_no_step_is_late_by_10_ms_while_its_real_agent_is_stopped_or_killed(
+    start: Start, local: LocalAgents, agent_home: Path
+) -> None:
+    calls = train_while_the_agent_fails(start, local, agent_home, 1000)
 
     for state, durations in calls.items():
         print(f"agent {state}: median {durations[len(durations) // 2]:.3f} ms, longest {durations[-1]:.3f} ms")

@@ -5,7 +5,7 @@ import time
 
 import pytest
 import scenes
-from cluster_client import until
+from driver import until
 from fake_jobs import add_group, add_job, polled_agents
 from playwright.sync_api import expect
 from running_dashboard import notice

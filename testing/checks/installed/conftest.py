@@ -1,30 +1,17 @@
-"""Fixtures for the cases that install Fusebox on the embedded cluster."""
-
 import pytest
-from cluster_client import ClusterClient
+from admission import NAMESPACES, PREFIX, Admission
+from driver.cluster import TIMEOUT
+
+
+@pytest.fixture(scope="session")
+def admission_namespaces(cluster, injection):
+    """They hold no pods, so they stay for the next run."""
+    for name, labels in NAMESPACES.items():
+        namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": PREFIX + name, "labels": labels}}
+        cluster.apply("default", namespace)
+        cluster.kubectl("wait", "-n", PREFIX + name, "--for=create", "serviceaccount/default", TIMEOUT)
 
 
 @pytest.fixture(scope="class")
-def kube(root, cluster):
-    """A cluster without Fusebox, for one class or one function. Afterwards, Fusebox and all new namespaces are gone."""
-    client = ClusterClient(root, cluster)
-    before = client.namespaces()
-    assert "namespace/fusebox-system" not in before, "the cluster already has Fusebox; run ./fusebox cluster down"
-    yield client
-    client.uninstall()
-    if created := client.namespaces() - before:
-        client.kubectl("delete", "--ignore-not-found", *created)
-    # The manifest names the definition, which helm keeps, and the cluster-wide objects of an installation without helm.
-    client.kubectl("delete", "--ignore-not-found", "-f", "deploy/fusebox.yaml")
-
-
-@pytest.fixture(scope="class")
-def busybox(kube):
-    """Loads the image of the pods that run this machine's own programs."""
-    kube.output("./fusebox", "cluster", "load", kube.output("tools/launch/busybox-image").strip())
-
-
-@pytest.fixture
-def built_plugin(kube, kubectl_fusebox):
-    """Puts the plugin that the manual installs in front of the shell script."""
-    kube.environment["PATH"] = f"{kubectl_fusebox.parent}:{kube.environment['PATH']}"
+def admit(installed, admission_namespaces, kubectl_fusebox):
+    return Admission(installed, kubectl_fusebox)

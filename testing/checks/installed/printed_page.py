@@ -3,7 +3,7 @@
 import re
 import textwrap
 
-from cluster_client import until
+from driver import ROOT, until
 
 _FENCED_BLOCK = re.compile(r"^ *```(\w+)\n(.*?)^ *```", re.MULTILINE | re.DOTALL)
 # What differs between runs: the suffix of a pod's or a group's name, numbers and ages, and the width of columns.
@@ -11,9 +11,9 @@ _VARYING = {r"\btrain\w*(-\w+)+": "train", r"\d[\d.ms]*": "0", r" +": " "}
 
 
 class Page:
-    def __init__(self, kube, name):
-        self.kube, self.name = kube, name
-        text = (kube.root / name).read_text(encoding="utf-8")
+    def __init__(self, cluster, name):
+        self.cluster, self.name = cluster, name
+        text = (ROOT / name).read_text(encoding="utf-8")
         self.blocks = [(language, textwrap.dedent(code)) for language, code in _FENCED_BLOCK.findall(text)]
 
     def block(self, language, holding=""):
@@ -34,7 +34,7 @@ class Page:
         command = self.printed(start)
         for name, value in placeholders.items():
             command = re.sub(rf"\b{name}\b", value, command)
-        return self.kube.output("bash", "-eo", "pipefail", "-c", prefix + command)
+        return self.cluster.output("bash", "-eo", "pipefail", "-c", prefix + command)
 
     def apply(self, folder, manifest=None):
         """Saves the page's first manifest, or this one, under the name in the page's command, and runs that command."""
@@ -48,12 +48,14 @@ class Page:
         pattern = ".*".join(re.escape(part.strip()) for line in lines for part in line if part)
         until(
             f"{command} to print what {self.name} shows",
-            lambda: re.search(pattern, _without_varying(self.kube.run("sh", "-c", command).stdout), re.DOTALL),
+            lambda: re.search(pattern, _without_varying(self.cluster.run("sh", "-c", command).stdout), re.DOTALL),
         )
 
 
-def until_prints(kube, command, pattern):
-    until(f"{command} to print {pattern}", lambda: re.search(pattern, kube.run("sh", "-c", command).stdout, re.DOTALL))
+def until_prints(cluster, command, pattern):
+    until(
+        f"{command} to print {pattern}", lambda: re.search(pattern, cluster.run("sh", "-c", command).stdout, re.DOTALL)
+    )
 
 
 def _without_varying(text):

@@ -7,8 +7,9 @@ import time
 from urllib.parse import urlsplit
 
 import pytest
-from cluster_client import failure_group, until
-from lockstep_job import GROUP, NAMESPACE, SIZE, LockstepJob
+from driver import Job, until
+from driver.manifests import failure_group
+from lockstep_job import SIZE, LockstepJob
 from playwright.sync_api import expect
 from running_dashboard import notice, open_offline, running_dashboard
 from scenes import MARKUP
@@ -29,16 +30,15 @@ def seen_at(page):
 
 
 @pytest.fixture(scope="class")
-def job(kube, busybox):
-    kube.install("--set=replicas=1")
-    with LockstepJob(kube).running() as running:
+def job(installed):
+    with LockstepJob(installed) as running:
         yield running
 
 
 @pytest.fixture
-def dashboard(kubectl_fusebox, kube):
+def dashboard(kubectl_fusebox, cluster):
     with contextlib.ExitStack() as stack:
-        yield lambda *words: stack.enter_context(running_dashboard(kubectl_fusebox, kube.environment, *words))
+        yield lambda *words: stack.enter_context(running_dashboard(kubectl_fusebox, cluster.environment, *words))
 
 
 @pytest.fixture
@@ -47,27 +47,26 @@ def screenshot(root, page):
 
 
 @pytest.fixture
-def viewer(kube, job, tmp_path):
+def viewer(cluster, job, tmp_path):
     """The option for an account that has the role view in the job's namespace, and no other right."""
-    kube.kubectl("-n", NAMESPACE, "create", "serviceaccount", "viewer")
-    account = f"--serviceaccount={NAMESPACE}:viewer"
-    kube.kubectl("-n", NAMESPACE, "create", "rolebinding", "viewer", "--clusterrole=view", account)
-    config = json.loads(kube.kubectl("config", "view", "--flatten", "--minify", "--output=json"))
-    config["users"][0]["user"] = {"token": kube.kubectl("-n", NAMESPACE, "create", "token", "viewer").strip()}
-    config["contexts"][0]["context"]["namespace"] = NAMESPACE
+    job.kubectl("create", "serviceaccount", "viewer")
+    account = f"--serviceaccount={job.namespace}:viewer"
+    job.kubectl("create", "rolebinding", "viewer", "--clusterrole=view", account)
+    config = json.loads(cluster.kubectl("config", "view", "--flatten", "--minify", "--output=json"))
+    config["users"][0]["user"] = {"token": job.kubectl("create", "token", "viewer").strip()}
+    config["contexts"][0]["context"]["namespace"] = job.namespace
     (tmp_path / "kubeconfig").write_text(json.dumps(config))
     return f"--kubeconfig={tmp_path / 'kubeconfig'}"
 
 
 class TestDashboard:
     def test_account_with_only_view_sees_all_but_live_phi(
-        self, kube, job, viewer, dashboard, kubectl_fusebox, page, screenshot, tmp_path
+        self, cluster, job, viewer, dashboard, kubectl_fusebox, page, screenshot, tmp_path
     ):
-        kube.kubectl("create", "namespace", f"{NAMESPACE}-other")
-        kube.apply(f"{NAMESPACE}-other", failure_group("foreign", selector={"matchLabels": {"app": "foreign"}}))
+        job.cleanup.enter_context(Job(cluster, "other")).apply([failure_group("foreign")])
         job.until_true("Ready")
         page.goto(dashboard(viewer))
-        expect(page.locator("[data-group] a")).to_have_text([GROUP])
+        expect(page.locator("[data-group] a")).to_have_text([job.key])
         page.locator("[data-group] a").click()
         expect(notice(page, "ViewsForbidden")).to_contain_text("may not get pods/proxy")
         expect(page.locator("[data-node] [data-member]")).to_have_count(SIZE)
@@ -81,7 +80,7 @@ class TestDashboard:
         expect(page.locator("#life [data-gap]").first).to_be_visible()
         screenshot("view")
 
-        kube.output(str(kubectl_fusebox), "report", "trainer", viewer, f"--file={tmp_path / 'report.html'}")
+        cluster.output(str(kubectl_fusebox), "report", "trainer", viewer, f"--file={tmp_path / 'report.html'}")
         open_offline(page, tmp_path / "report.html")
         expect(page.locator("#first-error")).to_contain_text(MARKUP)
         screenshot("report")
@@ -89,34 +88,33 @@ class TestDashboard:
     @pytest.mark.parametrize("bound", [math.inf, pytest.param(1, marks=pytest.mark.long)])
     @pytest.mark.parametrize("fault", WORDS)
     def test_page_names_the_failed_member_soon_after_the_status(
-        self, fault, bound, job, dashboard, page, screenshot, capsys
+        self, fault, bound, job, dashboard, page, screenshot, report
     ):
-        page.goto(dashboard(GROUP))
+        page.goto(dashboard(job.key))
         job.until_true("ApplicationProgressing")
         expect(page.locator("[data-phi]")).to_have_count(SIZE)
         victim, began = next(job.victims), time.time()
         page.evaluate(STOPWATCH, ["#headline[data-how]", victim])
-        with job.fault(fault, victim):
+        with job.broken(fault, victim):
             named_at = job.until_named(victim, after=began)
             seconds = seen_at(page) - named_at
             expect(page.locator("#headline")).to_contain_text(f"{victim} {WORDS[fault]}")
             screenshot(fault)
-        with capsys.disabled():
-            print(f"\n{fault}: the page named {victim} {seconds:.2f} s after the status")
+        report(f"{fault}: the page named {victim} {seconds:.2f} s after the status")
         assert seconds < bound
 
     @pytest.mark.long
-    def test_silent_connection_to_the_api_server_is_reported_and_replaced(self, kube, job, dashboard, page):
-        server = urlsplit(kube.kubectl("config", "view", "--minify", "-o=jsonpath={.clusters[0].cluster.server}"))
+    def test_silent_connection_to_the_api_server_is_reported_and_replaced(self, cluster, job, dashboard, page):
+        server = urlsplit(cluster.kubectl("config", "view", "--minify", "-o=jsonpath={.clusters[0].cluster.server}"))
         job.until_true("Ready")
         with SilentRelay((server.hostname, server.port)).running() as relay:
             address = f"https://127.0.0.1:{relay.server_address[1]}"
-            page.goto(dashboard(GROUP, f"--server={address}", f"--tls-server-name={server.hostname}"))
+            page.goto(dashboard(job.key, f"--server={address}", f"--tls-server-name={server.hostname}"))
             expect(page.locator("[data-phi]")).to_have_count(SIZE)
             page.evaluate(STOPWATCH, ["[data-notice=ClusterUnreachable]", "has not answered"])
             relay.forget_connections()
             began = time.time()
-            kube.kubectl("fusebox", "pause", GROUP, "--reason", "written during the silence")
+            cluster.kubectl("fusebox", "pause", job.key, "--reason", "written during the silence")
 
             assert seen_at(page) - began < 16
             expect(page.locator("#pauses")).to_contain_text("written during the silence")

@@ -1,23 +1,18 @@
 """Follows one hang on the embedded cluster, from the kernel to the restart. It needs no PyTorch."""
 
 import json
-import sys
-from pathlib import Path
 
 import pytest
-
-sys.path.append(str(Path(__file__).resolve().parents[2] / "measure/hang"))
-
+from driver.manifests import PATIENT
 from group import API, Group, named
 
 
 @pytest.fixture
-def group(kube, busybox, monkeypatch):
+def group(installed):
     """Six ranks under fusebox-run that exchange data."""
-    for name, value in kube.environment.items():
-        monkeypatch.setenv(name, value)
-    kube.install()
-    with Group("check", ["server"], supervisor=["--on-hang", 'echo "stack of $(cat /proc/$FUSEBOX_PID/comm)"']) as job:
+    with Group(
+        "check", ["server"], PATIENT, supervisor=["--on-hang", 'echo "stack of $(cat /proc/$FUSEBOX_PID/comm)"']
+    ) as job:
         job.until_progressing()
         # The condition needs only half of the ranks to have steady traffic, and the test needs all of them.
         steps = max(int(step) for _, _, step in job.log("step")) + 50
@@ -25,19 +20,19 @@ def group(kube, busybox, monkeypatch):
         yield job
 
 
-def test_hung_rank_is_named_and_is_restarted_only_after_the_pause_of_its_group_ends(kube, group):
+def test_hung_rank_is_named_and_is_restarted_only_after_the_pause_of_its_group_ends(cluster, group):
     def plugin(command):
-        return kube.kubectl("fusebox", command, "job", "-n", group.namespace)
+        return cluster.kubectl("fusebox", command, "rank", "-n", group.namespace)
 
     def hang_seconds():
-        return json.loads(kube.output(*group.curl(f"{API}/groups/job"))).get("hang", {}).get("seconds", 0)
+        return json.loads(cluster.output(*group.curl(f"{API}/groups/rank"))).get("hang", {}).get("seconds", 0)
 
-    kube.output(*group.curl("-d", '{"step": 41230}', f"{API}/progress"))
+    cluster.output(*group.curl("-d", '{"step": 41230}', f"{API}/progress"))
     began = group.hang(3, "pipe")
     report = group.until("the agent's event", lambda: group.seen("hang-detected", began))[0]
     assert named(report) == [3]
 
-    group.until("the diagnosis", lambda: group.kubectl("get", "fgrp", "job", "-o", "jsonpath={.status.hang.output}"))
+    group.until("the diagnosis", lambda: group.status().get("hang", {}).get("output"))
     group.until("an Event", lambda: group.kubectl("get", "events", "--field-selector=reason=MemberHangs", "-o", "name"))
     why = plugin("why")
     assert "5 members wait for rank-3. It is blocked reading a pipe." in why
@@ -48,8 +43,7 @@ def test_hung_rank_is_named_and_is_restarted_only_after_the_pause_of_its_group_e
     assert "MemberHangs" in table
 
     plugin("pause")
-    burn_soon = {"spec": {"detection": {"hang": {"burnAfterSeconds": 3}}}}
-    group.kubectl("patch", "fgrp", "job", "--type=merge", "-p", json.dumps(burn_soon))
+    group.patch_group(detection={"hang": {"burnAfterSeconds": 3}})
     later = hang_seconds() + 4
     group.until("the hang to go on", lambda: group.seen("fuse-burnt") or hang_seconds() > later)
     assert group.seen("fuse-burnt") == []

@@ -1,9 +1,11 @@
 """Program and script on a real cluster, as an account that has the role edit in the namespace ml and no other right."""
 
+import contextlib
 import json
 
 import pytest
-from cluster_client import ClusterClient, failure_group, until
+from driver import Cluster, until
+from driver.manifests import failure_group
 from plugin_selectors import PODS, SELECTORS
 
 ACCOUNT = "system:serviceaccount:ml:tenant"
@@ -70,7 +72,7 @@ def unscheduled_pod(name, labels):
     return {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "labels": labels}, "spec": spec}
 
 
-def create_objects(kube):
+def create_objects(cluster):
     """Creates a group for each form of selector. The group `both` gets a status and an event."""
     groups = [failure_group(form, selector=selector) for form, (selector, _) in SELECTORS.items()]
     event = {
@@ -82,38 +84,37 @@ def create_objects(kube):
         "message": "The fuse burnt.",
         "lastTimestamp": TIME,
     }
-    kube.apply("ml", *groups, event, *(unscheduled_pod(name, labels) for name, labels in PODS.items()))
-    kube.apply("other", failure_group("foreign", selector={"matchLabels": {"app": "train"}}))
+    cluster.apply("ml", *groups, event, *(unscheduled_pod(name, labels) for name, labels in PODS.items()))
+    cluster.apply("other", failure_group("foreign", selector={"matchLabels": {"app": "train"}}))
     patch = json.dumps({"status": STATUS})
-    kube.kubectl("-n", "ml", "patch", "fgrp", "both", "--subresource=status", "--type=merge", "-p", patch)
+    cluster.kubectl("-n", "ml", "patch", "fgrp", "both", "--subresource=status", "--type=merge", "-p", patch)
 
 
 @pytest.fixture(scope="class")
-def account(kube, tmp_path_factory):
-    # Without a replica of the operator, the status stays as the test writes it.
-    kube.install("--set=replicas=0")
-    kube.kubectl("create", "namespace", "ml")
-    kube.kubectl("create", "namespace", "other")
-    kube.kubectl("-n", "ml", "create", "rolebinding", "tenant", "--clusterrole=edit", "--serviceaccount=ml:tenant")
-    kube.kubectl("-n", "ml", "wait", "--for=create", "serviceaccount/default", "--timeout=300s")
-    create_objects(kube)
+def account(cluster, installed, request, tmp_path_factory):
+    """The tenant's kubeconfig. The operator is stopped, so the status stays as the test writes it."""
+    cleanup = contextlib.ExitStack()
+    request.addfinalizer(cleanup.close)
+    cleanup.enter_context(cluster.operator_stopped())
+    cleanup.callback(cluster.kubectl, "delete", "namespace", "ml", "other", "--wait=false")
+    cluster.kubectl("create", "namespace", "ml")
+    cluster.kubectl("create", "namespace", "other")
+    cluster.kubectl("-n", "ml", "create", "rolebinding", "tenant", "--clusterrole=edit", "--serviceaccount=ml:tenant")
+    cluster.kubectl("-n", "ml", "wait", "--for=create", "serviceaccount/default", "--timeout=300s")
+    create_objects(cluster)
 
-    config = json.loads(kube.kubectl("config", "view", "--raw", "--flatten", "--minify", "--output=json"))
+    config = json.loads(cluster.kubectl("config", "view", "--raw", "--flatten", "--minify", "--output=json"))
     config["users"][0]["user"]["as"] = ACCOUNT
     config["contexts"][0]["context"]["namespace"] = "ml"
     file = tmp_path_factory.mktemp("tenant") / "kubeconfig"
     file.write_text(json.dumps(config))
-    client = ClusterClient(kube.root, kube.environment | {"KUBECONFIG": str(file)})
-    until("the tenant's rights", lambda: client.run("kubectl", "auth", "can-i", "patch", "fgrp").returncode == 0)
-    return client
+    until("the tenant's rights", lambda: Cluster(file).run("kubectl", "auth", "can-i", "patch", "fgrp").returncode == 0)
+    return file
 
 
 @pytest.fixture(params=["program", "script"])
 def tenant(request, account, kubectl_fusebox):
-    folder = kubectl_fusebox.parent if request.param == "program" else account.root / "deploy"
-    client = ClusterClient(account.root, account.environment)
-    client.environment["PATH"] = f"{folder}:{client.environment['PATH']}"
-    return client
+    return Cluster(account, kubectl_fusebox.parent) if request.param == "program" else Cluster(account)
 
 
 class TestTenant:

@@ -3,92 +3,15 @@
 Each pod that admission changes also goes through kubectl fusebox inject, which must give the same result.
 """
 
-import json
-from collections.abc import Iterator
-from dataclasses import dataclass
-from pathlib import Path
-from typing import Any
-
 import pytest
-import yaml
-from cluster_client import ClusterClient, until
+from admission import APP, Admission, agent
 
-Pod = dict[str, Any]
 RUN = "/var/run/fusebox/bin/fusebox-run"
 WRAP = "fusebox.dev/group: training, fusebox.dev/run: torchrun"
-APP = "containers: [{name: app, command: [work]}]"
-# By the end of their names, the labels of the namespaces.
-NAMESPACES = {"plain": {}, "training": {"fusebox.dev/group": "training"}, "custom": {"fusebox.dev/group": "custom"}}
-NAMESPACES["meshed"] = {"fusebox.dev/inject": "true", "istio-injection": "enabled"}
-PREFIX = "pod-labels-"
-TEMPLATES_FILE = Path(__file__).resolve().parents[2] / "e2e/src/test/resources/dev/fusebox/e2e/it/pod-templates.yaml"
-TEMPLATES = yaml.safe_load(TEMPLATES_FILE.read_text())
 
 
-@dataclass
-class Admission:
-    client: ClusterClient
-    plugin: Path
-
-    def __call__(self, labels: str, spec: str = APP, metadata: str = "", namespace: str = "plain") -> Pod:
-        """Returns the pod as the API server would store it. The parts are YAML in flow style."""
-        pod = yaml.safe_load(f"metadata: {{name: p, labels: {{{labels}}}, {metadata}}}\nspec: {{{spec}}}")
-        return self.of_pod(pod, PREFIX + namespace)
-
-    def of_pod(self, pod: Pod, namespace: str) -> Pod:
-        # The token's volume has a random name.
-        pod["spec"]["automountServiceAccountToken"] = False
-        for container in pod["spec"]["containers"] + pod["spec"].get("initContainers", []):
-            container["image"] = "none"
-        manifest = json.dumps(pod | {"apiVersion": "v1", "kind": "Pod"})
-        admitted = self.dry_run(manifest, namespace)
-        if admitted["metadata"].get("annotations") != pod["metadata"].get("annotations"):
-            inject = [str(self.plugin), "inject", "--release=default/pod-labels", "-n", namespace, "-f", "-"]
-            injected = self.client.output(*inject, stdin=manifest)
-            # No policy applies to kube-system, so there the API server only fills in the defaults.
-            for place in ("kube-system", namespace):
-                stored = self.dry_run(injected, place)
-                assert stored["spec"] == admitted["spec"]
-                assert stored["metadata"]["annotations"] == admitted["metadata"]["annotations"]
-        return admitted
-
-    def dry_run(self, manifest: str, namespace: str) -> Pod:
-        words = ["create", "-n", namespace, "--dry-run=server", "--validate=false", "-o", "json", "-f", "-"]
-        return json.loads(self.client.kubectl(*words, stdin=manifest))
-
-
-def agent(pod: Pod) -> dict[str, Any]:
-    return next((each for each in pod["spec"].get("initContainers", []) if each["name"] == "fusebox-agent"), {})
-
-
-def commands(pod: Pod) -> list[str]:
+def commands(pod) -> list[str]:
     return [" ".join(each.get("command", [])) for each in pod["spec"]["containers"]]
-
-
-@pytest.fixture(scope="module")
-def admit(root: Path, cluster: dict[str, str], kubectl_fusebox: Path) -> Iterator[Admission]:
-    """Installs only the chart's injection policy and ConfigMap, for namespaces of its own."""
-    client = ClusterClient(root, cluster)
-    if client.minor_version() < 36:
-        pytest.skip("injection needs Kubernetes 1.36")
-    watched = ",".join(PREFIX + name for name in NAMESPACES)
-    options = ["--kube-version=1.36.0", "--show-only=templates/injection.yaml", f"--set=watchNamespaces={{{watched}}}"]
-    options += ["--show-only=templates/sidecar.yaml", "--namespace=default"]
-    manifest = client.output("helm", "template", "pod-labels", "helm/fusebox", *options)
-    # With the chart's label, inject would count these objects as an installed release.
-    manifest = manifest.replace("app.kubernetes.io/name: fusebox-operator", "app.kubernetes.io/name: pod-labels")
-    for name, labels in NAMESPACES.items():
-        namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": PREFIX + name, "labels": labels}}
-        manifest += f"\n---\n{json.dumps(namespace)}"
-    try:
-        client.kubectl("create", "-f", "-", stdin=manifest)
-        for name in NAMESPACES:
-            client.kubectl("wait", "-n", PREFIX + name, "--for=create", "serviceaccount/default", "--timeout=300s")
-        admission = Admission(client, kubectl_fusebox)
-        until("the policy", lambda: agent(admission(WRAP)) and agent(admission("", namespace="custom")))
-        yield admission
-    finally:
-        client.kubectl("delete", "--ignore-not-found", "-f", "-", stdin=manifest)
 
 
 @pytest.mark.parametrize(
@@ -218,10 +141,3 @@ def test_group_label_brings_the_probe_and_a_built_in_profile_no_restart_rule(
 ) -> None:
     container = agent(admit(labels))
     assert ("restartPolicyRules" in container, "readinessProbe" in container) == (restarts, probed)
-
-
-@pytest.mark.parametrize("name", TEMPLATES)
-def test_inject_and_admission_agree_on_each_template_of_the_end_to_end_tests(admit: Admission, name: str) -> None:
-    template = TEMPLATES[name]
-    pod = {"metadata": template.get("metadata", {}) | {"name": "p"}, "spec": template["spec"]}
-    assert bool(agent(admit.of_pod(pod, PREFIX + "meshed"))) == ("skipped" not in template)

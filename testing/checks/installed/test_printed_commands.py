@@ -2,15 +2,17 @@
 
 import json
 import subprocess
-from pathlib import Path
 
-import cluster as embedded
 import pytest
 import yaml
-from cluster_client import TIMEOUT, WAIT_SECONDS, failure_group, until
+from driver import until
+from driver.cluster import TIMEOUT
+from driver.host_pods import host_spec
+from driver.manifests import failure_group
+from driver.waiting import WAIT_SECONDS
 from printed_page import Page, until_prints
 
-pytestmark = [pytest.mark.long, pytest.mark.usefixtures("built_plugin")]
+pytestmark = [pytest.mark.long, pytest.mark.usefixtures("empty_cluster", "built_plugin")]
 
 SNIPPET = "kubectl -n fusebox-system get configmap"
 DEPLOYED = "STATUS: deployed"
@@ -32,33 +34,21 @@ while True:
 """
 
 
-def await_rollout(kube, namespace, deployment):
-    kube.kubectl("-n", namespace, "rollout", "status", f"deployment/{deployment}", TIMEOUT)
+def await_rollout(cluster, namespace, deployment):
+    cluster.kubectl("-n", namespace, "rollout", "status", f"deployment/{deployment}", TIMEOUT)
 
 
-def deploy(kube, name, *command):
+def deploy(cluster, name, *command):
     """Creates a Deployment of three pods in the namespace ml, without an agent. It runs this machine's programs."""
-    mounts, volumes = embedded.mounts("checks", Path(__file__).parent)
-    container = {
-        "name": "app",
-        "image": embedded.IMAGE,
-        "imagePullPolicy": "Never",
-        "command": command,
-        "volumeMounts": mounts,
-        "env": [{"name": "PATH", "value": "/bin:/usr/bin"}],
-    }
-    pod = {
-        "metadata": {"labels": {"app": name}},
-        "spec": {"terminationGracePeriodSeconds": 3, "containers": [container], "volumes": volumes},
-    }
+    pod = {"metadata": {"labels": {"app": name}}, "spec": host_spec(command, {}) | {"terminationGracePeriodSeconds": 3}}
     spec = {"replicas": 3, "selector": {"matchLabels": {"app": name}}, "template": pod}
-    kube.apply("ml", {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": name}, "spec": spec})
+    cluster.apply("ml", {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": name}, "spec": spec})
 
 
-def test_readme_installs_the_sample_and_one_failure_is_told_to_all_six_pods(kube):
-    page, demo = Page(kube, "README.md"), "kubectl -n fusebox-demo "
+def test_readme_installs_the_sample_and_one_failure_is_told_to_all_six_pods(cluster):
+    page, demo = Page(cluster, "README.md"), "kubectl -n fusebox-demo "
     assert DEPLOYED in page.run("helm install")
-    assert "missing" not in Page(kube, "docs/start/install.md").run("kubectl fusebox check")
+    assert "missing" not in Page(cluster, "docs/start/install.md").run("kubectl fusebox check")
     page.run("kubectl apply")
     assert "successfully rolled out" in page.run(demo + "rollout")
     page.run(demo + "wait --for=condition")
@@ -69,58 +59,57 @@ def test_readme_installs_the_sample_and_one_failure_is_told_to_all_six_pods(kube
     assert "FuseBurnt" in page.run(demo + "describe")
 
 
-def test_repairs_guide_sets_the_mode_grants_the_right_and_adds_the_restart_rule(kube, tmp_path):
-    kube.install()
-    kube.start_sample()
-    page = Page(kube, "docs/guides/repairs.md")
-    kube.kubectl("create", "namespace", "ml")
+def test_repairs_guide_sets_the_mode_grants_the_right_and_adds_the_restart_rule(cluster, tmp_path):
+    cluster.install()
+    cluster.start_sample()
+    page = Page(cluster, "docs/guides/repairs.md")
+    cluster.kubectl("create", "namespace", "ml")
     assert "created" in page.apply(tmp_path)
     page.run("kubectl -n ml get events")
     assert "patched" in page.run("kubectl -n ml patch")
     assert DEPLOYED in page.run("helm upgrade")
     assert "patched" in page.run(SNIPPET)
-    await_rollout(kube, "fusebox-demo", "trainer")
-    (agent,) = kube.get("-n", "fusebox-demo", "deployment/trainer")["spec"]["template"]["spec"]["initContainers"]
+    await_rollout(cluster, "fusebox-demo", "trainer")
+    (agent,) = cluster.get("-n", "fusebox-demo", "deployment/trainer")["spec"]["template"]["spec"]["initContainers"]
     actions = [rule["action"] for rule in agent.get("restartPolicyRules", [])]
-    assert actions == (["RestartAllContainers"] if kube.minor_version() >= 36 else [])
+    assert actions == (["RestartAllContainers"] if cluster.minor_version() >= 36 else [])
 
 
-def test_pod_failure_policy_of_the_repairs_guide_is_accepted_in_a_job(kube):
-    policy = yaml.safe_load(Page(kube, "docs/guides/repairs.md").printed("podFailurePolicy:"))
+def test_pod_failure_policy_of_the_repairs_guide_is_accepted_in_a_job(cluster):
+    policy = yaml.safe_load(Page(cluster, "docs/guides/repairs.md").printed("podFailurePolicy:"))
     pod = {"spec": {"restartPolicy": "Never", "containers": [{"name": "app", "image": "app"}]}}
     job = {"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "job"}, "spec": {"template": pod} | policy}
-    assert "DisruptionTarget" in kube.kubectl("create", "--dry-run=server", "-f-", "-ojson", stdin=json.dumps(job))
+    assert "DisruptionTarget" in cluster.kubectl("create", "--dry-run=server", "-f-", "-ojson", stdin=json.dumps(job))
 
 
-@pytest.mark.usefixtures("busybox")
-def test_guides_add_the_agent_and_a_check_to_a_deployment_and_curl_sees_the_check_fail(kube, tmp_path):
-    page, api = Page(kube, "docs/guides/add-fusebox.md"), Page(kube, "docs/reference/agent-api.md")
-    kube.install()
-    kube.kubectl("create", "namespace", "ml")
-    deploy(kube, "train", "sh", "-c", "cd /dev/shm; touch healthz; exec /usr/bin/python3 -m http.server 8080")
+def test_guides_add_the_agent_and_a_check_to_a_deployment_and_curl_sees_the_check_fail(cluster, tmp_path):
+    page, api = Page(cluster, "docs/guides/add-fusebox.md"), Page(cluster, "docs/reference/agent-api.md")
+    cluster.install()
+    cluster.kubectl("create", "namespace", "ml")
+    deploy(cluster, "train", "sh", "-c", "cd /dev/shm; touch healthz; exec /usr/bin/python3 -m http.server 8080")
     assert "patched" in page.run(SNIPPET)
     assert "created" in page.apply(tmp_path)
     assert "condition met" in page.run("kubectl -n ml wait")
-    await_rollout(kube, "ml", "train")
+    await_rollout(cluster, "ml", "train")
     page.await_output("FUSE", page.printed("kubectl -n ml get"))
-    checks = Page(kube, "docs/guides/application-checks.md")
+    checks = Page(cluster, "docs/guides/application-checks.md")
     assert "configured" in checks.apply(tmp_path)
-    assert "patched" in Page(kube, "docs/guides/tuning.md").run("kubectl -n ml patch")
+    assert "patched" in Page(cluster, "docs/guides/tuning.md").run("kubectl -n ml patch")
 
-    until_prints(kube, "kubectl -n ml get pods --no-headers | wc -l", r"\A3\n")
-    pod = kube.kubectl("-n", "ml", "get", "pods", "--output=name").split()[0]
+    until_prints(cluster, "kubectl -n ml get pods --no-headers | wc -l", r"\A3\n")
+    pod = cluster.kubectl("-n", "ml", "get", "pods", "--output=name").split()[0]
     inside = f"kubectl -n ml exec {pod} -c app -- "
     group = json.loads(api.run("curl http", prefix=inside))
     assert "ml/train" in group.values()
-    assert "Burnt" in Page(kube, "docs/guides/react.md").run("curl -H", prefix=inside)
+    assert "Burnt" in Page(cluster, "docs/guides/react.md").run("curl -H", prefix=inside)
     until("the next epoch", lambda: json.loads(api.run("curl http", prefix=inside))["epoch"] > group["epoch"])
-    until_prints(kube, f"kubectl -n ml logs {pod} -c app", '/healthz HTTP/1.1" 200')
+    until_prints(cluster, f"kubectl -n ml logs {pod} -c app", '/healthz HTTP/1.1" 200')
 
     follow = ["timeout", str(WAIT_SECONDS), *inside.split(), *api.printed("curl -N http").split()]
-    with subprocess.Popen(follow, env=kube.environment, stdout=subprocess.PIPE, text=True) as stream:
+    with subprocess.Popen(follow, env=cluster.environment, stdout=subprocess.PIPE, text=True) as stream:
         try:
             assert "event: snapshot\n" in stream.stdout
-            kube.output(*inside.split(), "rm", "/dev/shm/healthz")
+            cluster.output(*inside.split(), "rm", "/dev/shm/healthz")
             assert "event: fuse-burnt\n" in stream.stdout
             assert any("ApplicationFailed" in line for line in stream.stdout)
         finally:
@@ -128,35 +117,32 @@ def test_guides_add_the_agent_and_a_check_to_a_deployment_and_curl_sees_the_chec
     checks.await_output("ApplicationFailed", checks.printed("kubectl -n ml get"))
 
 
-@pytest.mark.usefixtures("busybox")
-def test_hangs_guide_names_the_hung_member_from_tcp_traffic_and_cost_counts_the_restart(kube):
-    if kube.minor_version() < 36:
-        pytest.skip("injection by label needs Kubernetes 1.36")
-    page, inside = Page(kube, "docs/guides/hangs.md"), "kubectl -n ml exec deploy/trainer -c app -- "
-    kube.install()
-    kube.kubectl("create", "namespace", "ml")
-    assert "labeled" in Page(kube, "docs/guides/add-fusebox.md").run("kubectl label")
-    kube.apply("ml", failure_group("trainer", selector={"matchLabels": {"app": "trainer"}}, minMembers=3))
-    deploy(kube, "trainer", "/var/run/fusebox/bin/fusebox-run", "--", "/usr/bin/python3", "-c", RING)
+def test_hangs_guide_names_the_hung_member_from_tcp_traffic_and_cost_counts_the_restart(cluster, injection):
+    page, inside = Page(cluster, "docs/guides/hangs.md"), "kubectl -n ml exec deploy/trainer -c app -- "
+    cluster.install()
+    cluster.kubectl("create", "namespace", "ml")
+    assert "labeled" in Page(cluster, "docs/guides/add-fusebox.md").run("kubectl label")
+    cluster.apply("ml", failure_group("trainer", minMembers=3))
+    deploy(cluster, "trainer", "/var/run/fusebox/bin/fusebox-run", "--", "/usr/bin/python3", "-c", RING)
     assert "patched" in page.run("kubectl -n ml patch", GROUP="trainer")
-    kube.kubectl("-n", "ml", "wait", "fgrp/trainer", "--for=condition=ApplicationProgressing", TIMEOUT)
-    until_prints(kube, inside + "cat /var/run/fusebox/trainer/fuse", "Intact")
+    cluster.kubectl("-n", "ml", "wait", "fgrp/trainer", "--for=condition=ApplicationProgressing", TIMEOUT)
+    until_prints(cluster, inside + "cat /var/run/fusebox/trainer/fuse", "Intact")
 
-    kube.output(*inside.split(), "touch", "/dev/shm/hang")
+    cluster.output(*inside.split(), "touch", "/dev/shm/hang")
     page.await_output("members wait", "kubectl fusebox why trainer -n ml")
 
-    kube.run(*inside.split(), "busybox", "killall", "-9", "python3")
-    until_prints(kube, "kubectl fusebox cost -n ml", r"ml/trainer +[1-9]")
+    cluster.run(*inside.split(), "busybox", "killall", "-9", "python3")
+    until_prints(cluster, "kubectl fusebox cost -n ml", r"ml/trainer +[1-9]")
 
 
-def test_emergency_stop_pauses_with_and_without_the_plugin_and_stops_the_operator(kube):
+def test_emergency_stop_pauses_with_and_without_the_plugin_and_stops_the_operator(cluster):
     def pauses():
-        return kube.get("-n", "ml", "fgrp/trainer")["spec"]["remediation"]["pauseRequests"]
+        return cluster.get("-n", "ml", "fgrp/trainer")["spec"]["remediation"]["pauseRequests"]
 
-    page = Page(kube, "docs/operate/stop.md")
-    kube.install()
-    kube.kubectl("create", "namespace", "ml")
-    kube.apply("ml", failure_group("trainer", selector={"matchLabels": {"app": "trainer"}}))
+    page = Page(cluster, "docs/operate/stop.md")
+    cluster.install()
+    cluster.kubectl("create", "namespace", "ml")
+    cluster.apply("ml", failure_group("trainer"))
     assert "trainer" in page.run("kubectl fusebox pause")
     assert len(pauses()) == 1
     assert "trainer" in page.run("kubectl fusebox resume")
@@ -167,25 +153,25 @@ def test_emergency_stop_pauses_with_and_without_the_plugin_and_stops_the_operato
 
 
 @pytest.mark.parametrize("name", ["tenants", "sizing", "upgrade"])
-def test_printed_helm_upgrade_leaves_a_ready_operator(kube, version, name):
-    kube.install()
-    assert DEPLOYED in Page(kube, f"docs/operate/{name}.md").run("helm upgrade fusebox helm/fusebox", TAG=version)
-    await_rollout(kube, "fusebox-system", "fusebox-operator")
+def test_printed_helm_upgrade_leaves_a_ready_operator(cluster, version, name):
+    cluster.install()
+    assert DEPLOYED in Page(cluster, f"docs/operate/{name}.md").run("helm upgrade fusebox helm/fusebox", TAG=version)
+    await_rollout(cluster, "fusebox-system", "fusebox-operator")
 
 
-def test_uninstall_page_removes_the_operator_its_namespace_and_the_definition(kube):
-    page = Page(kube, "docs/operate/uninstall.md")
-    kube.install()
+def test_uninstall_page_removes_the_operator_its_namespace_and_the_definition(cluster):
+    page = Page(cluster, "docs/operate/uninstall.md")
+    cluster.install()
     page.run("helm uninstall")
     for kind in ("customresourcedefinition", "configmaps", "namespace"):
         page.run(f"kubectl delete {kind}")
-    assert "namespace/fusebox-system" not in kube.namespaces()
-    assert "fusebox" not in kube.kubectl("get", "customresourcedefinitions,clusterroles", "--output=name")
+    assert "namespace/fusebox-system" not in cluster.namespaces()
+    assert "fusebox" not in cluster.kubectl("get", "customresourcedefinitions,clusterroles", "--output=name")
 
 
-def test_install_page_without_helm_runs_the_sample_without_the_restart_rule(kube):
-    page = Page(kube, "docs/start/install.md")
+def test_install_page_without_helm_runs_the_sample_without_the_restart_rule(cluster):
+    page = Page(cluster, "docs/start/install.md")
     assert "serverside-applied" in page.run("kubectl apply --server-side", prefix="cd deploy; ")
-    await_rollout(kube, "fusebox-system", "fusebox-operator")
+    await_rollout(cluster, "fusebox-system", "fusebox-operator")
     assert "job.batch/ranks created" in page.run("sed")
-    kube.kubectl("-n", "fusebox-run", "wait", "--for=condition=Ready", "failuregroup/ranks", TIMEOUT)
+    cluster.kubectl("-n", "fusebox-run", "wait", "--for=condition=Ready", "failuregroup/ranks", TIMEOUT)

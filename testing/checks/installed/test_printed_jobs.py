@@ -20,17 +20,15 @@ HANG_ON_REQUEST = """    step += 1
 
 
 @pytest.fixture(autouse=True)
-def namespace(kube):
-    if kube.minor_version() < 36:
-        pytest.skip("injection by label needs Kubernetes 1.36")
-    kube.output("./fusebox", "cluster", "pytorch")
-    kube.install()
-    Page(kube, "docs/guides/labels.md").run("kubectl create namespace")
+def namespace(cluster, empty_cluster, injection):
+    cluster.control("pytorch")
+    cluster.install()
+    Page(cluster, "docs/guides/labels.md").run("kubectl create namespace")
 
 
 @pytest.fixture
-def program(kube):
-    return Page(kube, "docs/guides/drains.md").block("python")
+def program(cluster):
+    return Page(cluster, "docs/guides/drains.md").block("python")
 
 
 def with_program(manifest, program):
@@ -59,69 +57,69 @@ def with_program(manifest, program):
     return yaml.safe_dump_all([*others, job])
 
 
-def pod_of_rank_1(kube):
-    return kube.get("-n", "ml", "pods", *f"{RANK}1".split())["items"][0]
+def pod_of_rank_1(cluster):
+    return cluster.get("-n", "ml", "pods", *f"{RANK}1".split())["items"][0]
 
 
-def in_rank_1(kube, *command):
-    kube.kubectl("-n", "ml", "exec", pod_of_rank_1(kube)["metadata"]["name"], "-c", "train", "--", *command)
+def in_rank_1(cluster, *command):
+    cluster.kubectl("-n", "ml", "exec", pod_of_rank_1(cluster)["metadata"]["name"], "-c", "train", "--", *command)
 
 
-def test_api_server_accepts_every_whole_manifest_of_the_guides(kube, root):
+def test_api_server_accepts_every_whole_manifest_of_the_guides(cluster, root):
     for file in [*root.glob("docs/guides/*.md"), *root.glob("docs/operate/*.md")]:
-        for _, code in Page(kube, file).blocks:
+        for _, code in Page(cluster, file).blocks:
             if code.startswith("apiVersion:"):
-                kube.kubectl("-n", "ml", "create", "--dry-run=server", "--validate=strict", "-f-", stdin=code)
+                cluster.kubectl("-n", "ml", "create", "--dry-run=server", "--validate=strict", "-f-", stdin=code)
 
 
-def test_labelled_job_restarts_in_its_pods_after_one_program_fails(kube, tmp_path):
-    page = Page(kube, "docs/guides/labels.md")
+def test_labelled_job_restarts_in_its_pods_after_one_program_fails(cluster, tmp_path):
+    page = Page(cluster, "docs/guides/labels.md")
     page.apply(tmp_path)
-    until_prints(kube, "kubectl -n ml logs -l job-name=train -c train", "(of 3 starts.*){3}")
+    until_prints(cluster, "kubectl -n ml logs -l job-name=train -c train", "(of 3 starts.*){3}")
     page.run("kubectl -n ml exec")
     page.await_output("rank 0", page.printed("kubectl -n ml logs"))
     for name, start in [("start/overview", "kubectl -n ml get"), ("operate/monitoring", "kubectl fusebox cost")]:
-        other = Page(kube, f"docs/{name}.md")
+        other = Page(cluster, f"docs/{name}.md")
         other.await_output("train-", other.printed(start))
 
 
-def test_drained_job_resumes_at_the_step_that_it_saved(kube, tmp_path, program):
-    page = Page(kube, "docs/guides/drains.md")
+def test_drained_job_resumes_at_the_step_that_it_saved(cluster, tmp_path, program):
+    page = Page(cluster, "docs/guides/drains.md")
     page.apply(tmp_path, with_program(page.block("yaml"), program))
-    until_prints(kube, LOG, "starting at step 0")
-    node = pod_of_rank_1(kube)["spec"]["nodeName"]
+    until_prints(cluster, LOG, "starting at step 0")
+    node = pod_of_rank_1(cluster)["spec"]["nodeName"]
     try:
         page.run("kubectl drain", NODE=node)
     finally:
         page.run("kubectl uncordon", NODE=node)
-    until_prints(kube, LOG, r"saved step (\d+)\n.*starting at step \1\n")
+    until_prints(cluster, LOG, r"saved step (\d+)\n.*starting at step \1\n")
     page.await_output("saved step", LOG)
 
 
-def test_hung_job_is_restarted_by_the_limit_in_its_profile(kube, tmp_path, program):
-    page = Page(kube, "docs/guides/hangs.md")
+def test_hung_job_is_restarted_by_the_limit_in_its_profile(cluster, tmp_path, program):
+    page = Page(cluster, "docs/guides/hangs.md")
     manifest = re.sub(r"(burnAfterSeconds|GracePeriodSeconds): \d+", r"\1: 10", page.block("yaml"))
     page.apply(tmp_path, with_program(manifest, program.replace("    step += 1\n", HANG_ON_REQUEST)))
-    until_prints(kube, LOG, "starting at step 0")
-    until_prints(kube, "kubectl -n ml get failuregroups -o wide", "Progressing")
-    in_rank_1(kube, "touch", "/tmp/hang")
-    until_prints(kube, LOG, "Rank 1 .*starting at step")
+    until_prints(cluster, LOG, "starting at step 0")
+    until_prints(cluster, "kubectl -n ml get failuregroups -o wide", "Progressing")
+    in_rank_1(cluster, "touch", "/tmp/hang")
+    until_prints(cluster, LOG, "Rank 1 .*starting at step")
     page.await_output("fusebox-run: hang:", LOG)
 
 
-def test_job_of_the_training_guide_gets_successors_with_the_warm_option(kube, tmp_path, program):
-    page = Page(kube, "docs/guides/training.md")
+def test_job_of_the_training_guide_gets_successors_with_the_warm_option(cluster, tmp_path, program):
+    page = Page(cluster, "docs/guides/training.md")
     manifest = page.block("yaml").replace("- --torchrun", "- --warm\n        - --torchrun")
     page.apply(tmp_path, with_program(manifest, program.replace("    step += 1\n", HANG_ON_REQUEST)))
-    until_prints(kube, LOG, "starting at step 0.*successor.*ready")
-    Page(kube, "docs/guides/faster-restarts.md").await_output("successor", LOG)
+    until_prints(cluster, LOG, "starting at step 0.*successor.*ready")
+    Page(cluster, "docs/guides/faster-restarts.md").await_output("successor", LOG)
 
 
-def test_program_of_the_react_guide_goes_on_in_the_next_epoch_after_a_peer_crashes(kube, root):
-    page = Page(kube, "docs/guides/react.md")
-    kube.kubectl("-n", "ml", "create", "configmap", "client", f"--from-file={root}/client/python/src/fusebox")
-    group = yaml.safe_load(Page(kube, "docs/guides/add-fusebox.md").block("yaml", "apiVersion:"))
-    job = yaml.safe_load(Page(kube, "docs/guides/labels.md").block("yaml"))
+def test_program_of_the_react_guide_goes_on_in_the_next_epoch_after_a_peer_crashes(cluster, root):
+    page = Page(cluster, "docs/guides/react.md")
+    cluster.kubectl("-n", "ml", "create", "configmap", "client", f"--from-file={root}/client/python/src/fusebox")
+    group = yaml.safe_load(Page(cluster, "docs/guides/add-fusebox.md").block("yaml", "apiVersion:"))
+    job = yaml.safe_load(Page(cluster, "docs/guides/labels.md").block("yaml"))
     template = job["spec"]["template"]
     template["metadata"]["labels"] = {"app": "train", "fusebox.dev/inject": "true"}
     template["spec"] |= {"restartPolicy": "OnFailure", "volumes": [{"name": "client", "configMap": {"name": "client"}}]}
@@ -130,8 +128,8 @@ def test_program_of_the_react_guide_goes_on_in_the_next_epoch_after_a_peer_crash
         "workingDir": "/client",
         "volumeMounts": [{"name": "client", "mountPath": "/client/fusebox"}],
     }
-    kube.apply("ml", group, job)
-    until_prints(kube, "kubectl -n ml logs -l app=train -c train", "(epoch 1: rank.*){3}")
-    in_rank_1(kube, "kill", "-INT", "1")
-    until_prints(kube, LOG, "epoch 2: rank")
+    cluster.apply("ml", group, job)
+    until_prints(cluster, "kubectl -n ml logs -l app=train -c train", "(epoch 1: rank.*){3}")
+    in_rank_1(cluster, "kill", "-INT", "1")
+    until_prints(cluster, LOG, "epoch 2: rank")
     page.await_output("epoch 1", LOG)

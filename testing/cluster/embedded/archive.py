@@ -8,7 +8,11 @@ from pathlib import Path
 
 
 def write(
-    output: Path, reference: str, files: dict[str, Path], entrypoint: list[str], links: dict[str, str] | None = None
+    output: Path,
+    reference: str | list[str],
+    files: dict[str, Path],
+    entrypoint: list[str],
+    links: dict[str, str] | None = None,
 ) -> None:
     """`files` maps paths in the image to files on disk, `links` to link targets. Equal input gives equal bytes."""
     layer = _layer(files, links or {})
@@ -21,7 +25,8 @@ def write(
     }
     encoded = json.dumps(config).encode()
     config_name = f"{hashlib.sha256(encoded).hexdigest()}.json"
-    manifest = [{"Config": config_name, "RepoTags": [reference], "Layers": [f"{layer_digest}.tar"]}]
+    tags = [reference] if isinstance(reference, str) else reference
+    manifest = [{"Config": config_name, "RepoTags": tags, "Layers": [f"{layer_digest}.tar"]}]
     with tarfile.open(output, "w") as tar:
         for name, content in (
             (config_name, encoded),

@@ -1,26 +1,21 @@
 """Each fixture brings the cluster into a known state, whatever an earlier case left. No cluster is up afterwards."""
 
-import os
-
 import pytest
-from cluster_driver import ClusterDriver
-from embedded import prerequisites
+from counting_pods import CountingCluster
 
 
 @pytest.fixture(scope="session")
 def driver(tmp_path_factory):
-    assert os.geteuid() == 0, "the tests of the embedded cluster need root"
-    prerequisites.check()
-    driver = ClusterDriver(tmp_path_factory.mktemp("cluster"))
-    driver.cluster("build")
+    driver = CountingCluster(tmp_path_factory.mktemp("cluster"))
+    driver.control("build")
     yield driver
-    driver.cluster("down")
+    driver.control("down")
 
 
 @pytest.fixture
 def no_cluster(driver):
     """The driver, on a host without a cluster."""
-    driver.cluster("down")
+    driver.control("down")
     return driver
 
 

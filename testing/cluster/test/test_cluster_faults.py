@@ -7,17 +7,10 @@ import time
 from pathlib import Path
 
 import pytest
-from cluster_driver import (
-    DEADLINE_SECONDS,
-    ON_HOST,
-    SILENCE_SECONDS,
-    answers,
-    eventually,
-    in_node,
-    is_silent,
-    process_fields,
-    request,
-)
+from counting_pods import ON_HOST, SILENCE_SECONDS, answers, is_silent, process_fields, request
+from driver import until
+from driver.host import in_node
+from driver.waiting import WAIT_SECONDS
 from open_connection import OpenConnection
 
 pytestmark = pytest.mark.cluster_lifecycle
@@ -45,13 +38,13 @@ for _ in range(5):
 """
 
 
-def send_datagrams(driver, sender, receiver, seconds=DEADLINE_SECONDS):
+def send_datagrams(driver, sender, receiver, seconds=WAIT_SECONDS):
     """Returns `arrived` or `silence`."""
     listen = [*driver.in_pod(receiver), sys.executable, "-c", UDP_RECEIVER]
     with subprocess.Popen(listen, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as listener:
         assert listener.stdout.readline() == "ready\n"
         send = [*driver.in_pod(sender), sys.executable, "-c", UDP_SENDER, receiver.address]
-        subprocess.run(send, check=True, timeout=DEADLINE_SECONDS)
+        subprocess.run(send, check=True, timeout=WAIT_SECONDS)
         return listener.communicate(f"{seconds}\n", timeout=seconds + 60)[0].strip()
 
 
@@ -70,7 +63,7 @@ def active_faults(driver):
 
 def test_cut_pod_keeps_running_but_exchanges_no_traffic_until_healed(driver, pods):
     one, two, three = pods
-    driver.cluster("fault", "cut", one.target)
+    driver.control("fault", "cut", one.target)
     inside = driver.in_pod(one)
     outside = [driver.in_pod(two), driver.in_pod(three), in_node("node1"), in_node("node2"), ON_HOST]
     assert all(is_silent(network, one.address) for network in outside)
@@ -78,53 +71,53 @@ def test_cut_pod_keeps_running_but_exchanges_no_traffic_until_healed(driver, pod
     assert answers(inside, "127.0.0.1") and answers(inside, one.address)
     assert answers(driver.in_pod(two), three.address)
     driver.wait_until_counting("one")
-    driver.cluster("fault", "heal")
+    driver.control("fault", "heal")
     assert all(answers(network, one.address) for network in outside)
 
 
 def test_cut_of_one_tcp_port_leaves_other_ports_and_udp_working(driver, pods):
     one, two, _ = pods
-    driver.cluster("fault", "cut", one.target, "--tcp-port", "9999")
+    driver.control("fault", "cut", one.target, "--tcp-port", "9999")
     assert answers(driver.in_pod(two), one.address)
-    driver.cluster("fault", "cut", one.target, "--tcp-port", "8080")
+    driver.control("fault", "cut", one.target, "--tcp-port", "8080")
     assert is_silent(driver.in_pod(two), one.address)
     assert send_datagrams(driver, one, two) == "arrived"
-    driver.cluster("fault", "heal")
+    driver.control("fault", "heal")
     assert answers(driver.in_pod(two), one.address)
 
 
 def test_open_connection_gets_no_error_during_a_cut_and_works_after_healing(driver, pods):
     one, _, three = pods
     with OpenConnection(driver.in_pod(one), three.address) as connection:
-        driver.cluster("fault", "cut", three.target)
+        driver.control("fault", "cut", three.target)
         connection.send_request()
         # If ARP were cut too, the kernel would report an error after about ten seconds.
         assert connection.receive(12) == "silence"
         assert is_silent(driver.in_pod(one), three.address)
-        driver.cluster("fault", "heal")
-        assert connection.receive(DEADLINE_SECONDS) == "answered"
+        driver.control("fault", "heal")
+        assert connection.receive(WAIT_SECONDS) == "answered"
 
 
 def test_deaf_pod_sends_packets_but_receives_none_until_healed(driver, pods):
     one, _, three = pods
-    driver.cluster("fault", "deaf", three.target)
+    driver.control("fault", "deaf", three.target)
     assert is_silent(driver.in_pod(one), three.address)
     assert send_datagrams(driver, three, one) == "arrived"
     assert send_datagrams(driver, one, three, SILENCE_SECONDS) == "silence"
-    driver.cluster("fault", "heal")
+    driver.control("fault", "heal")
     assert send_datagrams(driver, one, three) == "arrived"
 
 
 def test_frozen_pod_stops_running_while_other_pods_of_its_node_go_on(driver, pods):
     one, two, _ = pods
-    driver.cluster("fault", "freeze", one.target)
+    driver.control("fault", "freeze", one.target)
     frozen = driver.processes(one)
     assert is_silent(driver.in_pod(two), one.address)
     assert {process_fields(pid)[0] for pid in frozen} <= {"D", "S", "Z"}
     before = context_switches(frozen)
     driver.wait_until_counting("two")
     assert context_switches(frozen) == before
-    driver.cluster("fault", "heal")
+    driver.control("fault", "heal")
     driver.wait_until_counting("one")
 
 
@@ -133,9 +126,9 @@ def test_killed_pod_loses_all_its_processes_and_the_kubelet_restarts_it(driver, 
     before = driver.processes(one)
     assert len(before) >= 3, "the sandbox's process, httpd and the counter"
     driver.mark_as_killed(one)
-    driver.cluster("fault", "kill", one.target)
-    eventually(lambda: not any(map(is_alive, before)), "all its processes are gone")
-    eventually(lambda: driver.restarts("one") > 0, "its kubelet restarts it")
+    driver.control("fault", "kill", one.target)
+    until("all its processes are gone", lambda: not any(map(is_alive, before)))
+    until("its kubelet restarts it", lambda: driver.restarts("one") > 0)
     driver.wait_until_counting("one")
 
 
@@ -144,31 +137,31 @@ def test_killed_container_restarts_while_its_pod_keeps_sandbox_and_address(drive
     sandbox, *others = driver.processes(one)
     assert others
     driver.mark_as_killed(one)
-    driver.cluster("fault", "kill", one.target, "--container", "counter")
-    eventually(lambda: not any(map(is_alive, others)), "its processes are gone")
-    eventually(lambda: driver.restarts("one") > 0, "its kubelet restarts it")
+    driver.control("fault", "kill", one.target, "--container", "counter")
+    until("its processes are gone", lambda: not any(map(is_alive, others)))
+    until("its kubelet restarts it", lambda: driver.restarts("one") > 0)
     driver.wait_until_counting("one")
     assert is_alive(sandbox)
-    eventually(lambda: answers(ON_HOST, one.address), "it serves at the same address")
+    until("it serves at the same address", lambda: answers(ON_HOST, one.address))
 
 
 def test_pods_of_a_cut_node_reach_each_other_but_no_other_node_or_the_api_server(driver, pods):
     one, two, three = pods
-    driver.cluster("fault", "cut", "node/node1")
+    driver.control("fault", "cut", "node/node1")
     assert all(is_silent(network, one.address) for network in (driver.in_pod(three), in_node("node2"), ON_HOST))
     assert is_silent(driver.in_pod(one), *API_SERVER)
     assert is_silent(in_node("node1"), *API_SERVER)
     assert answers(driver.in_pod(one), two.address)
-    driver.cluster("fault", "heal")
+    driver.control("fault", "heal")
     assert answers(driver.in_pod(three), one.address)
 
 
 def test_pods_and_kubelet_of_a_frozen_node_do_not_answer_until_healed(driver, pods):
     one, _, three = pods
-    driver.cluster("fault", "freeze", "node/node1")
+    driver.control("fault", "freeze", "node/node1")
     assert is_silent(driver.in_pod(three), one.address)
     assert is_silent(ON_HOST, *KUBELET_OF_NODE1)
-    driver.cluster("fault", "heal")
+    driver.control("fault", "heal")
     assert answers(driver.in_pod(three), one.address)
 
 
@@ -176,41 +169,41 @@ def test_killed_node_closes_no_connection_and_restarts_its_pods_when_healed(driv
     _, _, three = pods
     driver.mark_as_killed(three)
     with OpenConnection(ON_HOST, three.address) as connection:
-        driver.cluster("fault", "kill", "node/node2")
+        driver.control("fault", "kill", "node/node2")
         assert connection.receive(SILENCE_SECONDS) == "silence", "no FIN and no RST, as after a power loss"
     status = driver.attempt("status", "--json")
     assert driver.attempt("status").returncode == 1 and not json.loads(status.stdout)["healthy"]
-    driver.cluster("fault", "heal")
-    driver.cluster("status")
-    eventually(lambda: driver.restarts("three") > 0, "its pods start again")
+    driver.control("fault", "heal")
+    driver.control("status")
+    until("its pods start again", lambda: driver.restarts("three") > 0)
     driver.wait_until_counting("three")
     assert answers(ON_HOST, driver.pods()[2].address)
 
 
 def test_up_restarts_a_killed_node(running):
-    running.cluster("fault", "kill", "node/node3")
-    assert "up again" in running.cluster("up")
-    running.cluster("status")
+    running.control("fault", "kill", "node/node3")
+    assert "up again" in running.control("up")
+    running.control("status")
 
 
 def test_fault_with_a_duration_lasts_that_long_and_then_heals_by_itself(driver, pods):
     one, two, _ = pods
     network = driver.in_pod(two)
-    fault = json.loads(driver.cluster("fault", "cut", one.target, "--for", "2s", "--json"))
+    fault = json.loads(driver.control("fault", "cut", one.target, "--for", "2s", "--json"))
     assert answers(network, one.address)
     assert time.monotonic_ns() - fault["atNanos"] > 1.9e9
-    eventually(lambda: not active_faults(driver), "the status lists no fault")
+    until("the status lists no fault", lambda: not active_faults(driver))
 
 
 def test_healing_one_fault_by_id_leaves_another_in_effect(driver, pods):
     one, two, three = pods
     network = driver.in_pod(three)
-    first = json.loads(driver.cluster("fault", "cut", one.target, "--json"))
-    driver.cluster("fault", "cut", two.target, "--for", "600s")
-    driver.cluster("fault", "heal", "--id", first["id"])
+    first = json.loads(driver.control("fault", "cut", one.target, "--json"))
+    driver.control("fault", "cut", two.target, "--for", "600s")
+    driver.control("fault", "heal", "--id", first["id"])
     assert answers(network, one.address)
     assert is_silent(network, two.address)
-    driver.cluster("fault", "heal")
+    driver.control("fault", "heal")
     assert answers(network, two.address)
 
 
@@ -220,23 +213,23 @@ def test_fault_reports_when_it_took_effect_on_the_hosts_monotonic_clock(driver, 
     if kind == "kill":
         driver.mark_as_killed(one)
     before = time.monotonic_ns()
-    fault = json.loads(driver.cluster("fault", kind, one.target, "--json"))
+    fault = json.loads(driver.control("fault", kind, one.target, "--json"))
     assert before < fault["atNanos"] < fault["doneNanos"] < time.monotonic_ns()
 
 
 def test_pods_keep_running_and_faults_work_while_the_api_server_is_stopped(driver, pods):
     one, two, three = pods
     network = driver.in_pod(three)
-    driver.cluster("api", "stop")
+    driver.control("api", "stop")
     assert "refused" in request(ON_HOST, *API_SERVER)
     assert answers(network, two.address)
-    driver.cluster("fault", "cut", one.target)
+    driver.control("fault", "cut", one.target)
     assert is_silent(network, one.address)
-    driver.cluster("fault", "heal")
+    driver.control("fault", "heal")
     assert answers(network, one.address)
     assert_refused_in_one_line(driver.attempt("api", "stop"))
-    driver.cluster("api", "start")
-    driver.cluster("status")
+    driver.control("api", "start")
+    driver.control("status")
     driver.pods()
 
 
@@ -265,7 +258,7 @@ def test_bad_cluster_command_gets_one_error_line_and_changes_nothing(driver, pod
         [],
     ):
         assert_refused_in_one_line(driver.attempt(*words))
-    facts = json.loads(driver.cluster("status", "--json"))
+    facts = json.loads(driver.control("status", "--json"))
     assert facts["healthy"] and not facts["faults"]
     assert answers(ON_HOST, one.address)
 

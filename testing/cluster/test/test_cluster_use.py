@@ -1,7 +1,10 @@
 """What a user of the cluster relies on: pods run, find each other by name, and are reached by kubectl."""
 
 import pytest
-from cluster_driver import IMAGE, ON_HOST, SILENCE_SECONDS, answers, eventually, in_node, request
+from counting_pods import ON_HOST, SILENCE_SECONDS, answers, request
+from driver import until
+from driver.host import in_node
+from driver.manifests import IMAGE
 
 pytestmark = pytest.mark.cluster_lifecycle
 
@@ -28,13 +31,13 @@ def test_kubectl_exec_and_logs_work_on_a_running_pod(driver, pods):
 
 
 def test_service_name_resolves_in_a_pod_and_its_address_answers(driver, pods):
-    driver.apply("Service", "counter", {"selector": {"app": "counter"}, "ports": [{"port": 80, "targetPort": 8080}]})
+    driver.create("Service", "counter", {"selector": {"app": "counter"}, "ports": [{"port": 80, "targetPort": 8080}]})
     try:
         address = driver.kubectl("get", "service", "counter", "--output=jsonpath={.spec.clusterIP}")
         look_up = ["exec", "one", "--", "sh", "-c", "nslookup counter.default.svc.cluster.local; exit 0"]
-        eventually(lambda: address in driver.kubectl(*look_up), "CoreDNS knows the service")
+        until("CoreDNS knows the service", lambda: address in driver.kubectl(*look_up))
         network = driver.in_pod(pods[0])
-        eventually(lambda: request(network, address, 80, SILENCE_SECONDS) == "answered", "kube-proxy knows the service")
+        until("kube-proxy knows the service", lambda: request(network, address, 80, SILENCE_SECONDS) == "answered")
         assert all(answers(network, address, 80) for _ in range(9))
     finally:
         driver.kubectl("delete", "service", "counter")
@@ -42,8 +45,8 @@ def test_service_name_resolves_in_a_pod_and_its_address_answers(driver, pods):
 
 def test_loaded_image_replaces_an_earlier_image_with_the_same_tag(running):
     for content in ("first", "second"):
-        running.cluster("load", running.image(content))
-        running.apply("Pod", "reader", {"restartPolicy": "Never", "containers": [container("reader", "cat /content")]})
+        running.control("load", running.image(content))
+        running.create("Pod", "reader", {"restartPolicy": "Never", "containers": [container("reader", "cat /content")]})
         try:
             running.wait("pod/reader", "jsonpath={.status.phase}=Succeeded")
             assert running.kubectl("logs", "reader") == content
@@ -58,7 +61,7 @@ def test_api_server_serves_its_request_metrics(running):
 def test_cluster_supports_mutating_admission_policies_and_restarts_in_place(running):
     resources = running.kubectl("api-resources", "--api-group=admissionregistration.k8s.io", "--output=name")
     assert "mutatingadmissionpolicies" in resources
-    running.cluster("load", running.image())
+    running.control("load", running.image())
     idle = "while :; do sleep 1; done"
     mounts = [{"name": "shared", "mountPath": "/shared"}]
     # The first container fails only once the second runs, so that there is something to restart.
@@ -72,7 +75,7 @@ def test_cluster_supports_mutating_admission_policies_and_restarts_in_place(runn
     )
     beside = container("beside", f"echo >/shared/started; {idle}", volumeMounts=mounts)
     volumes = [{"name": "shared", "emptyDir": {}}]
-    running.apply(
+    running.create(
         "Pod", "restarts", {"containers": [fails_once, beside], "volumes": volumes, "terminationGracePeriodSeconds": 0}
     )
     try:

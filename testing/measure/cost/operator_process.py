@@ -4,21 +4,15 @@ from __future__ import annotations
 
 import os
 import pathlib
-import socket
 import subprocess
 import sys
-import time
 import urllib.request
 
 from agents import ROOT, first_in_line
+from driver import wait
+from driver.host import free_port
 
 START_SECONDS = 60
-
-
-def free_port() -> int:
-    with socket.socket() as listener:
-        listener.bind(("127.0.0.1", 0))
-        return int(listener.getsockname()[1])
 
 
 class Operator:
@@ -56,12 +50,9 @@ class Operator:
                 stderr=log,
                 preexec_fn=first_in_line,
             )
-        begun = time.monotonic()
-        while self.agents() < 0:
-            if time.monotonic() > begun + START_SECONDS:
-                self.end()
-                sys.exit(f"the operator does not start:\n{self.log.read_text()}")
-            time.sleep(0.1)
+        if not wait(lambda: self.agents() >= 0, START_SECONDS):
+            self.end()
+            sys.exit(f"the operator does not start:\n{self.log.read_text()}")
 
     def agents(self) -> int:
         """How many are attached; -1 if it does not answer."""

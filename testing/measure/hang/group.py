@@ -3,20 +3,17 @@
 import contextlib
 import json
 import os
-import pathlib
-import shutil
 import signal
 import subprocess
-import tempfile
 import threading
 import time
+from pathlib import Path
 
-import cluster
 import job
-from cluster import kubectl
+from driver import Cluster, Job
+from driver.host_pods import group_of, host_spec
+from driver.manifests import FUSEBOX_RUN
 
-HERE = pathlib.Path(__file__).resolve().parent
-STATE = pathlib.Path(os.environ.get("FUSEBOX_STATE", "/var/lib/fusebox"))
 RANKS = 6
 KINDS = [*job.HANGS, "stop"]
 # Many agents that start at once starve those that run.
@@ -24,157 +21,59 @@ STARTING = threading.Lock()
 API = "http://127.0.0.1:7117/v1"
 
 
-class Group:
-    def __init__(self, name, arguments, hang=None, supervisor=None, agent_image=None):
+class Group(Job):
+    def __init__(self, name, arguments, detection=None, supervisor=None, agent_image=None):
         """With `supervisor`, the job runs under fusebox-run with these options."""
-        self.namespace = f"fusebox-hang-{name}"
-        self.arguments, self.settings, self.supervisor, self.agent_image = arguments, hang, supervisor, agent_image
-        self.events = []
-        self.conditions = [(0, "", "")]
-        self.cleanup = contextlib.ExitStack()
-
-    def __enter__(self):
-        with STARTING, self.cleanup:
-            meeting = tempfile.mkdtemp(dir=STATE)
-            self.cleanup.callback(shutil.rmtree, meeting)
-            self.cleanup.callback(kubectl, "delete", "namespace", self.namespace, "--ignore-not-found", check=False)
-            self.create(meeting)
-            self.until("all ranks to work", lambda: self.working_since(0), 600)
-            self.follow(
-                ["kubectl", "-n", self.namespace, "get", "fgrp", "job", "--watch", "-o", 'jsonpath={.status}{"\\n"}'],
-                self.read_conditions,
+        super().__init__(Cluster(), f"hang-{name}")
+        self.arguments, self.events = arguments, []
+        supervised = [FUSEBOX_RUN, "--torchrun", *(supervisor or []), "--", "python3", "/hang/job.py"]
+        command = [*(["/hang/start"] if supervisor is None else supervised), *arguments]
+        with STARTING, contextlib.ExitStack() as unless_started:
+            unless_started.push(self)
+            self.apply(
+                group_of("rank", [self._spec(command, rank) for rank in range(RANKS)], detection=detection or {})
             )
-            self.follow(self.curl("-N", f"{API}/events"), self.read_events)
-            self.cleanup = self.cleanup.pop_all()
-        return self
+            if agent_image:
+                self.kubectl("set", "image", "pods", "--all", f"fusebox-agent={agent_image}")
+            self.until("all ranks to work", lambda: self.working_since(0), 600)
+            unless_started.pop_all()
+        self.stream = subprocess.Popen(self.curl("-N", f"{API}/events"), stdout=subprocess.PIPE, text=True)
+        self.cleanup.callback(self.stream.terminate)
+        threading.Thread(target=self._read_events, daemon=True).start()
 
-    def __exit__(self, *_):
-        self.cleanup.close()
+    def _spec(self, command, rank):
+        folders = {"/hang": Path(__file__).resolve().parent, "/shared": self.folder}
+        spec = host_spec(command, folders, variables={"RANK": rank, "WORLD_SIZE": RANKS, "MASTER_PORT": 29500})
+        # Open MPI spins while it waits.
+        spec["containers"][0]["resources"]["limits"] = {"cpu": "100m"} if "mpi" in command else {}
+        return spec | {"restartPolicy": "Never"}
 
-    def create(self, meeting):
-        kubectl("delete", "namespace", self.namespace, "--ignore-not-found")
-        spec = {
-            "selector": {"matchLabels": {"app": "job"}},
-            "minMembers": RANKS,
-            "detection": {"hang": self.settings} if self.settings else {},
-        }
-        self.apply(
-            {
-                "apiVersion": "v1",
-                "kind": "Namespace",
-                "metadata": {"name": self.namespace, "labels": {"fusebox.dev/inject": "true"}},
-            },
-            {"apiVersion": "fusebox.dev/v1alpha1", "kind": "FailureGroup", "metadata": {"name": "job"}, "spec": spec},
-        )
-        self.kubectl("wait", "--for=create", "serviceaccount/default")
-        self.apply(*(self.pod(rank, meeting) for rank in range(RANKS)))
-        if self.agent_image:
-            self.kubectl("set", "image", "pods", "--all", f"fusebox-agent={self.agent_image}")
-
-    def pod(self, rank, meeting):
-        mounts, volumes = cluster.mounts("hang", HERE)
-        variables = {
-            "PATH": "/usr/bin:/bin",
-            "HOME": "/tmp",
-            "RANK": rank,
-            "WORLD_SIZE": RANKS,
-            "GLOO_SOCKET_IFNAME": "eth0",
-            "OMP_NUM_THREADS": 1,
-        }
-        variables |= {"MASTER_PORT": 29500, "HANG_POD": f"{self.namespace}/{rank}"}
-        start = ["/hang/start"]
-        if self.supervisor is not None:
-            start = [
-                "/var/run/fusebox/bin/fusebox-run",
-                "--torchrun",
-                *self.supervisor,
-                "--",
-                "python3",
-                "/hang/job.py",
-            ]
-        container = {
-            "name": "job",
-            "image": cluster.IMAGE,
-            "command": start + self.arguments,
-            "env": [{"name": name, "value": str(value)} for name, value in variables.items()]
-            + [{"name": "POD_IP", "valueFrom": {"fieldRef": {"fieldPath": "status.podIP"}}}],
-            "volumeMounts": [
-                *mounts,
-                {"name": "meeting", "mountPath": "/meeting"},
-                {"name": "tmp", "mountPath": "/tmp"},
-            ],
-            # Open MPI spins while it waits.
-            "resources": {"requests": {"cpu": "20m"}, "limits": {"cpu": "100m"} if "mpi" in self.arguments else {}},
-        }
-        volumes += [{"name": "meeting", "hostPath": {"path": meeting}}, {"name": "tmp", "emptyDir": {}}]
-        spec = {
-            "containers": [container],
-            "volumes": volumes,
-            "restartPolicy": "Never",
-            "terminationGracePeriodSeconds": 1,
-        }
-        spec["nodeName"] = f"node{rank % 3 + 1}"
-        return {
-            "apiVersion": "v1",
-            "kind": "Pod",
-            "metadata": {"name": f"rank-{rank}", "labels": {"app": "job"}},
-            "spec": spec,
-        }
-
-    def kubectl(self, *words):
-        return kubectl("-n", self.namespace, *words)
-
-    def apply(self, *objects):
-        cluster.apply(*objects, namespace=self.namespace)
-
-    def follow(self, command, read):
-        process = subprocess.Popen(command, stdout=subprocess.PIPE, text=True)
-        self.cleanup.callback(process.terminate)
-        threading.Thread(target=read, args=[process.stdout], daemon=True).start()
-        self.followed = process
-
-    def read_conditions(self, lines):
-        for status in (json.loads(line) for line in lines if line.strip()):
-            progress = (each for each in status.get("conditions", []) if each["type"] == "ApplicationProgressing")
-            self.conditions += [(status.get("epoch", 0), each["status"], each["reason"]) for each in progress]
-
-    def read_events(self, lines):
-        name = ""
-        for line in lines:
-            field, _, value = line.strip().partition(": ")
+    def _read_events(self):
+        for field, _, value in (line.strip().partition(": ") for line in self.stream.stdout):
             if field == "event":
                 name = value
             elif field == "data":
                 self.events.append({"name": name, "at": time.time(), **json.loads(value)})
 
-    def curl(self, *words):
-        """A request to the agent of rank 1."""
-        return [
-            "nsenter",
-            "-n",
-            "-t",
-            str(self.pid(1)),
-            "curl",
-            "-s",
-            "--noproxy",
-            "*",
-            "-H",
-            "Fusebox-Client: test",
-            *words,
+    @property
+    def conditions(self):
+        """Epoch, status and reason of each version of the condition ApplicationProgressing."""
+        statuses = [change.object.get("status", {}) for change in self.history]
+        pairs = [(status.get("epoch", 0), each) for status in statuses for each in status.get("conditions", [])]
+        return [(0, "", "")] + [
+            (e, c["status"], c["reason"]) for e, c in pairs if c["type"] == "ApplicationProgressing"
         ]
 
+    def curl(self, *words):
+        """A request to the agent of rank 1."""
+        return ["nsenter", "-n", f"-t{self.pid(1)}", "curl", "-s", "--noproxy", "*", "-HFusebox-Client: test", *words]
+
     def pid(self, rank):
-        marker = f"HANG_POD={self.namespace}/{rank}\0".encode()
-        return next(pid for pid in processes("python3") if marker in read(pid, "environ"))
+        return self.pids(f"rank-{rank}")[0]
 
     def log(self, word):
         """Time, rank and detail of the job's log lines with that word."""
-        lines = (
-            line
-            for file in STATE.glob(f"nodes/*/pod-logs/{self.namespace}_*/job/*.log")
-            for line in file.read_text().splitlines()
-        )
-        entries = (line.partition(" F job: ")[2].split() for line in lines if f" {word} " in line)
+        entries = (line.text.split()[1:] for line in self.logs.lines(f" {word} ") if line.text.startswith("job: "))
         return sorted((float(entry[0]), int(entry[1]), entry[3]) for entry in entries if len(entry) == 4)
 
     def working_since(self, after):
@@ -185,47 +84,26 @@ class Group:
     def seen(self, name, after=0):
         return [event for event in self.events if event["name"] == name and event["at"] > after]
 
-    def until(self, what, condition, seconds=180):
-        return cluster.until(
-            what, condition, seconds, lambda: f"the condition in {self.namespace} is {self.conditions[-1]}"
-        )
-
     def until_progressing(self):
-        """Waits for the condition True in an epoch that has not burnt."""
-        self.until(
-            "progress",
-            lambda: (
-                self.conditions[-1][1] == "True"
-                and all(burn["epoch"] < self.conditions[-1][0] for burn in self.seen("fuse-burnt"))
-            ),
-        )
+        def is_true_in_an_intact_epoch():
+            epoch, status, _ = self.conditions[-1]
+            return status == "True" and all(burn["epoch"] < epoch for burn in self.seen("fuse-burnt"))
+
+        self.until("progress", is_true_in_an_intact_epoch)
 
     def hang(self, rank, kind):
         """Returns when the hang began. A rank that waits in a library call gets there only afterwards."""
         pid, sent = self.pid(rank), time.time()
         os.kill(pid, job.SIGNALS.get(kind, signal.SIGSTOP))
-        return (
-            sent
-            if kind == "stop"
-            else self.until("the hang", lambda: [at for at, _, _ in self.log("hangs") if at > sent - 0.01])[0]
-        )
+        if kind == "stop":
+            return sent
+        return self.until("the hang", lambda: [at for at, _, _ in self.log("hangs") if at > sent - 0.01])[0]
 
     def release(self, rank, kind):
         """Burns the fuse first, as a restart would: a hang that ends by itself is learnt as a pause."""
-        subprocess.run(self.curl("-X", "POST", f"{API}/groups/job/signal"), stdout=subprocess.DEVNULL, check=True)
+        self.cluster.output(*self.curl("-X", "POST", f"{API}/groups/rank/signal"))
         self.until("the burn", lambda: self.conditions[-1][2] == "NoTraffic")
         os.kill(self.pid(rank), signal.SIGCONT if kind == "stop" else signal.SIGUSR1)
-
-
-def read(pid, file):
-    try:
-        return pathlib.Path(f"/proc/{pid}/{file}").read_bytes()
-    except OSError:
-        return b""
-
-
-def processes(*names):
-    return [int(pid) for pid in os.listdir("/proc") if pid.isdigit() and read(pid, "comm").decode().strip() in names]
 
 
 def named(event):

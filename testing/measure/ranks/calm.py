@@ -5,7 +5,8 @@ import time
 from collections import Counter
 from contextlib import closing
 
-from watched_job import Json, Setup, WatchedJob, named, say
+from driver import Json
+from watched_job import Setup, WatchedJob, named, say
 
 _BURNS = {"burnAfterSeconds": 60, "burnWhenAllWaitAfterSeconds": 60}
 # A report passes the probe, fusebox-run and two agents, so it describes the job of up to this long ago.
@@ -16,7 +17,7 @@ def measure(setup: Setup, program: str, options: argparse.Namespace) -> list[str
     """Returns a word for each thing that happened."""
     seen: list[str] = []
     with closing(WatchedJob(setup, program)) as job:
-        job.start("Notify", _BURNS, JOB_PAUSES="yes")
+        job.launch("Notify", _BURNS, JOB_PAUSES="yes")
         job.start_ranks()
         job.from_all_ranks("trains")
         say(f"{program:9} trains")

@@ -33,7 +33,7 @@ def measure(setup: Setup, program: str, options: argparse.Namespace) -> list[Res
     draw, results = random.Random(f"{options.seed} {program}"), []
     with closing(WatchedJob(setup, program)) as job:
         # Under this fate the launchers outlive their agents. New agents have not learnt the last hang as a pause.
-        job.start("None", None, **({"JOB_SIDE_GROUP": "yes"} if options.side_group else {}))
+        job.launch("None", None, **({"JOB_SIDE_GROUP": "yes"} if options.side_group else {}))
         for kind in options.kinds * options.rounds:
             rank, place = draw.randrange(job.size), draw.choice(PLACES[kind])
             job.start_ranks()

@@ -32,7 +32,7 @@ def measure(setup: Setup, program: str, options: argparse.Namespace) -> list[Pai
     pairs = []
     with closing(WatchedJob(setup, program, probe=False)) as plain, closing(WatchedJob(setup, program)) as probed:
         for job in (plain, probed):
-            job.start("None", JOB_STEPS=str(options.steps), JOB_DEVICE_SECONDS=str(options.device_seconds))
+            job.launch("None", JOB_STEPS=str(options.steps), JOB_DEVICE_SECONDS=str(options.device_seconds))
         for number in range(options.pairs):
             ending = _ENDINGS[number % len(_ENDINGS)]
             runs = {job: _run(job, ending) for job in ((plain, probed) if number % 2 else (probed, plain))}

@@ -2,13 +2,9 @@
 
 from typing import Protocol
 
-VARIABLES = {
-    "GLOO_SOCKET_IFNAME": "eth0",
-    "OMP_NUM_THREADS": "1",
-    "MKL_NUM_THREADS": "1",
-    "OPENBLAS_NUM_THREADS": "1",
-    "PYTHONDONTWRITEBYTECODE": "1",
-}
+from driver.host_pods import ONE_THREAD
+
+VARIABLES = ONE_THREAD | {"GLOO_SOCKET_IFNAME": "eth0", "PYTHONDONTWRITEBYTECODE": "1"}
 
 
 class Job(Protocol):

@@ -23,9 +23,6 @@ final class ClusterExtension implements ParameterResolver {
     /** The order of classes that stop the API server: last, since controllers take up to a minute to catch up. */
     static final int OUTAGES = Order.DEFAULT + 10;
 
-    /** A Secret that the chart names and no namespace has. Pods start without it. */
-    static final String PULL_SECRET = "fusebox-registry";
-
     private static final int NODES = 3;
 
     @Override
@@ -53,11 +50,7 @@ final class ClusterExtension implements ParameterResolver {
         ClusterAccess access = ClusterAccess.embedded(root, cluster);
         // Operators left by an earlier run have an old image under the same tag.
         access.stopOperators();
-        access.chart()
-                .install(
-                        "podActions.enabled=true",
-                        "nodeActions.enabled=true",
-                        "imagePullSecrets[0].name=" + PULL_SECRET);
+        access.chart().install("podActions.enabled=true", "nodeActions.enabled=true");
         return new ClusterFixture(root, cluster, access, CpuWaits.ofThisMachine());
     }
 }

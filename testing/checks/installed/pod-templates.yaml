@@ -1,4 +1,4 @@
-# Pod templates for PodTemplatesIT, which fills in image and command.
+# Pod templates for test_injection.py, which fills in image and command.
 #   owner: the workload's kind (Pod)    skipped: part of the reason why it gets no agent    runs: false if no node here can run it
 best-effort:
   spec: {containers: [{name: app}]}

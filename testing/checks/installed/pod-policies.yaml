@@ -1,22 +1,14 @@
-# The namespace of PodTemplatesIT, with the rules of a strict cluster.
-apiVersion: v1
-kind: Namespace
-metadata: {name: e2e-templates, labels: {fusebox.dev/inject: "true"}}
----
-apiVersion: v1
-kind: ServiceAccount
-metadata: {name: default, namespace: e2e-templates}
----
+# The rules of a strict cluster, for test_injection.py.
 # Demands a CPU limit of every container, in pods with a deadline.
 apiVersion: v1
 kind: ResourceQuota
-metadata: {name: cpu, namespace: e2e-templates}
+metadata: {name: cpu}
 spec: {hard: {limits.cpu: "100"}, scopes: [Terminating]}
 ---
 # Stands in for OpenShift's restricted-v2.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
-metadata: {name: e2e-user-range}
+metadata: {name: user-range}
 spec:
   matchConstraints:
     objectSelector: {matchLabels: {scc: restricted-v2}}
@@ -28,5 +20,5 @@ spec:
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
-metadata: {name: e2e-user-range}
-spec: {policyName: e2e-user-range, validationActions: [Deny]}
+metadata: {name: user-range}
+spec: {policyName: user-range, validationActions: [Deny]}

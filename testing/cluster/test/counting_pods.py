@@ -1,22 +1,20 @@
-"""Drives the embedded cluster for its tests: the launcher, kubectl, three pods, and requests from their networks."""
+"""Three pods for the cluster's tests of itself, and requests from their networks."""
 
-import json
 import subprocess
 import sys
-import time
-from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from driver import Cluster, Json, until
+from driver.cluster import TIMEOUT
+from driver.host import proc
+from driver.manifests import IMAGE, manifest
+from driver.waiting import WAIT_SECONDS
 from embedded import archive, cgroups, record
 from embedded.faults import target
-from embedded.layout import KUBECONFIG
+from embedded.layout import STATE
 
-LAUNCHER = Path(__file__).resolve().parents[3] / "fusebox"
-IMAGE = "busybox.test/busybox:1"
-# The deadline for anything that must happen. It is no bound on speed.
-DEADLINE_SECONDS = 180
 # How long nothing must arrive to count as silence.
 SILENCE_SECONDS = 2
 ON_HOST: list[str] = []
@@ -49,40 +47,27 @@ class Pod:
         return f"pod/default/{self.name}"
 
 
-class ClusterDriver:
+class CountingCluster(Cluster):
     def __init__(self, folder: Path) -> None:
+        super().__init__()
         self.folder = folder
 
-    def attempt(self, *words: object, env: dict[str, str] | None = None) -> subprocess.CompletedProcess[str]:
+    def attempt(self, *words: str, state: object = STATE) -> subprocess.CompletedProcess[str]:
         """Runs a command of ./fusebox cluster that may fail."""
-        command = [str(LAUNCHER), "cluster", *map(str, words)]
-        return subprocess.run(command, env=env, capture_output=True, text=True, timeout=3600)
-
-    def cluster(self, *words: object) -> str:
-        """Runs a command of ./fusebox cluster that must succeed, and returns its output."""
-        done = self.attempt(*words)
-        assert done.returncode == 0, done
-        return done.stdout
+        return self.run("env", f"FUSEBOX_STATE={state}", "./fusebox", "cluster", *words)
 
     def up(self) -> None:
         """Provides a healthy cluster of three nodes, without faults."""
         found = record.read()
         if found is not None and found.node_count != 3:
-            self.cluster("down")
-        self.cluster("up", "--nodes", "3")
+            self.control("down")
+        self.control("up", "--nodes", "3")
 
-    def kubectl(self, *words: str, stdin: str = "") -> str:
-        command = [f"{_record().binaries}/bin/kubectl", f"--kubeconfig={KUBECONFIG}", *words]
-        done = subprocess.run(command, input=stdin, capture_output=True, text=True, timeout=DEADLINE_SECONDS + 30)
-        assert done.returncode == 0, done
-        return done.stdout
-
-    def apply(self, kind: str, name: str, spec: object, **labels: str) -> None:
-        manifest = {"apiVersion": "v1", "kind": kind, "metadata": {"name": name, "labels": labels}, "spec": spec}
-        self.kubectl("apply", "--filename=-", stdin=json.dumps(manifest))
+    def create(self, kind: str, name: str, spec: Json, **labels: str) -> None:
+        self.apply("default", manifest("v1", kind, name, **spec) | {"metadata": {"name": name, "labels": labels}})
 
     def wait(self, what: str, condition: str) -> None:
-        self.kubectl("wait", what, f"--for={condition}", f"--timeout={DEADLINE_SECONDS}s")
+        self.kubectl("wait", what, f"--for={condition}", TIMEOUT)
 
     def image(self, content: str = "") -> Path:
         """A busybox image with that text in the file /content."""
@@ -98,10 +83,10 @@ class ClusterDriver:
         found = self._pods()
         missing = [name for name in _NODE_OF_POD if name not in found or not _is_untouched(found[name])]
         if missing:
-            self.cluster("load", self.image())
+            self.control("load", self.image())
             self.kubectl("delete", "pod", *missing, "--ignore-not-found", "--grace-period=1")
         for name in missing:
-            self.apply("Pod", name, _pod_spec(_NODE_OF_POD[name]), app="counter")
+            self.create("Pod", name, _pod_spec(_NODE_OF_POD[name]), app="counter")
         for name in missing:
             self.wait(f"pod/{name}", "condition=Ready")
             self.wait_until_counting(name)
@@ -116,11 +101,11 @@ class ClusterDriver:
     def wait_until_counting(self, pod: str) -> None:
         """Returns when the pod's log has grown."""
         before = self.kubectl("logs", pod, "--tail=1")
-        eventually(lambda: self.kubectl("logs", pod, "--tail=1") != before, f"the log of {pod} grows")
+        until(f"the log of {pod} grows", lambda: self.kubectl("logs", pod, "--tail=1") != before)
 
     def processes(self, pod: Pod) -> list[int]:
         """The pids of the pod's processes, the oldest first. The oldest belongs to the sandbox."""
-        return sorted(cgroups.processes(target.find(_record(), pod.target).cgroup), key=_start_ticks)
+        return sorted(cgroups.processes(target.find(record.read(), pod.target).cgroup), key=_start_ticks)
 
     def in_pod(self, pod: Pod) -> list[str]:
         """The words that run a command in the pod's network."""
@@ -131,8 +116,7 @@ class ClusterDriver:
         self.kubectl("label", "--overwrite", "pod", pod.name, "killed=true")
 
     def _pods(self) -> dict[str, Any]:
-        items = json.loads(self.kubectl("get", "pods", "--output=json"))["items"]
-        return {item["metadata"]["name"]: item for item in items}
+        return {item["metadata"]["name"]: item for item in self.get("pods")["items"]}
 
 
 def _is_untouched(pod: dict[str, Any]) -> bool:
@@ -140,12 +124,7 @@ def _is_untouched(pod: dict[str, Any]) -> bool:
     return "killed" not in pod["metadata"]["labels"] and status.get("ready") and status["restartCount"] == 0
 
 
-def in_node(node: str) -> list[str]:
-    """The words that run a command in the node's network."""
-    return ["nsenter", f"--net=/run/netns/fusebox-{node}", "--"]
-
-
-def request(network: list[str], address: str, port: int = 8080, seconds: float = DEADLINE_SECONDS) -> str:
+def request(network: list[str], address: str, port: int = 8080, seconds: float = WAIT_SECONDS) -> str:
     """Sends an HTTP request. Returns `answered`, `closed`, `silence` or the error."""
     command = [*network, sys.executable, "-c", _REQUEST, address, str(port), str(seconds)]
     return subprocess.run(command, check=True, capture_output=True, text=True, timeout=2 * seconds + 60).stdout.strip()
@@ -159,30 +138,14 @@ def is_silent(network: list[str], address: str, port: int = 8080) -> bool:
     return request(network, address, port, SILENCE_SECONDS) == "silence"
 
 
-def eventually(condition: Callable[[], object], what: str, poll_seconds: float = 0.1) -> None:
-    deadline = time.monotonic() + DEADLINE_SECONDS
-    while not condition():
-        assert time.monotonic() < deadline, f"not within {DEADLINE_SECONDS} s: {what}"
-        time.sleep(poll_seconds)
-
-
 def process_fields(pid: int) -> list[str]:
     """The fields of /proc/PID/stat after the name, beginning with the state. Empty if the process is gone."""
-    try:
-        return Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
-    except OSError:
-        return []
+    return proc(pid, "stat").rpartition(")")[2].split()
 
 
 def _start_ticks(pid: int) -> int:
     fields = process_fields(pid)
     return int(fields[19]) if fields else sys.maxsize
-
-
-def _record() -> record.Cluster:
-    found = record.read()
-    assert found is not None, "the cluster is down"
-    return found
 
 
 def _pod_spec(node: str) -> dict[str, object]:

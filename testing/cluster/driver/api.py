@@ -1,0 +1,74 @@
+"""Requests and watches that go to the API server directly, because each start of kubectl costs much CPU."""
+
+import contextlib
+import http.client
+import json
+import ssl
+import threading
+import time
+from collections.abc import Iterator
+from http import HTTPStatus
+from typing import Any, NamedTuple
+
+from embedded.layout import HOST_ADDRESS, PKI
+
+from .manifests import Json
+
+_REQUEST_SECONDS = 120
+
+
+class RefusedError(OSError):
+    """The API server has answered with an error."""
+
+
+@contextlib.contextmanager
+def _send(method: str, path: str, body: object = None) -> Iterator[http.client.HTTPResponse]:
+    context = ssl.create_default_context(cafile=PKI / "ca.crt")
+    context.load_cert_chain(PKI / "admin.crt", PKI / "admin.key")
+    connection = http.client.HTTPSConnection(HOST_ADDRESS, 6443, timeout=_REQUEST_SECONDS, context=context)
+    with contextlib.closing(connection):
+        connection.request(method, path, json.dumps(body) if body else None, {"Content-Type": "application/json"})
+        response = connection.getresponse()
+        if response.status >= HTTPStatus.BAD_REQUEST:
+            raise RefusedError(f"{method} {path}: {response.read().decode()}")
+        yield response
+
+
+def request(method: str, path: str, body: object = None) -> Any:
+    with _send(method, path, body) as response:
+        return json.load(response)
+
+
+class Change(NamedTuple):
+    # When it arrived, in seconds on the wall clock.
+    at: float
+    # ADDED, MODIFIED or DELETED.
+    type: str
+    object: Json
+
+
+class Watch:
+    """Records every change of some objects, so that a case misses no state between two polls."""
+
+    def __init__(self, path: str, selector: str) -> None:
+        self.changes: list[Change] = []
+        self._path = f"{path}?watch=1&allowWatchBookmarks=1&timeoutSeconds=60&labelSelector={selector}"
+        self._closed = threading.Event()
+        threading.Thread(target=self._read, daemon=True).start()
+
+    def close(self) -> None:
+        self._closed.set()
+
+    def _read(self) -> None:
+        version = ""
+        while not self._closed.is_set():
+            try:
+                with _send("GET", f"{self._path}&resourceVersion={version}") as lines:
+                    for line in lines:
+                        change = Change(time.time(), **json.loads(line))
+                        # An error has no version, so the next watch begins with the present state.
+                        version = change.object["metadata"].get("resourceVersion", "")
+                        self.changes += [change] if change.type not in ("ERROR", "BOOKMARK") else []
+            except (OSError, ValueError, http.client.HTTPException):
+                # The API server is stopped, or does not know this kind yet.
+                self._closed.wait(1)

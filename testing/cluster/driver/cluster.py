@@ -1,0 +1,182 @@
+"""The embedded cluster as its administrator uses it: kubectl, helm, images and faults."""
+
+import contextlib
+import json
+import os
+import subprocess
+import time
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from embedded import record
+from embedded.layout import KUBECONFIG
+
+from . import api
+from .host import BUILD_SECONDS, ROOT, tool
+from .manifests import INJECT, Json, manifest
+from .waiting import WAIT_SECONDS, until
+
+TIMEOUT = f"--timeout={WAIT_SECONDS}s"
+SYSTEM = "--namespace=fusebox-system"
+# The operator of the tests' shared installation runs there, so no case takes that node away.
+OPERATOR_NODE = "node1"
+IMAGE_ARCHIVES = {
+    module.name: ROOT / module / f"target/{module.name}-image.tar"
+    for module in map(Path, ("agent", "operator", "testing/sample"))
+}
+
+
+class Fault(NamedTuple):
+    id: str
+    # Just before it took effect, in seconds on the wall clock.
+    at: float
+    # It took effect between these two times of the monotonic clock.
+    at_nanos: int
+    done_nanos: int
+
+
+class Cluster:
+    """Commands run in the checkout. `plugin` is the folder of kubectl-fusebox, by default that of the script."""
+
+    def __init__(self, kubeconfig: Path = KUBECONFIG, plugin: Path = ROOT / "deploy") -> None:
+        self.kubeconfig, self.plugin = kubeconfig, plugin
+        # The time and description of each fault and healing.
+        self.faults: list[tuple[float, str]] = []
+
+    @property
+    def environment(self) -> dict[str, str]:
+        programs = [f"{found.binaries}/bin"] if (found := record.read()) else []
+        path = os.pathsep.join([str(self.plugin), *programs, os.environ["PATH"]])
+        return os.environ | {"KUBECONFIG": str(self.kubeconfig), "PATH": path}
+
+    def run(self, *command: str | Path, stdin: str = "") -> subprocess.CompletedProcess[str]:
+        return subprocess.run(
+            command, cwd=ROOT, env=self.environment, input=stdin, capture_output=True, text=True, timeout=BUILD_SECONDS
+        )
+
+    def output(self, *command: str | Path, stdin: str = "") -> str:
+        """The standard output of a command that must succeed."""
+        done = self.run(*command, stdin=stdin)
+        if done.returncode != 0:
+            raise ChildProcessError(f"{' '.join(map(str, command))} failed: {done.stdout}{done.stderr}".strip())
+        return done.stdout
+
+    def control(self, *words: str | Path) -> str:
+        return self.output("./fusebox", "cluster", *words)
+
+    def start(self) -> "Cluster":
+        """Starts or repairs the cluster, and loads the images of this checkout and BusyBox."""
+        tool("tools/launch/build-images")
+        tool("fusebox", "cluster", "up")
+        self.load(*IMAGE_ARCHIVES.values(), tool("tools/launch/busybox-image"))
+        return self
+
+    def load(self, *archives: str | Path) -> None:
+        for archive in archives:
+            self.control("load", archive)
+
+    def add_controllers(self, *names: str) -> None:
+        self.control("up", "--controllers", ",".join(names))
+
+    def kubectl(self, *words: str, stdin: str = "") -> str:
+        return self.output("kubectl", *words, stdin=stdin)
+
+    def get(self, *words: str) -> Any:
+        return json.loads(self.kubectl("get", *words, "--output=json", "--show-managed-fields"))
+
+    def read(self, file: str | Path) -> list[Json]:
+        """The objects of a manifest."""
+        lines = self.kubectl("create", "--dry-run=client", "--validate=false", f"-f={file}", '-o=jsonpath={@}{"\\n"}')
+        return [json.loads(line) for line in lines.splitlines()]
+
+    def apply(self, namespace: str, *objects: Json) -> None:
+        self.kubectl("apply", "-n", namespace, "-f-", stdin="\n".join(map(json.dumps, objects)))
+
+    def admit(self, namespace: str, pod: Json) -> Json:
+        """The pod as the API server would store it."""
+        return dict(api.request("POST", f"/api/v1/namespaces/{namespace}/pods?dryRun=All", pod))
+
+    def minor_version(self) -> int:
+        return int(api.request("GET", "/version")["minor"].rstrip("+"))
+
+    def namespaces(self) -> set[str]:
+        return set(self.kubectl("get", "namespaces", "--output=name").split())
+
+    def install(self, *options: str, release: str = "") -> Path:
+        """Installs or upgrades the chart of this checkout, or of an earlier release. Returns the folder of its sources.
+
+        Afterwards the operator is ready, and new pods get that version's agent.
+        """
+        sources, tag = ROOT, tool("tools/version")
+        if release:
+            sources = Path(tool("testing/compat/build", release, "--images"))
+            self.load(*sources.glob("*/target/*-image.tar"))
+            tag = sources.name
+            options += (f"--set-string=image.tag={tag},agentImage.tag={tag}",)
+        chart = ["fusebox", str(sources / "helm/fusebox"), SYSTEM, "--create-namespace"]
+        self.output("helm", "upgrade", "--install", *chart, "--reset-values", "--wait", TIMEOUT, *options)
+        if self.minor_version() >= 36:
+            until("the API server to inject the agent", lambda: self._injected_tag() == tag)
+        return sources
+
+    def uninstall(self) -> None:
+        self.output("helm", "uninstall", "fusebox", SYSTEM, "--ignore-not-found", "--wait", TIMEOUT)
+        until("the operator and the injection to end", lambda: not self.operators() and not self._injected_tag())
+
+    def _injected_tag(self) -> str:
+        pod = manifest("v1", "Pod", "trial", containers=[{"name": "trial", "image": "none"}])
+        pod["metadata"]["labels"] = INJECT
+        agents = self.admit("default", pod)["spec"].get("initContainers", [])
+        return "".join(agent["image"].rpartition(":")[2] for agent in agents)
+
+    def operators(self) -> dict[str, str]:
+        """The node of each of the operator's pods."""
+        pods = api.request("GET", "/api/v1/namespaces/fusebox-system/pods")["items"]
+        return {pod["metadata"]["name"]: pod["spec"].get("nodeName", "") for pod in pods}
+
+    def leader(self) -> str:
+        """The operator's pod that leads; empty if there is none."""
+        holder = self.get(SYSTEM, "lease", "fusebox-operator")["spec"].get("holderIdentity", "")
+        return next((pod for pod in self.operators() if pod in holder), "")
+
+    @contextlib.contextmanager
+    def operator_stopped(self) -> Iterator[None]:
+        operator = [SYSTEM, "deployment/fusebox-operator"]
+        replicas = self.get(*operator)["spec"]["replicas"]
+        self.kubectl("scale", *operator, "--replicas=0")
+        try:
+            until("the operator to end", lambda: not self.operators())
+            yield
+        finally:
+            self.kubectl("scale", *operator, f"--replicas={replicas}")
+            self.kubectl("rollout", "status", *operator, TIMEOUT)
+
+    def operator_metrics(self) -> dict[str, float]:
+        path = "/api/v1/namespaces/fusebox-system/services/fusebox-operator:metrics/proxy/metrics"
+        lines = (line.rsplit(" ", 1) for line in self.kubectl("get", "--raw", path).splitlines() if line[:1] != "#")
+        return {series: float(value) for series, value in lines}
+
+    def start_sample(self) -> None:
+        """Applies the README's sample, and waits until its six pods run and its fuse is intact."""
+        self.kubectl("apply", "-f", "deploy/samples/trainer.yaml")
+        self.kubectl("-n", "fusebox-demo", "rollout", "status", "deployment/trainer", TIMEOUT)
+        self.kubectl("-n", "fusebox-demo", "wait", "fgrp/trainer", "--for=condition=FuseIntact", TIMEOUT)
+
+    def fault(self, kind: str, target: str, *options: str) -> Fault:
+        """Takes the words of ./fusebox cluster fault."""
+        made = json.loads(self.control("fault", kind, target, *options, "--json"))
+        at = time.time() - time.monotonic() + made["atNanos"] / 1e9
+        self.faults.append((at, " ".join([kind, target, *options])))
+        return Fault(made["id"], at, made["atNanos"], made["doneNanos"])
+
+    def heal(self, fault: Fault | None = None) -> None:
+        """Heals that fault, or all."""
+        self.control("fault", "heal", *(["--id", fault.id] if fault else []))
+        self.faults.append((time.time(), "healed"))
+
+    def restore_nodes(self) -> None:
+        """Returns when all nodes run and accept pods again."""
+        self.heal()
+        self.kubectl("uncordon", "--selector=kubernetes.io/os")
+        until("nodes without taints", lambda: not self.kubectl("get", "nodes", "-o=jsonpath={..taints}"))
