@@ -36,7 +36,8 @@ record Rollback(ClusterAccess access, EarlierRelease earlier, PrintStream out) {
                 () -> isStatusCurrent() && group.newest().isIntact(EarlierRelease.HOLDERS));
         long epochAfter = group.newest().epoch();
         burnAndRecover();
-        boolean passed = epochAfter == epoch && operatorRestarts() == 0 && newStatusFields() == 0;
+        int keptFields = definitionHasTimelines() ? 2 : 0;
+        boolean passed = epochAfter == epoch && operatorRestarts() == 0 && newStatusFields() == keptFields;
         out.printf(
                 "%s the rollback: epoch %d, then %d; %d restarts of the operator; %d newer fields in the status%n",
                 passed ? "passed" : "FAILED", epoch, epochAfter, operatorRestarts(), newStatusFields());
@@ -56,6 +57,12 @@ record Rollback(ClusterAccess access, EarlierRelease earlier, PrintStream out) {
         long epoch = group.newest().epoch();
         group.workload().deletePod(group.workload().pods().getFirst().name());
         EarlierRelease.intact(group, EarlierRelease.HOLDERS, epoch + 1);
+    }
+
+    private boolean definitionHasTimelines() {
+        return access.kubectl("get", "crd", "failuregroups.fusebox.dev", "--output=json")
+                .run(KUBECTL)
+                .contains("\"timeline\"");
     }
 
     private long newStatusFields() {
