@@ -1,28 +1,37 @@
 """Fixtures for all pytest cases. Each one builds or starts what it provides, so that any case can run alone."""
 
 import functools
+import os
 import shutil
 import subprocess
 from pathlib import Path
 
 import headless_browser
 import pytest
+import suites
 from driver.cluster import IMAGE_ARCHIVES
 from driver.host import ROOT, tool
+from embedded import clients
 
 pytest_plugins = ["driver.fixtures"]
 
-# A case that uses one of these fixtures gets its marker. ./fusebox test selects cases by marker.
-MARKER_OF_FIXTURE = {
-    "agent_home": "agent",
-    "fusebox_run": "agent",
-    "helm": "helm",
+# The first of these fixtures that a case uses decides its suite in ./fusebox test.
+SUITE_OF_FIXTURE = {
+    "cluster": "installed",
+    "counting": "embedded-cluster",
     "image_archives": "images",
-    "cluster": "cluster",
+    "agent_home": "clients",
+    "fusebox_run": "clients",
+    "browser": "browser",
+    "kubectl_fusebox": "kubectl",
+    "fake": "kubectl",
 }
+# The long cases on the cluster take hours, so some folders have a suite of their own.
+LONG_SUITE_OF_FOLDER = {"controllers": "long-controllers", "training": "long-training", "compat": "long-upgrade"}
 
 
 def pytest_addoption(parser):
+    parser.addoption("--suite", help="only the cases of this suite of ./fusebox test")
     parser.addoption("--torch", default="", help="the version of PyTorch (that of tools/torch-environment)")
     group = parser.getgroup("the training job's faults and drains (testing/training, -m long)")
     group.addoption(
@@ -37,11 +46,22 @@ def pytest_addoption(parser):
     group.addoption("--fusebox", choices=("with", "without", "both"), default="both", help="which jobs run (both)")
 
 
-@pytest.hookimpl(tryfirst=True)
-def pytest_collection_modifyitems(items):
-    for item in items:
-        for fixture in MARKER_OF_FIXTURE.keys() & item.fixturenames:
-            item.add_marker(MARKER_OF_FIXTURE[fixture])
+def suite_of(item):
+    """Every case belongs to one suite, unless it is a measurement."""
+    if item.get_closest_marker("measurement"):
+        return None
+    name = next((suite for fixture, suite in SUITE_OF_FIXTURE.items() if fixture in item.fixturenames), "sources")
+    if item.get_closest_marker("long"):
+        name = (name == "installed" and LONG_SUITE_OF_FOLDER.get(item.path.parent.name)) or f"long-{name}"
+    if name not in suites.BY_NAME:
+        raise pytest.UsageError(f"no suite would run {item.nodeid}; add {name} to tools/test/suites.py")
+    return "lint" if item.path.name == "test_lint.py" else name
+
+
+def pytest_collection_modifyitems(config, items):
+    if suite := config.getoption("suite"):
+        config.hook.pytest_deselected(items=[item for item in items if suite_of(item) != suite])
+        items[:] = [item for item in items if suite_of(item) == suite]
 
 
 @pytest.fixture(scope="session")
@@ -81,10 +101,10 @@ def torch_environment(pytestconfig):
 
 @pytest.fixture(scope="session")
 def helm():
-    """A program that runs helm. The embedded cluster's build provides one where the machine has none."""
+    """A program that runs helm. Where the machine has none, the embedded cluster's is downloaded."""
     program = ROOT / "tools/helm"
     if subprocess.run([program, "version"], capture_output=True, timeout=60).returncode != 0:
-        tool("fusebox", "cluster", "build")
+        clients.obtain()
     return program
 
 
@@ -98,7 +118,8 @@ def promtool(root):
         folder.mkdir(parents=True, exist_ok=True)
         unpack = "apt-get download prometheus && dpkg-deb -x prometheus_*.deb . && rm ./*.deb && touch complete"
         if subprocess.run(["sh", "-c", unpack], cwd=folder, timeout=600).returncode != 0:
-            pytest.skip("promtool is missing, and apt-get could not download the package prometheus")
+            give_up = pytest.fail if os.environ.get("CI") == "true" else pytest.skip
+            give_up("promtool is missing, and apt-get could not download the package prometheus")
     return folder / "usr/bin/promtool"
 
 

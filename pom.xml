@@ -69,7 +69,11 @@
     <nullaway.version>0.14.3</nullaway.version>
     <palantir.version>2.83.0</palantir.version>
 
+    <fusebox.test.jvm>-XX:+UseSerialGC</fusebox.test.jvm>
+    <fusebox.errorprone.options>-XepDisableWarningsInGeneratedCode</fusebox.errorprone.options>
     <skipPitest>true</skipPitest>
+    <!-- Run the tests with this tag by -Dgroups=long -DexcludedGroups=none. -->
+    <excludedGroups>long</excludedGroups>
     <!-- A module that becomes an image sets these; see the profile "images". -->
     <fusebox.image.skip>true</fusebox.image.skip>
     <fusebox.fuzz.instrumented>false</fusebox.fuzz.instrumented>
@@ -434,7 +438,7 @@
             <arg>-XDstringConcat=inline</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
             <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</arg>
+            <arg>-Xplugin:ErrorProne ${fusebox.errorprone.options} -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</arg>
             <!-- For a javac of its own, which starts where Maven runs on an older JDK. .mvn/jvm.config has the same for Maven. -->
             <arg>-J-XX:+UseSerialGC</arg>
             <arg>-J-XX:TieredStopAtLevel=1</arg>
@@ -490,7 +494,7 @@
             <configurationParameters>junit.jupiter.execution.timeout.default=15m</configurationParameters>
           </properties>
           <!-- What a fuzzer needs; kept inputs run without its instrumentation. testing/fuzz/run turns that on. -->
-          <argLine>-XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
+          <argLine>${fusebox.test.jvm} -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
             <jazzer.hooks>${fusebox.fuzz.instrumented}</jazzer.hooks>
           </systemPropertyVariables>
@@ -528,6 +532,10 @@
       <properties>
         <!-- The logs of the code under test go to target/*-reports, so that a failure stands out. -->
         <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+        <!-- The optimising compiler would take two fifths of the processor time of these short runs. -->
+        <fusebox.test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</fusebox.test.jvm>
+        <!-- A warning fails no build, and its check takes time. A plain mvn still prints the warnings. -->
+        <fusebox.errorprone.options>-XepDisableAllWarnings</fusebox.errorprone.options>
       </properties>
       <dependencies>
         <dependency>

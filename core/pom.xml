@@ -16,8 +16,6 @@
     <skipPitest>false</skipPitest>
     <targetClasses>dev.fusebox.core.cut.*,dev.fusebox.core.fuse.*,dev.fusebox.core.suspect.*,dev.fusebox.core.overlay.*</targetClasses>
     <targetTests>${targetClasses}</targetTests>
-    <!-- Run the tests with this tag by -Dgroups=long -DexcludedGroups=none. -->
-    <excludedGroups>long</excludedGroups>
   </properties>
 
   <dependencies>

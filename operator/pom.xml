@@ -16,8 +16,6 @@
     <skipPitest>false</skipPitest>
     <targetClasses>dev.fusebox.operator.rules.*</targetClasses>
     <targetTests>${targetClasses}</targetTests>
-    <!-- Run the tests with this tag by -Dgroups=long -DexcludedGroups=none. -->
-    <excludedGroups>long</excludedGroups>
     <fusebox.image.skip>false</fusebox.image.skip>
     <fusebox.image.name>operator</fusebox.image.name>
     <fusebox.image.main>dev.fusebox.operator.Main</fusebox.image.main>

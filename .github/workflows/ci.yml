@@ -5,18 +5,23 @@ on:
     branches: [main]
   pull_request:
   workflow_call:
+    inputs:
+      suite:
+        description: A suite of ./fusebox test --release, to run in place of the usual tests
+        type: string
+        default: ""
 
 permissions:
   contents: read
 
 concurrency:
-  group: ci-${{ github.workflow }}-${{ github.ref }}
+  group: ci-${{ github.workflow }}-${{ github.ref }}-${{ inputs.suite }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: ${{ inputs.suite && 300 || 120 }}
     steps:
     - uses: actions/checkout@v5
       with:
@@ -31,8 +36,24 @@ jobs:
       with:
         go-version-file: run/go.mod
         cache: false
-    - name: Run all tests
+    - uses: actions/cache@v4
+      with:
+        path: |
+          ~/.cache/fusebox/cluster
+          ~/.cache/fusebox/controllers
+        key: cluster-${{ hashFiles('testing/cluster/build/**', 'testing/cluster/controllers/**', 'testing/cluster/embedded/**') }}
+    - name: Run the tests
+      env:
+        SUITE: ${{ inputs.suite }}
       # The embedded cluster needs root, and git refuses root a checkout that another user owns.
       run: |
         sudo git config --system --add safe.directory "$GITHUB_WORKSPACE"
-        sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run
+        if [ -n "$SUITE" ]; then set -- ./fusebox test --release --install "$SUITE"; else set -- .ci/run; fi
+        sudo env CI=true "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "XDG_CACHE_HOME=$HOME/.cache" "$@"
+    - uses: actions/upload-artifact@v4
+      if: failure()
+      with:
+        name: reports-${{ inputs.suite || 'ci' }}
+        path: |
+          target/test-reports
+          target/jobs/**/*.log

@@ -19,8 +19,32 @@ jobs:
   test:
     uses: ./.github/workflows/ci.yml
 
+  suites:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+    - uses: actions/checkout@v5
+      with:
+        persist-credentials: false
+    - id: list
+      shell: bash
+      run: ./fusebox test --release --list | jq -Rnr '"names=\([inputs | split(" ")[0]])"' >>"$GITHUB_OUTPUT"
+
+  # Together the suites take hours, so each gets a machine.
+  long-test:
+    needs: [test, suites]
+    strategy:
+      fail-fast: false
+      matrix:
+        suite: ${{ fromJSON(needs.suites.outputs.names) }}
+    uses: ./.github/workflows/ci.yml
+    with:
+      suite: ${{ matrix.suite }}
+
   release:
-    needs: test
+    needs: long-test
     runs-on: ubuntu-24.04
     # The images for the second architecture are built from Debian's packages.
     container: debian:13

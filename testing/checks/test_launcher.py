@@ -1,8 +1,10 @@
 """./fusebox installs nothing unasked, and finds each measurement."""
 
+import os
 import re
 import shutil
 import subprocess
+import sys
 
 import pytest
 from driver import output, until
@@ -29,8 +31,9 @@ def run(*command, **options):
 @pytest.fixture
 def bare_host(tmp_path):
     """A PATH on which the user is root, and apt-get writes its arguments to the file `calls` and installs nothing."""
-    for name in ("date", "dirname", "env"):
+    for name in ("date", "dirname", "env", "sed", "uname"):
         (tmp_path / name).symlink_to(shutil.which(name))
+    (tmp_path / "python3").symlink_to(sys.executable)
     write_script(tmp_path / "id", "echo 0")
     write_script(tmp_path / "apt-get", f'echo "$*" >>"{tmp_path}/calls"; [ "$1" = update ]')
     return tmp_path
@@ -55,23 +58,40 @@ def measure(root, tmp_path):
     return lambda *words: run(tmp_path / "fusebox", "measure", *words)
 
 
-def test_test_command_names_all_missing_tools_in_one_line_and_installs_none(root, bare_host):
-    done = run(root / "fusebox", "test", "--quick", env={"PATH": str(bare_host)})
+@pytest.fixture
+def launcher(root, bare_host):
+    """A copy of ./fusebox without tests, so that no case can start a suite of the checkout."""
+    shutil.copytree(root / "tools", bare_host / "tools")
+    write_script(bare_host / "tools/go", "exit 1")
+    program = shutil.copy(root / "fusebox", bare_host)
+    return lambda line, **variables: run(program, *line.split(), env={"PATH": str(bare_host), **variables})
+
+
+@pytest.mark.parametrize(("line", "ci", "word"), [("", "", "skipped"), ("", "true", "FAILED"), ("lint", "", "FAILED")])
+def test_suite_without_its_tools_is_skipped_by_name_but_fails_in_ci_or_when_named(launcher, bare_host, line, ci, word):
+    done = launcher(f"test {line}", CI=ci)
+    assert f"{word}: suite lint: it needs git, go, nodejs, npm, shellcheck\n" in done.stdout
     assert done.returncode == 1
-    assert re.fullmatch(r".*maven git iproute2 nftables python3 python3-venv shellcheck.*--install.*\n", done.stderr)
     assert not (bare_host / "calls").exists()
 
 
-def test_full_test_command_tells_an_ordinary_user_to_become_root_or_add_quick(root, bare_host):
+def test_ordinary_user_is_told_which_suites_need_root_and_quick_has_none_of_them(launcher, bare_host):
     write_script(bare_host / "id", "echo 1000")
-    done = run(root / "fusebox", "test", env={"PATH": str(bare_host)})
-    assert done.returncode == 1 and re.fullmatch(r".*need root.*--quick.*\n", done.stderr)
+    assert re.search(r"skipped: suite end-to-end: it needs .*\broot\b", launcher("test").stdout)
+    assert not re.search(r"it needs .*\b(root|nftables)\b", launcher("test --quick").stdout)
+
+
+@pytest.mark.parametrize("line", ["lnit", "--fast", "--quick --release", "--quick installed"])
+def test_bad_option_or_suite_gets_one_line(launcher, line):
+    done = launcher(f"test {line}")
+    assert (done.returncode, done.stdout, done.stderr.count("\n")) == (2, "", 1)
 
 
 @pytest.mark.parametrize("words", ["--install test --quick", "test --install --quick", "test --quick --install"])
-def test_install_option_installs_missing_packages_from_any_position(root, bare_host, words):
-    run(root / "fusebox", *words.split(), env={"PATH": str(bare_host)})
-    assert re.fullmatch(r"update.*\ninstall .* maven .* shellcheck .*\n", (bare_host / "calls").read_text())
+def test_install_option_installs_missing_packages_from_any_position(launcher, bare_host, words):
+    write_script(bare_host / "mvn", "exit 1")
+    launcher(words, JAVA_HOME=os.environ.get("JAVA_HOME", ""))
+    assert re.fullmatch(r"update.*\ninstall .* chromium .* shellcheck .*\n", (bare_host / "calls").read_text())
 
 
 def test_embedded_cluster_installs_no_package_without_the_install_option(bare_host, monkeypatch):

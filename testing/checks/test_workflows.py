@@ -21,7 +21,8 @@ def test_actionlint_finds_nothing_in_the_workflows(root):
 def test_ci_workflow_checks_out_the_whole_history_and_calls_ci_run(github):
     steps = github("workflows/ci.yml")["jobs"]["test"]["steps"]
     assert steps[0]["with"]["fetch-depth"] == 0
-    assert ".ci/run" in steps[-1]["run"]
+    (script,) = (step["run"] for step in steps if "run" in step)
+    assert ".ci/run" in script and "./fusebox test --release" in script
 
 
 def test_release_workflow_starts_only_by_hand_and_builds_after_the_tests(github):
@@ -29,7 +30,9 @@ def test_release_workflow_starts_only_by_hand_and_builds_after_the_tests(github)
     # YAML 1.1 reads the key "on" as true.
     assert list(workflow[True]) == ["workflow_dispatch"]
     release = workflow["jobs"]["release"]
-    assert workflow["jobs"][release["needs"]]["uses"] == "./.github/workflows/ci.yml"
+    long_test = workflow["jobs"][release["needs"]]
+    assert "test" in long_test["needs"] and "suite" in long_test["with"]
+    assert long_test["uses"] == workflow["jobs"]["test"]["uses"] == "./.github/workflows/ci.yml"
     assert any("./fusebox release" in step.get("run", "") for step in release["steps"])
 
 

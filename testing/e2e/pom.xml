@@ -78,7 +78,7 @@
       <id>e2e-long</id>
       <properties>
         <fusebox.e2e.groups>long</fusebox.e2e.groups>
-        <fusebox.e2e.excludedGroups/>
+        <fusebox.e2e.excludedGroups>none</fusebox.e2e.excludedGroups>
       </properties>
     </profile>
   </profiles>

@@ -11,7 +11,8 @@ jdk_version() {
 # newest_jdk: prints the home of the newest JDK here that is new enough; JAVA_HOME goes first if it is.
 newest_jdk() {
   newest="" newest_version=$((oldest_jdk - 1))
-  for home in "${JAVA_HOME-}" /usr/lib/jvm/* "${HOME-}"/.sdkman/candidates/java/* "${HOME-}"/.jdks/* /opt/jdk* /opt/java/*; do
+  for home in "${JAVA_HOME-}" /usr/lib/jvm/* "${HOME-}"/.sdkman/candidates/java/* "${HOME-}"/.jdks/* /opt/jdk* /opt/java/* \
+    /Library/Java/JavaVirtualMachines/*/Contents/Home; do
     version=$(jdk_version "$home") || continue
     # shellcheck disable=SC2015 # no version is as good as an old one
     [ -n "$version" ] && [ "$version" -gt "$newest_version" ] || continue

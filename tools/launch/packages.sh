@@ -30,6 +30,8 @@ is_present() {
   case $1 in
     busybox-static) [ -x /bin/busybox ] && ! ldd /bin/busybox ;;
     python3-venv) python3 -c 'import ensurepip' ;;
+    containernetworking-plugins) [ -x /usr/lib/cni/bridge ] ;;
+    openmpi-bin) command -v mpirun ;;
     iproute2) command -v ip ;;
     maven) command -v mvn ;;
     nodejs) command -v node ;;

@@ -4,6 +4,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from xml.etree import ElementTree
 
+# The class or package of a test, and its name, as its report gives them.
+Case = tuple[str, str]
+
 
 @dataclass
 class Results:
@@ -11,6 +14,8 @@ class Results:
     # The name of each such test, with the reason.
     failed: list[str] = field(default_factory=list)
     skipped: list[str] = field(default_factory=list)
+    # The failed tests. A failure of a whole suite or file has no entry here.
+    cases: list[Case] = field(default_factory=list)
 
     def add(self, other: "Results") -> None:
         self.passed += other.passed
@@ -35,6 +40,7 @@ def read(reports: list[Path]) -> Results:
             problems = [*case.findall("failure"), *case.findall("error")]
             if problems:
                 results.failed.append(_describe(case, problems[0]))
+                results.cases += [(place, case.get("name", ""))] if (place := case.get("classname")) else []
             elif (skipped := case.find("skipped")) is not None:
                 results.skipped.append(_describe(case, skipped))
             else:

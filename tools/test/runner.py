@@ -1,20 +1,25 @@
 """Runs suites in lanes side by side. Each suite writes to its own log, and the terminal shows their progress."""
 
+import json
 import os
+import shutil
 import signal
 import subprocess
 import time
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 import results
-from results import Results
+from results import Case, Results
 
 PROGRESS_SECONDS = 30
 STOP_SECONDS = 20
 LOG_LINES_SHOWN = 300
+# While a suite has failed or not finished, this file in its folder holds the arguments that repeat the failure.
+REPEAT = "repeat.json"
 
 
 @dataclass(frozen=True)
@@ -23,12 +28,18 @@ class Suite:
 
     name: str
     command: str
+    needs: frozenset[str] = frozenset()
+    # Gives the arguments with which the command runs only these tests.
+    select: Callable[[list[Case]], list[str]] = lambda _: []
     deadline_seconds: float = 3600
+    has_tests: bool = True
+    arguments: tuple[str, ...] = ()
 
 
 class Runner:
     def __init__(self, root: Path, folder: Path, progress_seconds: float = PROGRESS_SECONDS) -> None:
         self.total = Results()
+        self.outcomes: dict[str, Results] = {}
         self._root = root
         self._folder = folder
         self._progress_seconds = progress_seconds
@@ -36,13 +47,29 @@ class Runner:
         self._running: set[subprocess.Popen[bytes]] = set()
         self._stopped = False
 
-    def run(self, *lanes: list[Suite]) -> set[str]:
-        """Runs the lanes at once, and the suites of a lane in turn. Returns the suites whose command ended with 0."""
+    def able(self, suites: list[Suite], unmet: set[str], must_run: bool) -> list[Suite]:
+        """Returns the suites that need nothing unmet. The others count as skipped, or as failed if they must run."""
+        for suite in suites:
+            if lacking := ", ".join(sorted(suite.needs & unmet)):
+                (self.total.failed if must_run else self.total.skipped).append(
+                    f"suite {suite.name}: it needs {lacking}"
+                )
+        if unmet:
+            print(f"This machine lacks {', '.join(sorted(unmet))}. As root on Debian, --install adds missing packages.")
+        return [suite for suite in suites if not suite.needs & unmet]
+
+    def failed_parts(self, suites: list[Suite]) -> list[Suite]:
+        """The suites that failed when they last ran, each narrowed to its failed tests if the reports name them."""
+        files = {suite: file for suite in suites if (file := self._folder / suite.name / REPEAT).exists()}
+        return [replace(suite, arguments=tuple(json.loads(file.read_text()))) for suite, file in files.items()]
+
+    def run(self, *lanes: list[Suite]) -> None:
+        """Runs the lanes at once, and the suites of a lane in turn."""
         with ThreadPoolExecutor(len(lanes)) as pool:
-            outcomes = [outcome for lane in pool.map(self._run_lane, lanes) for outcome in lane]
-        for _, _, found in outcomes:
-            self.total.add(found)
-        return {suite.name for suite, code, _ in outcomes if code == 0}
+            for outcomes in pool.map(lambda lane: {suite.name: self._run_suite(suite) for suite in lane}, lanes):
+                self.outcomes |= outcomes
+                for found in outcomes.values():
+                    self.total.add(found)
 
     def stop(self) -> None:
         """Ends the running suites. They and all later suites count as failed."""
@@ -50,19 +77,19 @@ class Runner:
         for process in list(self._running):
             _signal_group(process, signal.SIGTERM)
 
-    def _run_lane(self, lane: list[Suite]) -> list[tuple[Suite, int | None, Results]]:
-        return [(suite, *self._run_suite(suite)) for suite in lane]
-
-    def _run_suite(self, suite: Suite) -> tuple[int | None, Results]:
+    def _run_suite(self, suite: Suite) -> Results:
         if self._stopped:
-            return None, Results(failed=[f"{suite.name}: not started, because the run was stopped"])
+            return Results(failed=[f"{suite.name}: not started, because the run was stopped"])
         reports = self._folder / suite.name
+        shutil.rmtree(reports, ignore_errors=True)
         reports.mkdir(parents=True)
+        (reports / REPEAT).write_text(json.dumps(suite.arguments))
+        began = time.monotonic()
         log = reports / "log"
         self._say(suite, "started")
         with log.open("wb") as output:
             process = subprocess.Popen(
-                ["sh", "-ec", suite.command],
+                ["sh", "-ec", suite.command, suite.name, *suite.arguments],
                 cwd=self._root,
                 env=os.environ | {"REPORTS": str(reports), "PYTHONUNBUFFERED": "1"},
                 stdin=subprocess.DEVNULL,
@@ -73,15 +100,15 @@ class Runner:
         self._running.add(process)
         code = self._wait(suite, process, log)
         self._running.discard(process)
-        found = results.read(sorted(reports.glob("*.xml")))
-        if code != 0 and not found.failed:
-            ending = f"ended with {code}" if code is not None else f"was ended after {suite.deadline_seconds:.0f} s"
-            found.failed.append(f"{suite.name}: the command {ending}; see {log}")
-        if found.failed:
-            self._say(suite, "\n".join([f"FAILED. The end of {log}:", *_lines(log)[-LOG_LINES_SHOWN:]]))
-        else:
-            self._say(suite, f"done, {found.passed} tests" if found.passed else "done")
-        return code, found
+        found = _results(suite, code, log)
+        if not found.failed:
+            (reports / REPEAT).unlink()
+            self._say(suite, f"done in {time.monotonic() - began:.0f} s" + f", {found.passed} tests" * suite.has_tests)
+            return found
+        if len(found.cases) == len(found.failed):
+            (reports / REPEAT).write_text(json.dumps(suite.select(found.cases)))
+        self._say(suite, "\n".join([f"FAILED. The end of {log}:", *_lines(log)[-LOG_LINES_SHOWN:]]))
+        return found
 
     def _wait(self, suite: Suite, process: subprocess.Popen[bytes], log: Path) -> int | None:
         """Returns the exit code, or None if the deadline passed."""
@@ -98,6 +125,17 @@ class Runner:
 
     def _say(self, suite: Suite, text: str) -> None:
         print(f"[{time.monotonic() - self._began:4.0f} s] {suite.name}: {text}\n", end="", flush=True)
+
+
+def _results(suite: Suite, code: int | None, log: Path) -> Results:
+    found = results.read(sorted(log.parent.rglob("*.xml")))
+    # Test runners end with 1 after a failed test. Any other ending can have left tests out.
+    if code != 0 and not (code == 1 and found.failed):
+        ending = f"ended with {code}" if code is not None else f"was ended after {suite.deadline_seconds:.0f} s"
+        found.failed.append(f"{suite.name}: the command {ending}; see {log}")
+    elif suite.has_tests and not (found.passed or found.failed):
+        found.failed.append(f"{suite.name}: the command left no report of a test that ran; see {log}")
+    return found
 
 
 def _lines(log: Path) -> list[str]:

@@ -14,10 +14,11 @@ import unittest
 from collections.abc import Iterator
 from pathlib import Path
 
+from driver.host import free_port
+
 import fusebox
 from fusebox.torch import _end_connections, guard
 from tests import testing_agent as answers
-from tests.real_agents import free_port
 from tests.testing_agent import TestingAgent
 
 MEMBER = '{"id":"b","name":"trainer-1","node":"n","address":"127.0.0.1:7946","self":false,"state":"Healthy"}'

@@ -5,7 +5,6 @@ import re
 import subprocess
 from pathlib import Path
 
-import pytest
 from rendered_chart import named
 
 
@@ -40,7 +39,6 @@ def test_prometheus_rule_contains_the_alerts(render):
 
 
 # The marker keeps this case with the chart's others: the quick tests download nothing.
-@pytest.mark.helm
 def test_each_alert_fires_on_its_fault_and_none_in_normal_operation(promtool):
     cases = Path(__file__).with_name("alerts-test.yaml")
     done = subprocess.run([promtool, "test", "rules", cases], capture_output=True, text=True, timeout=300)
@@ -55,7 +53,6 @@ HISTORY = {
 }
 
 
-@pytest.mark.helm
 def test_history_panels_add_up_the_leaders_and_leave_out_what_never_failed(root, promtool, tmp_path):
     cases = []
     for panel in json.loads((root / "helm/fusebox/files/dashboard.json").read_text(encoding="utf-8"))["panels"]:

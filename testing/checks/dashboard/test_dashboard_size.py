@@ -24,7 +24,7 @@ def large_cluster(api):
         add_group(api, f"team-{number % 20}/job-{number}", scenes.recovered()["groups"][scenes.KEY])
 
 
-@pytest.mark.parametrize("bound", [math.inf, pytest.param(2, marks=pytest.mark.long)])
+@pytest.mark.parametrize("bound", [math.inf, pytest.param(2, marks=pytest.mark.measurement)])
 @pytest.mark.parametrize(("route", "kind", "count"), [("#/", "group", 500), ("#/ml/trainer", "member", 1000)])
 def test_large_view_is_drawn_soon_after_the_command_starts(route, kind, count, bound, dashboard, page, capsys):
     began = time.monotonic()

@@ -8,7 +8,7 @@ import pytest
 import web_demo
 from playwright.sync_api import expect
 
-pytestmark = pytest.mark.agent
+pytestmark = pytest.mark.usefixtures("agent_home")
 
 FAULTS = {
     "kill": ("trainer-1", "was killed"),
@@ -73,7 +73,7 @@ def test_page_names_member_and_fault_and_the_group_recovers(demo, page, action, 
     expect(page.locator("#headline")).to_contain_text(f"{member} {words.replace('hangs', 'hung')}")
 
 
-@pytest.mark.long
+@pytest.mark.measurement
 @pytest.mark.parametrize("action", FAULTS)
 @pytest.mark.parametrize("repetition", range(3))
 def test_page_names_the_member_within_a_second_after_the_status(demo, page, action, repetition):

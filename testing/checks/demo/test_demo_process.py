@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 import web_demo
 
-pytestmark = pytest.mark.agent
+pytestmark = pytest.mark.usefixtures("agent_home")
 
 
 def processes_of(demo):

@@ -85,7 +85,7 @@ class TestDashboard:
         expect(page.locator("#first-error")).to_contain_text(MARKUP)
         screenshot("report")
 
-    @pytest.mark.parametrize("bound", [math.inf, pytest.param(1, marks=pytest.mark.long)])
+    @pytest.mark.parametrize("bound", [math.inf, pytest.param(1, marks=pytest.mark.measurement)])
     @pytest.mark.parametrize("fault", WORDS)
     def test_page_names_the_failed_member_soon_after_the_status(
         self, fault, bound, job, dashboard, page, screenshot, report

@@ -6,6 +6,8 @@ from playwright.sync_api import expect
 
 STICKING_OUT = """[...document.querySelectorAll('html, header, .card, .summary, .notice, .tile')]
     .filter(box => box.scrollWidth > box.clientWidth + 1).map(box => `${box.tagName}#${box.id}.${box.className}`)"""
+IN_CI = ("overview", "hang", "hostile-group")
+VIEWS = [pytest.param(view, marks=[] if view in IN_CI else pytest.mark.long) for view in scenes.VIEWS]
 
 
 def tab_to(page, selector):
@@ -17,7 +19,7 @@ def tab_to(page, selector):
     pytest.fail(f"the tab key does not reach {selector}")
 
 
-@pytest.mark.parametrize("view", scenes.VIEWS)
+@pytest.mark.parametrize("view", VIEWS)
 def test_view_passes_axe_in_light_and_dark_and_fits_narrow_windows(view, show, page, axe):
     show(*scenes.VIEWS[view])
     page.evaluate("document.querySelector('[data-member]')?.click()")

@@ -32,7 +32,7 @@ def test_large_view_is_drawn_whole(size, show, page, record_testsuite_property):
     record_testsuite_property(f"milliseconds to draw {size}", milliseconds_to_draw(size, show, page))
 
 
-@pytest.mark.long
+@pytest.mark.measurement
 @pytest.mark.parametrize("size", SIZES)
 def test_large_view_is_drawn_within_two_seconds(size, show, page):
     assert milliseconds_to_draw(size, show, page) < 2000

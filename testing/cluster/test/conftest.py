@@ -5,25 +5,25 @@ from counting_pods import CountingCluster
 
 
 @pytest.fixture(scope="session")
-def driver(tmp_path_factory):
-    driver = CountingCluster(tmp_path_factory.mktemp("cluster"))
-    driver.control("build")
-    yield driver
-    driver.control("down")
+def counting(tmp_path_factory):
+    counting = CountingCluster(tmp_path_factory.mktemp("cluster"))
+    counting.control("build")
+    yield counting
+    counting.control("down")
 
 
 @pytest.fixture
-def no_cluster(driver):
+def no_cluster(counting):
     """The driver, on a host without a cluster."""
-    driver.control("down")
-    return driver
+    counting.control("down")
+    return counting
 
 
 @pytest.fixture
-def running(driver):
+def running(counting):
     """The driver, with a healthy cluster of three nodes."""
-    driver.up()
-    return driver
+    counting.up()
+    return counting
 
 
 @pytest.fixture

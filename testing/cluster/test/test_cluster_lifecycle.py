@@ -13,8 +13,6 @@ from embedded import network, processes
 from embedded.layout import BRIDGE, BRIDGE_HARDWARE_ADDRESS, RECORD, STATE
 from host_snapshot import Snapshot
 
-pytestmark = pytest.mark.cluster_lifecycle
-
 STAGES_OF_UP = {
     "state folder made": STATE.exists,
     "bridge made": Path("/sys/class/net", BRIDGE).exists,
@@ -37,8 +35,8 @@ def kill_up_at(stage):
             up.kill()
 
 
-def assert_down_restores(driver, before):
-    driver.control("down")
+def assert_down_restores(counting, before):
+    counting.control("down")
     assert Snapshot.take().added_since(before) == {}
 
 
@@ -46,6 +44,7 @@ def assert_refused_in_one_line(done, word):
     assert done.returncode != 0 and len(done.stderr.splitlines()) == 1 and word in done.stderr, done
 
 
+@pytest.mark.long
 def test_down_leaves_no_link_namespace_cgroup_process_or_folder_of_the_cluster(no_cluster):
     before = Snapshot.take()
     no_cluster.up()
@@ -65,12 +64,14 @@ def test_commands_say_that_the_cluster_is_down_and_how_to_start_it(no_cluster):
         assert done.returncode != 0 and "./fusebox cluster up" in done.stderr, done
 
 
+@pytest.mark.long
 def test_up_starts_a_healthy_cluster_with_the_requested_nodes(no_cluster):
     no_cluster.control("up", "--nodes", "3")
     facts = json.loads(no_cluster.control("status", "--json"))
     assert facts["healthy"] and [node["name"] for node in facts["nodes"]] == ["node1", "node2", "node3"]
 
 
+@pytest.mark.long
 def test_up_changes_nothing_when_the_cluster_is_already_up(no_cluster):
     no_cluster.up()
     before = Snapshot.take()
@@ -78,18 +79,21 @@ def test_up_changes_nothing_when_the_cluster_is_already_up(no_cluster):
     assert Snapshot.take().added_since(before) == {}
 
 
+@pytest.mark.long
 def test_up_with_another_node_count_is_refused_and_names_the_commands_to_use(running):
     done = running.attempt("up", "--nodes", "2")
     assert_refused_in_one_line(done, "./fusebox cluster down && ./fusebox cluster up --nodes 2")
     running.control("status")
 
 
+@pytest.mark.long
 def test_cluster_env_puts_a_working_kubectl_and_helm_on_the_path(running):
     script = 'eval "$("$0" cluster env)"; kubectl get nodes --output=name; helm version --short'
     lines = run("sh", "-c", script, ROOT / "fusebox").splitlines()
     assert lines[:3] == ["node/node1", "node/node2", "node/node3"] and lines[3].startswith("v4."), lines
 
 
+@pytest.mark.long
 def test_up_and_down_refuse_another_state_folder_while_a_cluster_is_up(running, tmp_path):
     for verb in ("up", "down"):
         done = running.attempt(verb, state=tmp_path / "elsewhere")
@@ -98,6 +102,7 @@ def test_up_and_down_refuse_another_state_folder_while_a_cluster_is_up(running, 
 
 
 @pytest.mark.parametrize("program", ["kube-scheduler", "coredns", "kube-proxy", "kube-apiserver"])
+@pytest.mark.long
 def test_up_restarts_a_cluster_program_that_was_killed(running, program):
     processes.end(processes.find(program)[:1])
     assert running.attempt("status").returncode == 1
@@ -117,6 +122,7 @@ def test_down_leaves_nothing_on_the_host_while_faults_are_in_effect(no_cluster):
 
 
 @pytest.mark.parametrize("stage", ["node network made", "kubelet started"])
+@pytest.mark.long
 def test_up_starts_a_healthy_cluster_after_an_earlier_up_was_killed(no_cluster, stage):
     kill_up_at(stage)
     no_cluster.control("up", "--nodes", "2")
@@ -124,12 +130,14 @@ def test_up_starts_a_healthy_cluster_after_an_earlier_up_was_killed(no_cluster, 
 
 
 @pytest.mark.parametrize("stage", STAGES_OF_UP)
+@pytest.mark.long
 def test_down_leaves_nothing_on_the_host_after_up_was_killed(no_cluster, stage):
     before = Snapshot.take()
     kill_up_at(stage)
     assert_down_restores(no_cluster, before)
 
 
+@pytest.mark.long
 def test_up_and_down_remove_a_bridge_that_a_killed_up_left_without_its_owner_mark(no_cluster):
     before = Snapshot.take()
     add_bridge = ["ip", "link", "add", BRIDGE, "address", BRIDGE_HARDWARE_ADDRESS, "type", "bridge"]
@@ -140,6 +148,7 @@ def test_up_and_down_remove_a_bridge_that_a_killed_up_left_without_its_owner_mar
     assert_down_restores(no_cluster, before)
 
 
+@pytest.mark.long
 def test_up_starts_a_healthy_cluster_after_down_was_killed_half_way(no_cluster):
     no_cluster.control("up", "--nodes", "2")
     with subprocess.Popen(
@@ -153,6 +162,7 @@ def test_up_starts_a_healthy_cluster_after_down_was_killed_half_way(no_cluster):
     no_cluster.control("status")
 
 
+@pytest.mark.long
 def test_down_leaves_foreign_namespaces_and_processes_alone_that_resemble_its_own(running):
     run("ip", "netns", "add", "cni-foreign")
     reader = subprocess.Popen(["tail", "-f", f"{STATE}/log/etcd.log"], stdout=subprocess.DEVNULL)

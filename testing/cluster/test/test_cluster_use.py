@@ -6,18 +6,18 @@ from driver import until
 from driver.host import in_node
 from driver.manifests import IMAGE
 
-pytestmark = pytest.mark.cluster_lifecycle
+pytestmark = pytest.mark.long
 
 
 def container(name, script, **more):
     return {"name": name, "image": IMAGE, "imagePullPolicy": "Never", "command": ["sh", "-c", script], **more}
 
 
-def test_pods_reach_each_other_on_one_node_and_across_nodes(driver, pods):
+def test_pods_reach_each_other_on_one_node_and_across_nodes(counting, pods):
     one, two, three = pods
-    assert answers(driver.in_pod(one), two.address)
-    assert answers(driver.in_pod(one), three.address)
-    assert answers(driver.in_pod(three), one.address)
+    assert answers(counting.in_pod(one), two.address)
+    assert answers(counting.in_pod(one), three.address)
+    assert answers(counting.in_pod(three), one.address)
 
 
 def test_host_and_every_node_reach_a_pod(pods):
@@ -25,22 +25,22 @@ def test_host_and_every_node_reach_a_pod(pods):
         assert answers(network, pods[0].address)
 
 
-def test_kubectl_exec_and_logs_work_on_a_running_pod(driver, pods):
-    assert driver.kubectl("exec", "one", "--", "cat", "/index.html") == "one\n"
-    assert driver.kubectl("logs", "one", "--tail=1").strip().isdigit()
+def test_kubectl_exec_and_logs_work_on_a_running_pod(counting, pods):
+    assert counting.kubectl("exec", "one", "--", "cat", "/index.html") == "one\n"
+    assert counting.kubectl("logs", "one", "--tail=1").strip().isdigit()
 
 
-def test_service_name_resolves_in_a_pod_and_its_address_answers(driver, pods):
-    driver.create("Service", "counter", {"selector": {"app": "counter"}, "ports": [{"port": 80, "targetPort": 8080}]})
+def test_service_name_resolves_in_a_pod_and_its_address_answers(counting, pods):
+    counting.create("Service", "counter", {"selector": {"app": "counter"}, "ports": [{"port": 80, "targetPort": 8080}]})
     try:
-        address = driver.kubectl("get", "service", "counter", "--output=jsonpath={.spec.clusterIP}")
+        address = counting.kubectl("get", "service", "counter", "--output=jsonpath={.spec.clusterIP}")
         look_up = ["exec", "one", "--", "sh", "-c", "nslookup counter.default.svc.cluster.local; exit 0"]
-        until("CoreDNS knows the service", lambda: address in driver.kubectl(*look_up))
-        network = driver.in_pod(pods[0])
+        until("CoreDNS knows the service", lambda: address in counting.kubectl(*look_up))
+        network = counting.in_pod(pods[0])
         until("kube-proxy knows the service", lambda: request(network, address, 80, SILENCE_SECONDS) == "answered")
         assert all(answers(network, address, 80) for _ in range(9))
     finally:
-        driver.kubectl("delete", "service", "counter")
+        counting.kubectl("delete", "service", "counter")
 
 
 def test_loaded_image_replaces_an_earlier_image_with_the_same_tag(running):

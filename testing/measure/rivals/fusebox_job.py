@@ -19,7 +19,7 @@ class FuseboxJob(ExitStack):
         self._epoch = 0
 
     def start(self) -> None:
-        self._job = self.enter_context(Job(Cluster(), "rivals", self._folder))
+        self._job: Job = self.enter_context(Job(Cluster(), "rivals", self._folder))
         words = self._setup.words
         command = [*([FUSEBOX_RUN, *words, "--"] if words else []), "python3", f"/programs/{self._setup.program}"]
         folders = {"/programs": PROGRAMS, "/shared": self._folder}

@@ -10,10 +10,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Six agents on six hosts: however one fails, every survivor is notified once. */
 @Timeout(180)
+@EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = "network namespaces need root")
 class SixAgentsIT {
     private static final Path HOME = Path.of(System.getProperty("fusebox.agent.home", "target/fusebox-agent"));
     private static final int MEMBERS = 6;

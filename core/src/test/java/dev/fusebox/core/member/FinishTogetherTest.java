@@ -27,8 +27,14 @@ class FinishTogetherTest {
 
     private static final int LONGEST_WAIT_MILLISECONDS = 1_000;
 
+    @Test
+    void lastOf65SeesAllLeavesWhenAllOthersEndAtOnce() {
+        lastOf65SeesAllLeavesWithoutAnOperator(0, 0);
+    }
+
     @ParameterizedTest
-    @CsvSource({"0, 0", "500, 0", "500, 500", "5000, 0"})
+    @CsvSource({"500, 0", "500, 500", "5000, 0"})
+    @Tag("long")
     void lastOf65SeesAllLeavesWithoutAnOperator(int spreadMilliseconds, int terminatedAfterMilliseconds) {
         VirtualGroup group = formed(65);
         finish(group, spreadMilliseconds, member -> {

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,8 +26,14 @@ class WatchGraphRulesTest {
         }
     }
 
+    @Test
+    void watchGraphMatchesTheReferenceImplementationForTheFirstSeed() {
+        watchGraphMatchesTheReferenceImplementationForRandomGroups(1);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @ValueSource(longs = {2, 3, 4})
+    @Tag("long")
     void watchGraphMatchesTheReferenceImplementationForRandomGroups(long seed) {
         Random random = new Random(seed);
         for (int run = 0; run < 250; run++) {

@@ -14,6 +14,7 @@ import dev.fusebox.world.fault.NodeCutOff;
 import dev.fusebox.world.fault.NodeLost;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -22,7 +23,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 class DeadNodeSeedsTest {
     @Test
     void forcedDeletionBreaksNoInvariantWhateverElseFails() {
-        int seeds = Integer.getInteger("fusebox.world.deadNodes", 40);
+        runSeeds(Integer.getInteger("fusebox.world.deadNodes", 10));
+    }
+
+    @Test
+    @Tag("long")
+    void forcedDeletionBreaksNoInvariantInFortySeeds() {
+        runSeeds(40);
+    }
+
+    private static void runSeeds(int seeds) {
         int forced =
                 IntStream.range(0, seeds).parallel().map(DeadNodeSeedsTest::run).sum();
         System.out.println(seeds + " seeds had " + forced + " forced deletions");

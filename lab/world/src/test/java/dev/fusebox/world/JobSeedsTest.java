@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs jobs through faults. {@code -Dfusebox.world.jobs=FIRST-LAST} chooses other seeds; one alone is printed. */
@@ -13,9 +14,17 @@ class JobSeedsTest {
 
     @Test
     void supervisedJobRunsOneEpochAtATimeAndGoesOnAfterItsFaults() {
-        String[] range = System.getProperty("fusebox.world.jobs", "0-99").split("-", -1);
-        int first = Integer.parseInt(range[0]);
-        int last = Integer.parseInt(range[range.length - 1]);
+        String[] range = System.getProperty("fusebox.world.jobs", "0-24").split("-", -1);
+        runSeeds(Integer.parseInt(range[0]), Integer.parseInt(range[range.length - 1]));
+    }
+
+    @Test
+    @Tag("long")
+    void supervisedJobGoesOnAfterItsFaultsInAHundredSeeds() {
+        runSeeds(0, 99);
+    }
+
+    private static void runSeeds(int first, int last) {
         assertThat(first).as("the first seed").isLessThanOrEqualTo(last);
         List<String> failures = IntStream.rangeClosed(first, last)
                 .parallel()

@@ -5,27 +5,41 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs each pair of faults once. {@code -Dfusebox.world.seeds=FIRST-LAST} chooses other seeds; one alone is printed. */
+/** Each seed runs a pair of faults. {@code -Dfusebox.world.seeds=FIRST-LAST} chooses other seeds; one alone is printed. */
 class SeedsTest {
+    private static final int SAMPLE_STEP = 7;
+
     @TestFactory
+    Stream<DynamicTest> sampleOfPairsIsRepairedInTimeWithoutAWrongAction() {
+        String chosen = System.getProperty("fusebox.world.seeds");
+        if (chosen == null) {
+            return tests(IntStream.range(0, Seed.PAIRS.size()).filter(seed -> seed % SAMPLE_STEP == 0), false);
+        }
+        String[] range = chosen.split("-", -1);
+        int last = Integer.parseInt(range[range.length - 1]);
+        return tests(IntStream.rangeClosed(Integer.parseInt(range[0]), last), range.length == 1);
+    }
+
+    @TestFactory
+    @Tag("long")
     Stream<DynamicTest> everyPairOfFaultsIsRepairedInTimeWithoutAWrongAction() {
-        String[] range = System.getProperty("fusebox.world.seeds", "0-" + (Seed.PAIRS.size() - 1))
-                .split("-", -1);
-        return IntStream.rangeClosed(Integer.parseInt(range[0]), Integer.parseInt(range[range.length - 1]))
-                .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> {
-                    Seed run = Seed.run(seed);
-                    if (range.length == 1) {
-                        System.out.println(run.timeline());
-                    }
-                    assertThat(run.violations())
-                            .as("seed %d, %s", seed, run.faults())
-                            .isEmpty();
-                }));
+        return tests(IntStream.range(0, Seed.PAIRS.size()), false);
+    }
+
+    private static Stream<DynamicTest> tests(IntStream seeds, boolean printed) {
+        return seeds.mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> {
+            Seed run = Seed.run(seed);
+            if (printed) {
+                System.out.println(run.timeline());
+            }
+            assertThat(run.violations()).as("seed %d, %s", seed, run.faults()).isEmpty();
+        }));
     }
 
     @ParameterizedTest(name = "seed {0}")

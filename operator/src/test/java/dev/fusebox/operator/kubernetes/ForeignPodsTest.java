@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.operator.health.ClusterFacts;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Most pods of a cluster are in no group, so the operator must keep little of each. */
@@ -56,6 +57,7 @@ class ForeignPodsTest {
     }
 
     @Test
+    @Tag("long")
     void operatorCachesTwentyThousandUnrelatedPodsInUnder100Mib() {
         pod(0);
         long before = usedMegabytes();

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SwarmTest {
     /** Set {@code -Dfusebox.swarm.seeds=N} to change the number of seeds. */
-    private static final long SEEDS = Long.getLong("fusebox.swarm.seeds", 300);
+    private static final long SEEDS = Long.getLong("fusebox.swarm.seeds", 50);
 
     @Test
     void noInvariantIsViolatedInRandomFaultScenarios() {
@@ -29,10 +30,17 @@ class SwarmTest {
 
     /** These groups are no full mesh: news of a member spreads only through its neighbours. */
     @Test
+    @Tag("long")
     void noInvariantIsViolatedInRandomScenariosOfGroupsTooLargeForAFullMesh() {
-        assertThat(violated(SEEDS / 25, seed -> RandomScenario.of(seed, 65, 80)))
+        assertThat(violated(Math.max(12, SEEDS / 25), seed -> RandomScenario.of(seed, 65, 80)))
                 .as("seeds to repeat with ./fusebox lab swarm --timeline --members 65..80 --seeds N..N")
                 .isEmpty();
+    }
+
+    @Test
+    @Tag("long")
+    void noInvariantIsViolatedInHundredsOfRandomScenarios() {
+        assertThat(violated(300, RandomScenario::of)).isEmpty();
     }
 
     /**

@@ -52,6 +52,7 @@ class ControlPlaneOutageIT {
 
     @Test
     @Tag("long")
+    @Tag("measurement")
     void survivorsAreNotifiedWithinFourSecondsWithoutApiServerAndOperator() {
         assertThat(assertNotifiedDuringOutage().millis())
                 .allSatisfy(millis -> assertThat(millis).isLessThan(PROMISED_MILLIS));

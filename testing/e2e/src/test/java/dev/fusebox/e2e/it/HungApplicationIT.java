@@ -28,7 +28,8 @@ class HungApplicationIT {
     HungApplicationIT(ClusterFixture fixture) {
         Consumer<HasMetadata> restart =
                 Remediation.spec(spec -> spec.put("remediation", Remediation.enforce("Restart", "None")));
-        this.group = new TestGroup(fixture, "e2e-restart", MEMBERS, restart.andThen(SampleWorkload::allowHang));
+        Consumer<HasMetadata> hanging = restart.andThen(SampleWorkload::allowHang);
+        this.group = new TestGroup(fixture, "e2e-restart", MEMBERS, hanging.andThen(TestGroup::patient));
         this.remediation = new Remediation(group);
     }
 

@@ -38,18 +38,26 @@ class IdleGroupIT {
     }
 
     @Test
+    void idleGroupCausesNoStatusWriteForTwentySeconds() {
+        assertIdle(Duration.ofSeconds(20));
+    }
+
+    @Test
+    @Tag("long")
     void idleGroupCausesNoStatusWriteForAMinute() {
         assertIdle(Duration.ofSeconds(60));
     }
 
     @Test
     @Tag("long")
+    @Tag("measurement")
     void idleGroupCausesNoStatusWriteForFiveMinutes() {
         assertIdle(Duration.ofMinutes(5));
     }
 
     @Test
     @Tag("long")
+    @Tag("measurement")
     void idleGroupRaisesNoFalseAlarmForTenMinutes() {
         GroupState intact = group.awaitIntact(MEMBERS);
         List<MemberPod> pods = group.workload.pods();

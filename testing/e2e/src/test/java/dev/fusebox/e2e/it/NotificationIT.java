@@ -39,9 +39,9 @@ class NotificationIT {
     }
 
     @ParameterizedTest
-    @MethodSource("faults")
-    void everySurvivorIsNotifiedExactlyOnceOfEachKindOfFault(FaultKind fault, int run) {
-        assertNotifiedOnce(fault, run);
+    @MethodSource("dev.fusebox.harness.cluster.FaultKind#breaking")
+    void everySurvivorIsNotifiedExactlyOnceOfEachKindOfFault(FaultKind fault) {
+        assertNotifiedOnce(fault, 1);
     }
 
     @Tag("long")

@@ -25,13 +25,14 @@ class OverlappingGroupsIT {
     private final TestGroup group;
 
     OverlappingGroupsIT(ClusterFixture fixture) {
-        this.group = new TestGroup(fixture, "e2e-overlap", MEMBERS);
+        this.group = new TestGroup(fixture, "e2e-overlap", MEMBERS, TestGroup::patient);
     }
 
     @Test
     void survivorsInTwoGroupsAreNotifiedOfBothBurnsWhenAMemberIsKilled() {
         GenericKubernetesResource second = group.workload.failureGroup();
         second.getMetadata().setName("second");
+        TestGroup.patient(second);
         group.fixture.access().client().resource(second).create();
         try (GroupWatch watch = new GroupWatch(group.fixture.access().client(), group.workload.namespace(), "second")) {
             GroupState intact = watch.await("intact", state -> state.isIntact(MEMBERS), TestGroup.TIMEOUT);

@@ -17,10 +17,13 @@ import dev.fusebox.harness.observe.NodeLogs;
 import dev.fusebox.harness.observe.PodReport;
 import dev.fusebox.harness.observe.SampleLog;
 import dev.fusebox.harness.trial.Trial;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -70,6 +73,18 @@ final class TestGroup implements AutoCloseable {
         workload.apply(members, change);
         this.watch = new GroupWatch(fixture.access().client(), namespace, SampleWorkload.NAME);
         this.view = new MemberView(fixture.access().client(), namespace);
+    }
+
+    /** Adds the timeouts of the profile training, so that a busy machine burns no fuse. A kill still does at once. */
+    static void patient(HasMetadata item) {
+        if (item instanceof GenericKubernetesResource group) {
+            Map<String, Object> own = group.get("spec", "detection");
+            Map<String, Object> detection = own == null ? new HashMap<>() : new HashMap<>(own);
+            detection.put("suspicionTimeoutMilliseconds", 10_000);
+            detection.put("unresponsiveTimeoutMilliseconds", 60_000);
+            detection.put("refusedTimeoutMilliseconds", 0);
+            SampleWorkload.setSpec(item, "detection", detection);
+        }
     }
 
     Trial trial() {

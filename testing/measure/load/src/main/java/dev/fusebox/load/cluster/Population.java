@@ -39,7 +39,11 @@ public final class Population {
             .withName("token")
             .withNewProjected()
             .addNewSource()
-            .withNewServiceAccountToken("fusebox.dev", 3_600L, "token")
+            .withNewServiceAccountToken()
+            .withAudience("fusebox.dev")
+            .withExpirationSeconds(3_600L)
+            .withPath("token")
+            .endServiceAccountToken()
             .endSource()
             .endProjected()
             .build();

@@ -1,6 +1,6 @@
 """How long after a fault the collectives of guarded gloo ranks raise, each rank beside an agent, all on this machine.
 
-usage: measure_guard.py [PYTHON-WITH-TORCH [RUNS]]
+usage: testing/measure/guard.py [PYTHON-WITH-TORCH [RUNS]]
 """
 
 from __future__ import annotations
@@ -11,9 +11,9 @@ import tempfile
 import time
 from pathlib import Path
 
-sys.path.append(str(Path(__file__).resolve().parents[2] / "testing/cluster"))
+sys.path.append(str(Path(__file__).resolve().parents[1] / "cluster"))
 
-from driver import LocalAgents
+from driver import ROOT, LocalAgents
 from driver.host import free_port, tool
 
 RANKS = 4
@@ -43,7 +43,7 @@ def run(python: str, fault: str) -> list[float]:
     with tempfile.TemporaryDirectory() as folder, LocalAgents(Path(folder)) as local:
         agents = local.start([Path(tool("tools/launch/build-agent"))] * RANKS, detection=lambda _: {})
         common = {"WORLD_SIZE": RANKS, "MASTER_ADDR": "127.0.0.1", "MASTER_PORT": free_port(), "OMP_NUM_THREADS": 1}
-        common |= {"GLOO_SOCKET_IFNAME": "lo", "PYTHONPATH": Path(__file__).resolve().with_name("src")}
+        common |= {"GLOO_SOCKET_IFNAME": "lo", "PYTHONPATH": ROOT / "client/python/src"}
         ranks = [agent.start([python, "-c", TRAIN], f"rank-{n}", RANK=n, **common) for n, agent in enumerate(agents)]
         local.until("all ranks to train", lambda: all("training\n" in rank.output() for rank in ranks))
         victim, began = ranks.pop(), time.monotonic()
