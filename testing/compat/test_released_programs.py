@@ -14,9 +14,10 @@ def releases_with(file):
 
 
 def with_both_clients(file):
-    """Each program runs with the client of its release, with that of the last release, and with today's."""
-    last = list(COMMITS)[-1]
-    cases = [(release, client) for release in releases_with(file) for client in dict.fromkeys((release, last, TODAY))]
+    """Each program runs with its own client and with today's. The newest also runs with the clients after it."""
+    releases, newest = list(COMMITS), releases_with(file)[-1]
+    cases = [(release, client) for release in releases_with(file) for client in (release, TODAY)]
+    cases += [(newest, client) for client in releases[releases.index(newest) + 1 :]]
     return pytest.mark.parametrize(("release", "client"), cases)
 
 

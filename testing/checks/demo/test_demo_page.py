@@ -58,7 +58,9 @@ def seconds_from_status_to_page(demo, page, action):
     return page.evaluate("window.namedAt") / 1000 - datetime.fromisoformat(before["now"]).timestamp()
 
 
-@pytest.mark.parametrize("action", FAULTS)
+@pytest.mark.parametrize(
+    "action", [pytest.param(each, marks=[] if each == "kill" else pytest.mark.long) for each in FAULTS]
+)
 def test_page_names_member_and_fault_and_the_group_recovers(demo, page, action, root, record_testsuite_property):
     seconds = seconds_from_status_to_page(demo, page, action)
     record_testsuite_property(f"demo_{action}_seconds_from_status_to_page", round(seconds, 3))
