@@ -29,7 +29,7 @@ class KubectlWatchIT {
     private final TestGroup group;
 
     KubectlWatchIT(ClusterFixture fixture) {
-        this.group = new TestGroup(fixture, "e2e-kubectl", MEMBERS, TestGroup::patient);
+        this.group = new TestGroup(fixture, "e2e-kubectl", MEMBERS);
     }
 
     @Test
