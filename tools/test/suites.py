@@ -63,15 +63,15 @@ BY_NAME = {suite.name: suite for suite in SHORT + LONG}
 
 # A stage is a list of lanes that run side by side, and a lane names suites that run in turn.
 LINTERS_AND_UNIT_TESTS = ["modules", "lint sources plugin kubectl browser"]
-ON_LOOPBACK = ["fusebox-run six-agents", "clients images"]
-# The first build of Kubernetes takes all cores, and so does the start of an API server.
-ON_CLUSTER = [["embedded-cluster operator", "control-plane"], ["end-to-end"], ["installed"]]
+ON_LOOPBACK = ["fusebox-run six-agents", "clients"]
+# A machine has one cluster, and any work beside it would starve its agents.
+ON_CLUSTER = ["embedded-cluster operator control-plane end-to-end installed"]
 
 
 def run_in_stages(runner: Runner, chosen: dict[str, Suite]) -> None:
     """Cheap suites run first, and a failure before the cluster has started ends the run."""
-    gates = [LINTERS_AND_UNIT_TESTS, ON_LOOPBACK, ["build-kubernetes"]]
-    for stage in gates + ON_CLUSTER:
+    gates = [LINTERS_AND_UNIT_TESTS, ON_LOOPBACK, ["images"], ["build-kubernetes"]]
+    for stage in [*gates, ON_CLUSTER]:
         runner.run(*([chosen[name] for name in lane.split() if name in chosen] for lane in stage))
         if stage in gates and runner.total.failed:
             later = [name for name in chosen if name not in runner.outcomes]
