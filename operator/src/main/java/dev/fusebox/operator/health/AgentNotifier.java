@@ -8,23 +8,31 @@ import java.util.stream.Stream;
 /** Queues the facts, dismissals, readiness rules and rosters that are due for a group's agents. Not thread-safe. */
 final class AgentNotifier {
     private final CurrentEpoch epoch;
-    private final GroupTrackers trackers;
+    private final AgentStates agentStates;
+    private final OpenFailureCases cases;
+
+    private final PodFactReporter podFacts = new PodFactReporter();
     private final Dismissals dismissals;
     private final ReadinessRules readiness;
 
-    AgentNotifier(CurrentEpoch epoch, GroupTrackers trackers) {
+    AgentNotifier(CurrentEpoch epoch, AgentStates agentStates, OpenFailureCases cases) {
         this.epoch = epoch;
-        this.trackers = trackers;
-        this.dismissals = new Dismissals(trackers.agentStates());
-        this.readiness = new ReadinessRules(trackers.agentStates());
+        this.agentStates = agentStates;
+        this.cases = cases;
+        this.dismissals = new Dismissals(agentStates);
+        this.readiness = new ReadinessRules(agentStates);
     }
 
     /** Records that the agent has a new stream, so messages on the old one may be lost. */
     void reattached(String uid) {
         epoch.members().reattached(uid);
-        trackers.podFacts().reattached(uid);
-        trackers.barrierMessages().reattached(uid);
+        podFacts.reattached(uid);
+
         readiness.reattached(uid);
+    }
+
+    void epochBegins() {
+        podFacts.epochBegins();
     }
 
     /** Returns the dismissals for the members of a deleted group. */
@@ -39,24 +47,23 @@ final class AgentNotifier {
      * because no member depends on another yet.
      */
     void sendPodFacts(Evaluation now) {
-        if (!trackers.takeover().isDone()) {
+        if (!epoch.takeover().isDone()) {
             return;
         }
         Set<String> members = epoch.members().uids();
-        AgentStates agentStates = trackers.agentStates();
         FactBroadcast broadcast = new FactBroadcast(epoch.groupEpoch(), epoch.fuse(), members, agentStates);
-        for (PodFactReporter.PodEnd end : trackers.podFacts().ends(members, now.byUid())) {
+        for (PodFactReporter.PodEnd end : podFacts.ends(members, now.byUid())) {
             now.pushes().addAll(broadcast.of(end.facts()));
             // Deleting the pod of a failed member does not make its exit a planned one.
             PodFact pod = now.byUid().get(end.uid());
-            if (pod == null || !pod.ending() || !trackers.cases().isOpen(end.uid())) {
+            if (pod == null || !pod.ending() || !cases.isOpen(end.uid())) {
                 end.event().ifPresent(now.events()::add);
             }
         }
         if (epoch.fuse() == Fuse.INTACT) {
-            boolean late = trackers.persisted().isLate(now.nowNanos());
-            List<PodFactReporter.Fact> facts = trackers.podFacts()
-                    .update(members, now.byUid(), agentStates::isAttached, now.nodesGone(), late, now.nowNanos());
+            boolean late = epoch.persisted().isLate(now.nowNanos());
+            List<PodFactReporter.Fact> facts = podFacts.update(
+                    members, now.byUid(), agentStates::isAttached, now.nodesGone(), late, now.nowNanos());
             now.pushes().addAll(broadcast.of(facts));
         }
     }
@@ -66,7 +73,7 @@ final class AgentNotifier {
     }
 
     void sendDismissals(Evaluation now) {
-        boolean late = trackers.persisted().isLate(now.nowNanos());
+        boolean late = epoch.persisted().isLate(now.nowNanos());
         Set<String> members = epoch.members().uids();
         now.pushes()
                 .addAll(dismissals.update(
@@ -83,9 +90,9 @@ final class AgentNotifier {
                     case BURNT -> members.spared();
                     case NONE -> false;
                 };
-        if (matters && trackers.takeover().isDone() && trackers.persisted().maySend(epoch.number(), now.nowNanos())) {
+        if (matters && epoch.takeover().isDone() && epoch.persisted().maySend(epoch.number(), now.nowNanos())) {
             members.supersedeOtherLeaders(epoch.reports()::of);
-            now.pushes().addAll(members.rostersDue(trackers.agentStates()::isAttached));
+            now.pushes().addAll(members.rostersDue(agentStates::isAttached));
         }
     }
 }

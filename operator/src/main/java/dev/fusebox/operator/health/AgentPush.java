@@ -1,9 +1,7 @@
 package dev.fusebox.operator.health;
 
-import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupRemoved;
 import dev.fusebox.proto.v1.OperatorMessage;
-import java.util.List;
 
 /**
  * A message to send to one agent.
@@ -19,13 +17,5 @@ public record AgentPush(String uid, OperatorMessage message) {
                         .setGroupRemoved(
                                 GroupRemoved.newBuilder().setGroup(group).setReason(reason))
                         .build());
-    }
-
-    /** Returns the messages that tell a former member of the group that its pod is gone. */
-    public static List<AgentPush> podGone(String uid, String group) {
-        // The agent is in no epoch of the group any more, so any number does.
-        GroupEpoch any = GroupEpoch.newBuilder().setGroup(group).setEpoch(1).build();
-        OperatorMessage fact = PodFactReporter.end(uid, null).facts().getFirst().message(any);
-        return List.of(new AgentPush(uid, fact), dismissal(uid, group, GroupRemoved.Reason.REASON_UNSPECIFIED));
     }
 }

@@ -9,7 +9,6 @@ import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.MemberReport;
-import dev.fusebox.proto.v1.SupervisorReport;
 import dev.fusebox.proto.v1.SupervisorReports;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,7 +17,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The latest state that each agent reported, by pod UID. Newer reports replace older ones. The state outlives the
@@ -71,7 +69,7 @@ public final class AgentStates {
         final Map<GroupEpoch, ReceivedBurn> burns = new BoundedMap<>(MAX_BURNS);
         final Map<SubjectKey, MemberReport> members = new BoundedMap<>(MAX_MEMBERS);
         final Map<SubjectKey, Evidence> votes = new BoundedMap<>(MAX_MEMBERS);
-        final Map<String, ProbeResult> probed = new BoundedMap<>(OpenFailureCases.MAX_OPEN);
+        final Map<String, ProbeResult> probed = new BoundedMap<>(Case.MAX_OPEN);
 
         String address(PodFact pod) {
             addressAtHello = addressAtHello.or(() -> Optional.of(pod.address()));
@@ -294,11 +292,6 @@ public final class AgentStates {
     ReportedSupervisors supervisors(String uid) {
         AgentState agent = agents.get(uid);
         return agent == null ? ReportedSupervisors.UNSUPPORTED : agent.supervisors;
-    }
-
-    /** Returns the latest reports about the pod's supervisors of that group, also after its agent has detached. */
-    public Stream<SupervisorReport> supervisorReports(String uid, String group) {
-        return supervisors(uid).of(group);
     }
 
     /** Removes the state of a deleted pod. */

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.health;
 
+import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.BarrierStatus;
 import dev.fusebox.proto.v1.OperatorMessage;
@@ -48,7 +49,9 @@ final class BarrierMessages {
     }
 
     /** Returns the messages that are due while the group waits for that reason. */
-    List<AgentPush> update(long endedEpoch, String reason, NextEpoch next, GroupPods pods, long nowNanos) {
+    List<AgentPush> update(GroupSpec spec, long endedEpoch, String reason, List<AwaitedPod> awaited, Evaluation now) {
+        GroupPods pods = now.pods();
+        long nowNanos = now.nowNanos();
         finished.update(Set.of(), pods);
         boolean due = dueNanos.filter(at -> nowNanos - at >= 0).isPresent();
         if (due || dueNanos.isEmpty()) {
@@ -58,11 +61,11 @@ final class BarrierMessages {
             return List.of();
         }
         BarrierStatus.Builder status = BarrierStatus.newBuilder()
-                .setGroup(next.spec().key())
+                .setGroup(spec.key())
                 .setEndedEpoch(endedEpoch)
                 .setWaitingFor(reason.substring(0, Math.min(reason.length(), MAX_REASON_LENGTH)))
-                .setExemptFromWait(AwaitedPod.isExemptFromWait(next.awaited()))
-                .setCannotBegin(finished.leaveTooFew(pods, next.spec().minMembers()));
+                .setExemptFromWait(AwaitedPod.isExemptFromWait(awaited))
+                .setCannotBegin(finished.leaveTooFew(pods, spec.minMembers()));
         return changed(OperatorMessage.newBuilder().setBarrier(status).build(), pods.all());
     }
 

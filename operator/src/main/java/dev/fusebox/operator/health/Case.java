@@ -1,5 +1,7 @@
 package dev.fusebox.operator.health;
 
+import dev.fusebox.operator.rules.Reason;
+import dev.fusebox.proto.v1.VerdictKind;
 import java.time.Instant;
 import java.util.List;
 
@@ -33,7 +35,20 @@ public record Case(
         Instant since,
         boolean uncorroborated,
         List<Vote> voters) {
+    /** The most open cases of one group. */
+    public static final int MAX_OPEN = 32;
+
     private static final String FATE = "Fate";
+
+    static String word(VerdictKind kind) {
+        boolean known = kind != VerdictKind.VERDICT_UNSPECIFIED && kind != VerdictKind.UNRECOGNIZED;
+        return known ? Reason.camelCase(kind.name()) : "Unknown";
+    }
+
+    /** Returns whether the case has that verdict. The stored name may be one of a later release. */
+    public boolean is(VerdictKind kind) {
+        return verdict.equals(word(kind));
+    }
 
     /** Creates a case for a member that did not fail, but must be replaced because its group burnt. */
     static Case ofFate(String uid, String name, String node, long epoch, long openedNanos, Instant since) {

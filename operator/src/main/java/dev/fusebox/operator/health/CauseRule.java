@@ -1,7 +1,8 @@
 package dev.fusebox.operator.health;
 
-import dev.fusebox.operator.health.Finding.Certainty;
+import dev.fusebox.operator.health.Finding.Kind;
 import dev.fusebox.proto.v1.CommandFailure.Symptom;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -55,13 +56,13 @@ final class CauseRule {
     /** The earliest report that is more than a traceback, if there is one. */
     private final CommandReport earliest;
 
-    private CauseRule(List<CommandReport> unordered, List<PodLoss> unorderedLosses, List<Member> members) {
-        long origin = unordered.getFirst().beganNanos();
+    private CauseRule(Collection<CommandReport> unordered, Collection<PodLoss> anyLosses, Collection<Member> members) {
+        long origin = unordered.iterator().next().beganNanos();
         reports = unordered.stream()
                 .sorted(Comparator.comparingLong((CommandReport report) -> report.beganNanos() - origin)
                         .thenComparing(CommandReport::name))
                 .toList();
-        losses = unorderedLosses.stream()
+        losses = anyLosses.stream()
                 .sorted(Comparator.comparingLong((PodLoss loss) -> loss.seenNanos() - origin)
                         .thenComparing(PodLoss::name))
                 .toList();
@@ -73,7 +74,7 @@ final class CauseRule {
     }
 
     /** Returns the cause. There must be a report. */
-    static Finding find(List<CommandReport> reports, List<PodLoss> losses, List<Member> members) {
+    static Finding find(Collection<CommandReport> reports, Collection<PodLoss> losses, Collection<Member> members) {
         CauseRule rule = new CauseRule(reports, losses, members);
         return rule.killedProcess()
                 .or(() -> rule.lostPod(rule::isJustBefore))
@@ -139,13 +140,11 @@ final class CauseRule {
                 .filter(one -> one.uid().equals(peer.uid()) && one.seenNanos() - earliest.beganNanos() <= LATE_NANOS)
                 .findFirst();
         List<String> uid = List.of(peer.uid());
-        String cause = "ConnectionsClosed " + peer.name() + " (other commands failed because its connections closed)";
         Optional<CommandReport> own = first(report -> report.uid().equals(peer.uid()));
-        Certainty certainty =
-                own.filter(CommandReport::acceptsCharge).isPresent() ? Certainty.SETTLED : Certainty.UNSETTLED;
+        Optional<CommandReport> error = Optional.of(own.orElse(earliest));
+        boolean settled = own.filter(CommandReport::acceptsCharge).isPresent();
         return loss.map(CauseRule::ofLoss)
-                .orElseGet(() ->
-                        new Finding(cause, uid, Optional.of(own.orElse(earliest)), own.isPresent(), uid, certainty));
+                .orElse(new Finding(Kind.CONNECTIONS_CLOSED, uid, loss, error, own.isPresent(), uid, settled));
     }
 
     /** Only victims have ended. An exception just before them is shown as the likely cause. */
@@ -163,28 +162,19 @@ final class CauseRule {
                 .distinct()
                 .limit(MAX_CHARGED)
                 .toList();
-        return new Finding(
-                "CommandFailed " + failed.name() + " (it " + failed.describe() + ")",
-                List.of(failed.uid()),
-                Optional.of(failed),
-                true,
-                charged,
-                failed.acceptsCharge() ? Certainty.SETTLED : Certainty.UNSETTLED);
+        List<String> uid = List.of(failed.uid());
+        boolean settled = failed.acceptsCharge();
+        return new Finding(Kind.COMMAND_FAILED, uid, Optional.empty(), Optional.of(failed), true, charged, settled);
     }
 
     private static Finding ofLoss(PodLoss loss) {
-        String cause = loss.kind() + " " + loss.name() + " (" + loss.detail() + ", and other commands failed with it)";
-        return new Finding(cause, List.of(loss.uid()), Optional.empty(), false, List.of(), Certainty.SETTLED);
+        return new Finding(
+                Kind.POD_LOST, List.of(loss.uid()), Optional.of(loss), Optional.empty(), false, List.of(), true);
     }
 
     private static Finding unclear(CommandReport likely, boolean named, Optional<CommandReport> other) {
-        List<CommandReport> both =
-                Stream.concat(Stream.of(likely), other.stream()).toList();
-        String shown =
-                both.stream().map(one -> one.name() + " " + one.describe()).collect(Collectors.joining("; "));
-        List<String> subjects = both.stream().map(CommandReport::uid).toList();
-        return new Finding(
-                "Unclear (" + shown + ")", subjects, Optional.of(likely), named, List.of(), Certainty.UNCLEAR);
+        List<String> both = other.map(one -> List.of(likely.uid(), one.uid())).orElse(List.of(likely.uid()));
+        return new Finding(Kind.UNCLEAR, both, Optional.empty(), Optional.of(likely), named, List.of(), false);
     }
 
     /**
@@ -192,7 +182,7 @@ final class CauseRule {
      * names itself if one of its own ranks has died. The last pod is no cause if it is a victim too, as of a timeout.
      * Pods that share an address, as on the host's network, cannot be told apart.
      */
-    private static Optional<Member> lostPeer(List<CommandReport> reports, List<Member> members) {
+    private static Optional<Member> lostPeer(List<CommandReport> reports, Collection<Member> members) {
         Map<String, List<Member>> byAddress = members.stream().collect(Collectors.groupingBy(Member::address));
         Map<String, Member> peers = new HashMap<>();
         reports.stream().filter(report -> report.symptom() == Symptom.LOST_PEER).forEach(report -> report.peerAddress()

@@ -2,13 +2,11 @@ package dev.fusebox.operator.health;
 
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.SupervisorReport;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -24,96 +22,30 @@ final class CommandBarrier {
      */
     private static final long START_NANOS = 300_000_000_000L;
 
-    private static final long NANOS_PER_MILLISECOND = 1_000_000L;
-
     private final String group;
     private final AgentStates agentStates;
-    private final RunningCommands commands;
+    private final CommandDeadlines deadlines;
     private final Map<String, Long> expectedSinceNanos = new HashMap<>();
-    /** When this leader took over an epoch, of which it may not know all pods; empty once it has begun one itself. */
-    private Optional<Long> takeoverNanos;
-
-    /** Whether this leader has restored the epoch's roster, which leaves out the pods that it does not know. */
-    private boolean rosterRestored;
-
-    private Map<String, Long> suspectedSinceNanos = Map.of();
-    /**
-     * Half of the detection timeout before the burn; empty until then. No fence time begins earlier, because a silent
-     * member may have heard the burn, and then uses its whole grace.
-     */
-    private Optional<Long> earliestFenceNanos = Optional.empty();
-
-    private RunningCommands.Now now;
-    private long fenceNanos;
-    private long longestGraceNanos;
+    private long nowNanos;
 
     CommandBarrier(String group, long storedEpoch, AgentStates agentStates, long nowNanos) {
         this.group = group;
         this.agentStates = agentStates;
-        this.commands = new RunningCommands(agentStates);
-        this.takeoverNanos = storedEpoch == 0 ? Optional.empty() : Optional.of(nowNanos);
-        this.now = new RunningCommands.Now(group, 0, Set.of(), 0, nowNanos, Instant.EPOCH);
+        this.deadlines = new CommandDeadlines(group, storedEpoch, agentStates, nowNanos);
     }
 
-    /**
-     * Learns which commands run.
-     *
-     * @param members the members of the current epoch; empty if it is over
-     */
-    void update(GroupPods pods, long epoch, Set<String> members, long nowNanos, Instant wall) {
-        expectedSinceNanos.keySet().retainAll(pods.byUid().keySet());
-        for (PodFact pod : pods.all()) {
-            agentStates.supervisors(pod.uid()).of(group).forEach(this::lengthenFence);
-            if (isExpected(pod)) {
-                expectedSinceNanos.putIfAbsent(pod.uid(), nowNanos);
-            } else {
-                expectedSinceNanos.remove(pod.uid());
-            }
-        }
-        if (!members.isEmpty()) {
-            restartTakeoverFence(nowNanos);
-            rosterRestored = true;
-        }
-        now = new RunningCommands.Now(group, epoch, members, fenceNanos, nowNanos, wall);
-        commands.update(pods.byUid(), now);
+    CommandDeadlines deadlines() {
+        return deadlines;
     }
 
-    void burnt(long nowNanos) {
-        restartTakeoverFence(nowNanos);
-        earliestFenceNanos = Optional.of(nowNanos - (fenceNanos - longestGraceNanos) / 2);
-    }
-
-    /** Records that another leader's epoch is given up. Its members are unknown, and one may have started a command. */
-    void givenUpAtTakeover(long nowNanos) {
-        takeoverNanos = Optional.of(nowNanos);
-    }
-
-    /** Records the epoch's suspicions. The fence time of an unreachable member began when it was first suspected. */
-    void suspected(List<Suspicion> suspicions, long nowNanos) {
-        Map<String, Long> before = suspectedSinceNanos;
-        suspectedSinceNanos = new HashMap<>();
-        for (Suspicion suspicion : suspicions) {
-            long sinceNanos = before.getOrDefault(suspicion.uid(), nowNanos);
-            suspectedSinceNanos.put(suspicion.uid(), sinceNanos);
-            if (suspicion.verdict().equals(Suspicion.UNREACHABLE)) {
-                earliestFenceNanos.ifPresent(
-                        limit -> commands.silentSince(suspicion.uid(), Math.max(sinceNanos, limit)));
-            }
-        }
-    }
-
-    void fenced(String uid) {
-        commands.fenced(uid);
-    }
-
-    /** Records that an epoch begins with these members, and returns the longest grace among them in milliseconds. */
-    int begins(Collection<PodFact> members) {
-        takeoverNanos = Optional.empty();
-        earliestFenceNanos = Optional.empty();
-        suspectedSinceNanos = Map.of();
-        fenceNanos = 0;
-        longestGraceNanos = 0;
-        return longestGraceMilliseconds(members);
+    /** Learns what the supervisors do. There are no members if the epoch is over. */
+    void update(Evaluation now, long epoch, Set<String> members) {
+        nowNanos = now.nowNanos();
+        Set<String> expected =
+                PodUids.uids(now.pods().all().stream().filter(this::isExpected).toList());
+        expectedSinceNanos.keySet().retainAll(expected);
+        expected.forEach(uid -> expectedSinceNanos.putIfAbsent(uid, nowNanos));
+        deadlines.update(now, epoch, members);
     }
 
     /** Returns the longest grace that the supervisors of these pods report. */
@@ -135,7 +67,7 @@ final class CommandBarrier {
 
     /** Returns whether any of these members may have started a command. */
     boolean tracksAnyOf(Set<String> members) {
-        return members.stream().anyMatch(commands::contains);
+        return members.stream().anyMatch(deadlines::mayHaveStarted);
     }
 
     /** Returns whether any of these members has lost its supervisor since it was admitted, as in a restart. */
@@ -157,24 +89,15 @@ final class CommandBarrier {
      */
     List<AwaitedPod> awaited(List<PodFact> eligible, int minMembers) {
         List<PodFact> admitted = eligible.stream().filter(this::admits).toList();
-        List<AwaitedPod> awaited = new ArrayList<>(commands.awaited(PodUids.uids(admitted), now));
+        List<AwaitedPod> awaited = new ArrayList<>(deadlines.awaited(PodUids.uids(admitted)));
         for (PodFact pod : eligible) {
             boolean named = awaited.stream().anyMatch(other -> other.name().equals(pod.name()));
             if (isExpected(pod) && !admits(pod) && !named && (!isOverdue(pod) || admitted.size() < minMembers)) {
                 awaited.add(new AwaitedPod(pod.name(), whyNotWaiting(pod)));
             }
         }
-        if (takeoverNanos.filter(since -> now.nanos() - since < fenceNanos).isPresent()) {
-            awaited.add(new AwaitedPod("any pod that only the operator's last leader knew", AwaitedPod.Reason.FENCED));
-        }
-        return awaited;
-    }
 
-    /** The lease of an unknown pod is renewed until the fuse burns, or the other members stop talking to it. */
-    private void restartTakeoverFence(long nowNanos) {
-        if (!rosterRestored) {
-            takeoverNanos = takeoverNanos.map(since -> nowNanos);
-        }
+        return awaited;
     }
 
     private AwaitedPod.Reason whyNotWaiting(PodFact pod) {
@@ -194,13 +117,7 @@ final class CommandBarrier {
     }
 
     private boolean isOverdue(PodFact pod) {
-        return now.nanos() - expectedSinceNanos.getOrDefault(pod.uid(), now.nanos()) >= START_NANOS;
-    }
-
-    private void lengthenFence(SupervisorReport report) {
-        longestGraceNanos = Math.max(longestGraceNanos, report.getGraceMilliseconds() * NANOS_PER_MILLISECOND);
-        fenceNanos = Math.max(
-                Math.max(fenceNanos, longestGraceNanos), report.getFenceMilliseconds() * NANOS_PER_MILLISECOND);
+        return nowNanos - expectedSinceNanos.getOrDefault(pod.uid(), nowNanos) >= START_NANOS;
     }
 
     private Supervisor supervisor(PodFact pod) {

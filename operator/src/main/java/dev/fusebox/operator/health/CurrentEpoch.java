@@ -12,7 +12,12 @@ import java.util.List;
  * evaluation decide when a transition happens. Not thread-safe; time is an argument.
  */
 final class CurrentEpoch {
-    private final GroupTrackers trackers;
+    private final AgentStates agentStates;
+    private final OpenFailureCases cases;
+
+    private final Takeover takeover;
+    private final PersistedEpoch persisted;
+    private final PodReplacements replacements = new PodReplacements();
     private GroupSpec spec;
     private long number;
     private Fuse fuse;
@@ -20,8 +25,11 @@ final class CurrentEpoch {
     private long burntNanos;
     private String resumeAtBurn;
 
-    CurrentEpoch(GroupSpec spec, GroupState.EpochState stored, GroupTrackers trackers, long nowNanos) {
-        this.trackers = trackers;
+    CurrentEpoch(GroupSpec spec, EpochState stored, AgentStates agentStates, OpenFailureCases cases, long nowNanos) {
+        this.agentStates = agentStates;
+        this.cases = cases;
+        this.takeover = new Takeover(agentStates, nowNanos);
+        this.persisted = new PersistedEpoch(stored, nowNanos);
         this.spec = spec;
         this.number = stored.epoch();
         this.fuse = stored.fuse();
@@ -40,13 +48,13 @@ final class CurrentEpoch {
     void adopt(long later) {
         number = later;
         fuse = Fuse.FORMING;
-        trackers.takeover().repeat();
+        takeover.repeat();
     }
 
     /** Sets the members of an epoch that another leader began. */
     void restore(EpochMembers restored) {
         members = restored;
-        members.chooseRanks(trackers.agentStates()::knowsReadinessAndRanks);
+        members.chooseRanks(agentStates::knowsReadinessAndRanks);
     }
 
     /** Begins the next epoch with these members in its first revision. */
@@ -54,7 +62,7 @@ final class CurrentEpoch {
         number++;
         fuse = Fuse.FORMING;
         members = EpochMembers.first(number, spec, first);
-        members.chooseRanks(trackers.agentStates()::knowsReadinessAndRanks);
+        members.chooseRanks(agentStates::knowsReadinessAndRanks);
     }
 
     void becomeIntact() {
@@ -64,6 +72,7 @@ final class CurrentEpoch {
     void burn(long nowNanos) {
         fuse = Fuse.BURNT;
         burntNanos = nowNanos;
+        replacements.begin(nowNanos);
         resumeAtBurn = spec.resume();
     }
 
@@ -87,6 +96,18 @@ final class CurrentEpoch {
         return fuse;
     }
 
+    Takeover takeover() {
+        return takeover;
+    }
+
+    PersistedEpoch persisted() {
+        return persisted;
+    }
+
+    PodReplacements replacements() {
+        return replacements;
+    }
+
     EpochMembers members() {
         return members;
     }
@@ -96,8 +117,8 @@ final class CurrentEpoch {
         return burntNanos;
     }
 
-    GroupState.EpochState life() {
-        return new GroupState.EpochState(number, fuse);
+    EpochState life() {
+        return new EpochState(number, fuse);
     }
 
     GroupEpoch groupEpoch() {
@@ -108,18 +129,15 @@ final class CurrentEpoch {
     }
 
     GroupPhase phase() {
-        return trackers.takeover().isDone()
-                ? GroupPhase.of(fuse, awaitsResume(), trackers.replacements())
-                : GroupPhase.TAKING_OVER;
+        return takeover.isDone() ? GroupPhase.of(fuse, awaitsResume(), replacements) : GroupPhase.TAKING_OVER;
     }
 
     EpochReports reports() {
-        return new EpochReports(spec.key(), number, trackers.agentStates());
+        return new EpochReports(spec.key(), number, agentStates);
     }
 
     MemberEligibility eligibility(long nowNanos) {
-        return new MemberEligibility(
-                spec.key(), number, fuse, burntNanos, trackers.cases().open(), trackers.agentStates(), nowNanos);
+        return new MemberEligibility(spec.key(), number, fuse, burntNanos, cases.open(), agentStates, nowNanos);
     }
 
     /** Returns whether the epoch burnt before this leader could restore its roster. */
@@ -130,7 +148,7 @@ final class CurrentEpoch {
     /** Aggregates the members' suspicions. Without a roster, all candidates count as members. */
     SuspicionAggregator suspicions(List<PodFact> candidates) {
         return new SuspicionAggregator(
-                groupEpoch(), isBurntWithoutRoster() ? uids(candidates) : members.uids(), trackers.agentStates());
+                groupEpoch(), isBurntWithoutRoster() ? uids(candidates) : members.uids(), agentStates);
     }
 
     /** Returns the number of members, or of these pods if either is 0. */

@@ -4,6 +4,7 @@ import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupRemoved.Reason;
+import dev.fusebox.proto.v1.OperatorMessage;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * a dismissal if the agent names the group on a new stream. A selected, live pod is never dismissed, even if an epoch
  * leaves it out. Not thread-safe; time is an argument.
  */
-final class Dismissals {
+public final class Dismissals {
     /** Maximum number of deleted pods remembered; the oldest is dropped, and then counts as unknown. */
     private static final int MAX_DELETED = 128;
 
@@ -115,5 +116,13 @@ final class Dismissals {
             return PodState.ENDING;
         }
         return spec.selects(pod) ? PodState.SELECTED : PodState.NOT_SELECTED;
+    }
+
+    /** Returns the messages that tell a former member of the group that its pod is gone. */
+    public static List<AgentPush> podGone(String uid, String group) {
+        // The agent is in no epoch of the group any more, so any number does.
+        GroupEpoch any = GroupEpoch.newBuilder().setGroup(group).setEpoch(1).build();
+        OperatorMessage fact = PodFactReporter.end(uid, null).facts().getFirst().message(any);
+        return List.of(new AgentPush(uid, fact), AgentPush.dismissal(uid, group, Reason.REASON_UNSPECIFIED));
     }
 }

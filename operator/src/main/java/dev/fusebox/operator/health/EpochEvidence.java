@@ -1,55 +1,77 @@
 package dev.fusebox.operator.health;
 
+import dev.fusebox.operator.health.PodLoss.Kind;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.proto.v1.LostContact;
+import dev.fusebox.proto.v1.MemberReport;
+import dev.fusebox.proto.v1.ProgressReport;
+import dev.fusebox.proto.v1.VerdictKind;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
- * Collects what is known of the failures in one epoch, in any order. It remembers the members, because their pods may
- * be gone when the last report arrives. Not thread-safe; time is an argument.
+ * Collects what is known of the failures in one epoch, in any order, by the UIDs of the pods. It remembers the members,
+ * because their pods may be gone when the last report arrives. Not thread-safe; time is an argument.
  */
 final class EpochEvidence {
-    static final String DECLARED_FAILED = "it was declared failed";
+    final Map<String, CauseRule.Member> members = new HashMap<>();
+    /** The members, and the other pods that a burn or report is about. */
+    final Map<String, IncidentDetails.Member> names = new HashMap<>();
 
-    private static final String APPLICATION_FAILED = "ApplicationFailed";
-    private static final String DELETED = "its pod was deleted";
+    final Map<String, CommandReport> reports = new HashMap<>();
+    final Map<String, PodLoss> verdicts = new HashMap<>();
+    final Map<String, PodLoss> endedPods = new LinkedHashMap<>();
+    /** The reports of the burn until the next epoch began. A member that reports later was no survivor. */
+    final Map<String, ReceivedBurn> burns = new HashMap<>();
+    /** What each observer saw of an unreachable subject, by subject. */
+    final Map<String, Map<String, LostContact.Symptom>> symptoms = new HashMap<>();
 
-    private final Map<String, CauseRule.Member> members = new HashMap<>();
-    private final Map<String, IncidentDetails.Member> names = new HashMap<>();
-    private final Map<String, CommandReport> reports = new HashMap<>();
-    private final Map<String, PodLoss> verdicts = new HashMap<>();
-    private final Map<String, PodLoss> endedPods = new LinkedHashMap<>();
+    final Set<String> isolated = new HashSet<>();
+    Optional<Hang> hang = Optional.empty();
+    boolean changed = true;
     private final Set<String> completed = new HashSet<>();
-    private boolean changed;
+
+    record Hang(long progressNanos, long reportedNanos) {}
 
     void add(CommandReport report) {
         reports.put(report.uid(), report);
         changed = true;
     }
 
-    void addMembers(Set<String> uids, Map<String, PodFact> pods) {
-        for (String uid : uids) {
-            PodFact pod = pods.get(uid);
-            if (pod != null && !members.containsKey(uid)) {
-                members.put(uid, new CauseRule.Member(uid, pod.name(), pod.address()));
-                names.put(uid, new IncidentDetails.Member(pod.name(), pod.node()));
-            }
+    void add(PodFact pod, boolean member) {
+        if (member && !members.containsKey(pod.uid())) {
+            members.put(pod.uid(), new CauseRule.Member(pod.uid(), pod.name(), pod.address()));
+        }
+        names.computeIfAbsent(pod.uid(), uid -> new IncidentDetails.Member(pod.name(), pod.node()));
+    }
+
+    void add(String uid, ReceivedBurn burn, boolean inTime) {
+        changed |= inTime && burns.putIfAbsent(uid, burn) == null;
+        changed |= burn.isByIsolationOf(uid) && isolated.add(uid);
+    }
+
+    void add(String observer, MemberReport report) {
+        if (report.getSymptom() != LostContact.Symptom.SYMPTOM_UNSPECIFIED) {
+            Map<String, LostContact.Symptom> seen = symptoms.computeIfAbsent(report.getSubject(), s -> new HashMap<>());
+            changed |= seen.putIfAbsent(observer, report.getSymptom()) == null;
         }
     }
 
-    /** Returns the name and node of a member, and remembers them for when its pod is gone. */
-    Optional<IncidentDetails.Member> name(String uid, Map<String, PodFact> pods) {
-        PodFact pod = pods.get(uid);
-        if (pod != null) {
-            names.putIfAbsent(uid, new IncidentDetails.Member(pod.name(), pod.node()));
+    /** Remembers when a hang began and was reported, in case it burns the fuse. */
+    void add(ProgressReport report, long nowNanos) {
+        if (report.getHangMilliseconds() > 0) {
+            hang = hang.or(() -> ReportedValues.before(nowNanos, report.getHangMilliseconds())
+                    .map(progressNanos -> new Hang(progressNanos, nowNanos)));
+            changed = true;
+        } else if (burns.isEmpty()
+                && (report.getState() == ProgressReport.State.PROGRESSING
+                        || report.getState() == ProgressReport.State.LEARNING)) {
+            hang = Optional.empty();
         }
-        return Optional.ofNullable(names.get(uid));
     }
 
     void addEndedPods(Map<String, PodFact> pods, long nowNanos) {
@@ -59,11 +81,11 @@ final class EpochEvidence {
                 return;
             }
             if (pod == null || pod.ending()) {
-                String how = pod != null && pod.evicted() ? "its pod was evicted" : DELETED;
-                endedPods.put(uid, new PodLoss(uid, member.name(), "Left", how, false, nowNanos));
+                Kind kind = pod != null && pod.evicted() ? Kind.EVICTED : Kind.DELETED;
+                endedPods.put(uid, new PodLoss(uid, member.name(), kind, VerdictKind.LEFT, "", nowNanos));
             } else if (!pod.failure().isEmpty()) {
-                String how = "its pod failed: " + pod.failure();
-                endedPods.put(uid, new PodLoss(uid, member.name(), "Reported", how, false, nowNanos));
+                endedPods.put(
+                        uid, new PodLoss(uid, pod.name(), Kind.FAILED, VerdictKind.REPORTED, pod.failure(), nowNanos));
             } else {
                 completed.add(uid);
             }
@@ -75,18 +97,11 @@ final class EpochEvidence {
         changed |= verdicts.keySet().removeAll(suspicions.discredited());
         for (Suspicion one : suspicions.all()) {
             CauseRule.Member member = members.get(one.uid());
-            if (member != null && one.hasVerdict() && !verdicts.containsKey(one.uid())) {
-                verdicts.put(
-                        one.uid(),
-                        new PodLoss(one.uid(), member.name(), one.verdict(), DECLARED_FAILED, true, nowNanos));
-                changed = true;
+            if (member != null && one.hasVerdict()) {
+                PodLoss loss = new PodLoss(one.uid(), member.name(), Kind.DECLARED_FAILED, one.verdict(), "", nowNanos);
+                changed |= verdicts.putIfAbsent(one.uid(), loss) == null;
             }
         }
-    }
-
-    /** Returns the UID of the member whose pod ended first. */
-    Optional<String> firstEndedPod() {
-        return endedPods.keySet().stream().findFirst();
     }
 
     /** Returns whether the pods of all members with work left were deleted, and none was evicted or has failed. */
@@ -94,40 +109,6 @@ final class EpochEvidence {
         return !endedPods.isEmpty()
                 && verdicts.isEmpty()
                 && endedPods.size() + completed.size() == members.size()
-                && endedPods.values().stream().allMatch(loss -> loss.detail().equals(DELETED));
-    }
-
-    /** Returns the cause if a command has burnt the fuse, and there is new evidence since the last call. */
-    Optional<Finding> findingIfChanged(Incident burn) {
-        // The replacement of a deleted pod may burn the fuse before a victim of the deletion has ended.
-        boolean byJoin = burn.isByJoin() && !reports.isEmpty();
-        if (!changed || !(byJoin || isBurntByCommand(burn))) {
-            return Optional.empty();
-        }
-        changed = false;
-        Map<String, PodLoss> losses = verdicts.values().stream()
-                .filter(verdict -> !followsFromOwnReport(verdict))
-                .collect(Collectors.toMap(PodLoss::uid, verdict -> verdict, (one, other) -> one, HashMap::new));
-        losses.putAll(endedPods);
-        return Optional.of(CauseRule.find(
-                        List.copyOf(reports.values()), List.copyOf(losses.values()), List.copyOf(members.values())))
-                .filter(found -> !byJoin || found.error().isEmpty());
-    }
-
-    /** A program's own lifeline closes before its supervisor can burn the fuse. Any other verdict names its cause. */
-    private boolean isBurntByCommand(Incident burn) {
-        if (burn.cause().startsWith(APPLICATION_FAILED)) {
-            return burn.subjects().stream()
-                    .map(reports::get)
-                    .anyMatch(report -> report != null && !report.isOnlyPrinted());
-        }
-        return (burn.cause().startsWith("Signal") || burn.subjects().isEmpty())
-                && reports.values().stream().anyMatch(report -> report.failure().getBurntFuse());
-    }
-
-    /** A supervisor that gives up closes its lifeline, and its pod ends. */
-    private boolean followsFromOwnReport(PodLoss verdict) {
-        CommandReport report = reports.get(verdict.uid());
-        return report != null && (report.isFatal() || verdict.kind().equals(APPLICATION_FAILED));
+                && endedPods.values().stream().allMatch(loss -> loss.kind() == Kind.DELETED);
     }
 }

@@ -9,14 +9,27 @@ import java.util.Set;
 /** Begins a group's next epoch when its members are ready, and records when it is intact. Not thread-safe. */
 final class EpochFormation {
     private final CurrentEpoch epoch;
-    private final GroupTrackers trackers;
+    private final CommandBarrier barrier;
+
+    private final BarrierMessages barrierMessages;
+    private final WaitReason waiting;
     private Set<String> lastReady = Set.of();
     private long lastChangeNanos;
 
-    EpochFormation(CurrentEpoch epoch, GroupTrackers trackers, long nowNanos) {
+    EpochFormation(CurrentEpoch epoch, AgentStates agentStates, CommandBarrier barrier, long nowNanos) {
         this.epoch = epoch;
-        this.trackers = trackers;
+        this.barrier = barrier;
+        this.barrierMessages = new BarrierMessages(agentStates);
+        this.waiting = new WaitReason(new PodAbsence(agentStates, epoch.number() > 0), nowNanos);
         this.lastChangeNanos = nowNanos;
+    }
+
+    WaitReason waiting() {
+        return waiting;
+    }
+
+    void reattached(String uid) {
+        barrierMessages.reattached(uid);
     }
 
     /** Restarts the time in which pods may become ready for the next epoch. */
@@ -26,8 +39,8 @@ final class EpochFormation {
 
     /** Moves the group on to its next phase if it is time, or records what it waits for. */
     void advance(Evaluation now) {
-        trackers.barrier().update(now.pods(), epoch.number(), currentMembers(), now.nowNanos(), now.wall());
-        WaitReason waiting = trackers.waiting();
+        barrier.update(
+                now, epoch.number(), epoch.phase().hasEpoch() ? epoch.members().uids() : Set.of());
         switch (epoch.phase()) {
             case TAKING_OVER -> waiting.on("the agents to connect to the operator's new leader");
             case GATHERING -> gather(now);
@@ -37,12 +50,8 @@ final class EpochFormation {
             case REPLACING_PODS -> waiting.on("the surviving pods to be replaced, because fate is RestartPods");
         }
         if (epoch.phase().hasEpoch()) {
-            trackers.barrierMessages().members(epoch.members().uids(), now.pods());
+            barrierMessages.members(epoch.members().uids(), now.pods());
         }
-    }
-
-    private Set<String> currentMembers() {
-        return epoch.phase().hasEpoch() ? epoch.members().uids() : Set.of();
     }
 
     private void gather(Evaluation now) {
@@ -53,14 +62,13 @@ final class EpochFormation {
             epoch.giveUp();
         }
         int minMembers = epoch.spec().minMembers();
-        NextEpoch next = NextEpoch.of(epoch.spec(), pods, epoch.eligibility(nowNanos), trackers.barrier());
+        NextEpoch next = NextEpoch.of(epoch.spec(), pods, epoch.eligibility(nowNanos), barrier);
         boolean settled = settle(next, pods, nowNanos);
         boolean tooFewOut = epoch.members().leavesTooFewOut(uids(pods.candidates()), uids(next.members()), minMembers);
-        boolean mayBegin = trackers.persisted().mayBegin(epoch.life(), epoch.burntNanos(), tooFewOut, nowNanos);
-        WaitReason waiting = trackers.waiting();
+        boolean mayBegin = epoch.persisted().mayBegin(epoch.life(), epoch.burntNanos(), tooFewOut, nowNanos);
         if (!next.awaited().isEmpty() || next.ready().size() < minMembers) {
             waiting.onPods(pods.selected(), next);
-        } else if (!mayBegin && trackers.persisted().isOverdue(nowNanos)) {
+        } else if (!mayBegin && epoch.persisted().isOverdue(nowNanos)) {
             waiting.on("the API server to store the group's status, which the next epoch needs");
         } else if (!mayBegin || !settled || next.isTooSoon()) {
             waiting.on("the next epoch to begin");
@@ -68,7 +76,7 @@ final class EpochFormation {
             begin(next.members(), tooFewOut, nowNanos);
             return;
         }
-        now.pushes().addAll(trackers.barrierMessages().update(epoch.number(), waiting.what(), next, pods, nowNanos));
+        now.pushes().addAll(barrierMessages.update(epoch.spec(), epoch.number(), waiting.what(), next.awaited(), now));
     }
 
     /** Records which pods are ready, and returns whether the next epoch need not wait for the others. */
@@ -84,19 +92,18 @@ final class EpochFormation {
     private void begin(List<PodFact> first, boolean tooFewOut, long nowNanos) {
         epoch.begin(first);
         lastReady = Set.of();
-        trackers.persisted().epochBegins(tooFewOut);
-        trackers.podFacts().epochBegins();
-        trackers.barrierMessages().epochBegins();
-        trackers.waiting().forms(nowNanos);
-        int graceMilliseconds = trackers.barrier().begins(first);
-        IncidentTracker incidents = trackers.incidents();
-        epoch.members().announce(incidents.firstError(epoch.number() - 1), incidents.blame(), graceMilliseconds);
+        epoch.persisted().epochBegins(tooFewOut);
+
+        barrierMessages.epochBegins();
+        waiting.forms(nowNanos);
+        barrier.deadlines().epochBegins();
+        epoch.members().longestGrace(barrier.longestGraceMilliseconds(first));
     }
 
     private void becomeIntact() {
         if (epoch.members().firstMembers().stream().allMatch(epoch.reports()::isIntact)) {
             epoch.becomeIntact();
-            trackers.waiting().on("");
+            waiting.on("");
         }
     }
 }

@@ -190,11 +190,14 @@ final class EpochMembers {
         }
     }
 
-    /** Sets what ended the previous epoch and the supervisors' longest grace, before a roster is sent. */
-    void announce(Optional<FirstError> error, Optional<Blame> latestBlame, int graceMilliseconds) {
+    /** Sets what ended the previous epoch, before a roster is sent. */
+    void announce(Optional<FirstError> error, Optional<Blame> latestBlame) {
         blame = latestBlame;
         firstError = error;
-        longestGraceMilliseconds = graceMilliseconds;
+    }
+
+    void longestGrace(int milliseconds) {
+        longestGraceMilliseconds = milliseconds;
     }
 
     Set<String> uids() {

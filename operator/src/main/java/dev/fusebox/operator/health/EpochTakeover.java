@@ -3,41 +3,37 @@ package dev.fusebox.operator.health;
 import static dev.fusebox.operator.health.PodUids.uids;
 
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.proto.v1.FirstError;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
 
-/** Continues an epoch that another leader began, from what its agents report. Not thread-safe. */
-final class EpochTakeover {
-    private final CurrentEpoch epoch;
-    private final GroupTrackers trackers;
-
-    EpochTakeover(CurrentEpoch epoch, GroupTrackers trackers) {
-        this.epoch = epoch;
-        this.trackers = trackers;
-    }
-
+/** Continues an epoch that another leader began, from what its agents report. */
+record EpochTakeover(
+        CurrentEpoch epoch,
+        AgentStates agentStates,
+        CommandBarrier barrier,
+        LongFunction<Optional<FirstError>> firstErrors) {
     /** Finds the newest epoch, and restores its roster when the wait for its agents has ended. */
     void update(Evaluation now) {
         adoptLaterEpoch(now.candidates());
-        Takeover takeover = trackers.takeover();
+        Takeover takeover = epoch.takeover();
         if (!takeover.isDone()
                 && takeover.tryEnd(epoch.spec().key(), epoch.life(), uids(now.candidates()), now.nowNanos())
                 && epoch.phase().hasEpoch()) {
             restoreRoster(now.candidates());
             if (!canGoOn(now.candidates())) {
                 epoch.giveUp();
-                trackers.barrier().givenUpAtTakeover(now.nowNanos());
+                barrier.deadlines().givenUpAtTakeover(now.nowNanos());
             }
         }
     }
 
     private void restoreRoster(List<PodFact> candidates) {
         EpochMembers members = EpochMembers.reported(epoch.number(), epoch.spec(), candidates, epoch.reports()::of);
-        members.announce(
-                trackers.incidents().firstError(epoch.number() - 1),
-                Optional.empty(),
-                trackers.barrier().longestGraceMilliseconds(candidates));
+        members.announce(firstErrors.apply(epoch.number() - 1), Optional.empty());
+        members.longestGrace(barrier.longestGraceMilliseconds(candidates));
         epoch.restore(members);
     }
 
@@ -49,7 +45,7 @@ final class EpochTakeover {
     private boolean canGoOn(List<PodFact> candidates) {
         Set<String> holders = epoch.members().uids();
         if (epoch.fuse() == Fuse.INTACT) {
-            return !holders.isEmpty() || trackers.takeover().missedAnAgent();
+            return !holders.isEmpty() || epoch.takeover().missedAnAgent();
         }
         return holders.containsAll(uids(candidates)) || holders.stream().anyMatch(epoch.reports()::hasFormed);
     }
@@ -59,8 +55,7 @@ final class EpochTakeover {
      * leader could not write it, or if it was restored from a backup.
      */
     private void adoptLaterEpoch(List<PodFact> candidates) {
-        long newest = trackers.agentStates()
-                .newestEpoch(uids(candidates), epoch.spec().key());
+        long newest = agentStates.newestEpoch(uids(candidates), epoch.spec().key());
         if (newest > epoch.number()) {
             epoch.adopt(newest);
         }

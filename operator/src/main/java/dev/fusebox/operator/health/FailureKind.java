@@ -1,67 +1,57 @@
 package dev.fusebox.operator.health;
 
-import dev.fusebox.proto.v1.CommandFailure;
+import dev.fusebox.operator.rules.Reason;
+import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.LostContact;
+import dev.fusebox.proto.v1.VerdictKind;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Optional;
-import java.util.regex.Pattern;
 
-/**
- * Says in one word how the members of an incident failed. Agents and supervisors of every release give the details of a
- * cause as fixed phrases, so those are matched. Pure.
- */
-final class FailureKind {
-    static final String HUNG = "Hung";
+/** How the members of an incident failed. docs/reference/incidents.md explains the values. */
+enum FailureKind {
+    KILLED,
+    CRASHED,
+    FROZEN,
+    SILENT,
+    CUT_OFF,
+    UNREACHABLE,
+    HUNG,
+    UNHEALTHY,
+    LINK_BROKEN,
+    LEFT,
+    JOINED,
+    REQUESTED,
+    UNCLEAR;
 
-    private static final String KILLED = "Killed";
-    private static final String CRASHED = "Crashed";
-    private static final String SILENT = "Silent";
-    private static final String CUT_OFF = "CutOff";
-    private static final String UNREACHABLE = "Unreachable";
-    private static final String UNCLEAR = "Unclear";
-    private static final Pattern EXIT = Pattern.compile("rank \\d+ ended with exit code \\d+\\)");
-
-    private FailureKind() {}
-
-    /**
-     * Returns the word for the incident.
-     *
-     * @param symptoms what each observer saw of an unreachable member
-     * @param command the report of the command that failed first
-     */
-    static String of(Incident incident, Collection<LostContact.Symptom> symptoms, Optional<CommandReport> command) {
-        String cause = incident.cause();
-        String word = cause.split(" ", 2)[0];
-        String detail = cause.substring(cause.indexOf('(') + 1);
-        if (command.isPresent() && !word.equals(UNCLEAR)) {
-            return command.get().symptom() == CommandFailure.Symptom.KILLED ? KILLED : CRASHED;
-        }
-        if (incident.isByDeletion() || incident.isByJoin()) {
-            return incident.isByJoin() ? "Joined" : "Left";
-        }
-        return switch (word) {
-            case UNREACHABLE -> ofSymptoms(symptoms);
-            case "Isolated" -> CUT_OFF;
-            case "LinkDegraded" -> "LinkBroken";
-            case "ApplicationFailed" ->
-                detail.startsWith("lifeline closed") ? CRASHED : unlessDerived(detail, "Unhealthy");
-            case "Reported" ->
-                detail.startsWith("its pod is gone") || detail.startsWith("its node")
-                        ? "Left"
-                        : unlessDerived(detail, CRASHED);
-            case "Signal" -> ofSignal(detail);
-            default -> UNCLEAR;
+    /** Takes what each observer saw of an unreachable member. */
+    static FailureKind of(Cause cause, Collection<LostContact.Symptom> symptoms) {
+        return switch (cause.getTrigger()) {
+            case REQUESTED -> REQUESTED;
+            case HANG -> HUNG;
+            case COMMAND_FAILED, PROCESS_ENDED -> CRASHED;
+            case UNHEALTHY -> UNHEALTHY;
+            case JOINED -> JOINED;
+            case DEPARTS, OTHER_DEPARTS, POD_REMOVED -> LEFT;
+            case COMMAND_LOST_PEER, AGENT_LOST, MEMBERS_CHANGED -> UNCLEAR;
+            case NONE, UNRECOGNIZED ->
+                switch (cause.getVerdict()) {
+                    case UNREACHABLE -> ofSymptoms(symptoms);
+                    case ISOLATED -> CUT_OFF;
+                    case LINK_DEGRADED -> LINK_BROKEN;
+                    case LEFT -> LEFT;
+                    default -> UNCLEAR;
+                };
         };
     }
 
-    /** Returns the word for a member that has said that it was cut off, and so has not lost its host. */
-    static String afterIsolation(String how) {
-        return how.equals(SILENT) || how.equals(UNREACHABLE) ? CUT_OFF : how;
+    static boolean isDeletion(Cause cause) {
+        return cause.getVerdict() == VerdictKind.LEFT
+                || cause.getTrigger() == Cause.Trigger.DEPARTS
+                || cause.getTrigger() == Cause.Trigger.OTHER_DEPARTS;
     }
 
     /** A lossy link may let one observer's probe through, so the majority decides. A tie goes to the host's answer. */
-    private static String ofSymptoms(Collection<LostContact.Symptom> symptoms) {
+    private static FailureKind ofSymptoms(Collection<LostContact.Symptom> symptoms) {
         int refused = Collections.frequency(symptoms, LostContact.Symptom.REFUSED);
         int unresponsive = Collections.frequency(symptoms, LostContact.Symptom.UNRESPONSIVE);
         if (Collections.frequency(symptoms, LostContact.Symptom.SILENT) > refused + unresponsive) {
@@ -70,22 +60,17 @@ final class FailureKind {
         if (refused > 0) {
             return KILLED;
         }
-        return unresponsive > 0 ? "Frozen" : UNREACHABLE;
+        return unresponsive > 0 ? FROZEN : UNREACHABLE;
     }
 
-    /** A cause that was found from the errors of other commands has the verdict, but not its reason. */
-    private static String unlessDerived(String detail, String how) {
-        return detail.startsWith(EpochEvidence.DECLARED_FAILED) ? UNCLEAR : how;
+    /** A member that has said that it was cut off has not lost its host. */
+    FailureKind afterIsolation(Cause cause, EpochEvidence known) {
+        boolean isolated = !Collections.disjoint(known.isolated, cause.getSubjectsList());
+        return isolated && (this == SILENT || this == UNREACHABLE) ? CUT_OFF : this;
     }
 
-    private static String ofSignal(String detail) {
-        if (detail.startsWith("MemberHangs: ") || detail.startsWith("AllRanksWait: ")) {
-            return HUNG;
-        }
-        if (EXIT.matcher(detail).matches()) {
-            return CRASHED;
-        }
-        // A command that lost a peer or its agent is a victim, and a cause without a detail may have been cut short.
-        return detail.startsWith("rank ") || detail.startsWith("Signal") ? UNCLEAR : "Requested";
+    /** Returns the name in the status. */
+    String word() {
+        return Reason.camelCase(name());
     }
 }

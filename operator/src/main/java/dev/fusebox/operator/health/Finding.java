@@ -1,54 +1,45 @@
 package dev.fusebox.operator.health;
 
-import dev.fusebox.proto.v1.Blame;
+import dev.fusebox.proto.v1.Cause;
+import dev.fusebox.proto.v1.VerdictKind;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * What caused the failures of commands in one epoch.
  *
- * @param cause for display, in the form of an incident's cause
  * @param subjects UIDs of the pods that the cause is about
  * @param error the report that counts for {@code --give-up-after}
  * @param namesError whether that report is shown as the first error; a victim's is not
  * @param charged UIDs of the pods that are charged a restart
- * @param certainty how well the evidence fits
+ * @param settled whether the cause is a lost pod, or a command whose supervisor gives up if it repeats
  */
 record Finding(
-        String cause,
+        Kind kind,
         List<String> subjects,
+        Optional<PodLoss> loss,
         Optional<CommandReport> error,
         boolean namesError,
         List<String> charged,
-        Certainty certainty) {
-    private static final int MAX_CAUSE = 300;
-
-    enum Certainty {
-        /** The cause is known. It is a lost pod, or a command whose supervisor gives up if it repeats. */
-        SETTLED,
-        /** The cause is known, but its supervisor may not count it. */
-        UNSETTLED,
-        /** The evidence fits more than one cause. */
+        boolean settled) {
+    enum Kind {
+        COMMAND_FAILED,
+        CONNECTIONS_CLOSED,
+        POD_LOST,
         UNCLEAR
     }
 
-    Finding {
-        cause = cause.substring(0, Math.min(cause.length(), MAX_CAUSE));
-    }
-
-    /** Returns the incident with this cause, unless the burn names the same pod already. */
-    Incident explain(Incident burn) {
-        boolean agrees = certainty != Certainty.UNCLEAR && burn.subjects().equals(subjects) && namesError;
-        return agrees ? burn : burn.with(cause, subjects);
-    }
-
-    Blame blame(Incident burn) {
-        return Blame.newBuilder()
-                .setEpoch(burn.epoch())
-                .setCause(explain(burn).cause())
-                .addAllCharged(charged)
-                .setUnsettled(certainty != Certainty.SETTLED)
-                .setUnclear(certainty == Certainty.UNCLEAR)
-                .build();
+    /** Returns the finding in the form of a burn's cause. */
+    Cause cause() {
+        Cause.Builder cause = Cause.newBuilder().addAllSubjects(subjects);
+        if (loss.isPresent()) {
+            cause.setKind(Cause.Kind.VERDICT);
+            loss.map(PodLoss::verdict)
+                    .filter(v -> v != VerdictKind.UNRECOGNIZED)
+                    .ifPresent(cause::setVerdict);
+        } else if (kind != Kind.UNCLEAR) {
+            cause.setKind(Cause.Kind.SIGNAL);
+        }
+        return cause.build();
     }
 }

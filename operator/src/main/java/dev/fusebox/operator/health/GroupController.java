@@ -15,16 +15,19 @@ import java.util.Set;
 /**
  * The state machine of one group: forms epochs from live members, keeps the roster in line with the pods, and records
  * burns. It is level-triggered: each evaluation starts from the current pods and reports, so their order of arrival
- * does not matter. This class has the order of the steps; {@link CurrentEpoch} and {@link GroupTrackers} have the state
- * that the steps share. Not thread-safe; time is an argument.
+ * does not matter. This class has the order of the steps, and each package below has its own state. Not thread-safe;
+ * time is an argument.
  */
 public final class GroupController {
-    private final GroupTrackers trackers;
+    private final AgentStates agentStates;
+    private final CommandBarrier barrier;
+    private final IncidentTracker incidents;
+
     private final CurrentEpoch epoch;
     private final EpochTakeover takeover;
     private final RosterReviser roster;
     private final FailureRecorder failures;
-    private final TimelineRecorder timeline;
+    private final RecoveryRecorder recovery;
     private final EpochFormation formation;
     private final AgentNotifier notifier;
     private final GroupStateBuilder stateBuilder;
@@ -39,15 +42,22 @@ public final class GroupController {
      * @param agentStates the agents' reports
      */
     public GroupController(GroupSpec spec, RestoredStatus stored, AgentStates agentStates, long nowNanos) {
-        this.trackers = GroupTrackers.restored(spec.key(), stored, agentStates, nowNanos);
-        this.epoch = new CurrentEpoch(spec, stored.life(), trackers, nowNanos);
-        this.takeover = new EpochTakeover(epoch, trackers);
-        this.roster = new RosterReviser(epoch, trackers);
-        this.failures = new FailureRecorder(epoch, trackers);
-        this.timeline = new TimelineRecorder(epoch, trackers, nowNanos);
-        this.formation = new EpochFormation(epoch, trackers, nowNanos);
-        this.notifier = new AgentNotifier(epoch, trackers);
-        this.stateBuilder = new GroupStateBuilder(epoch, trackers, timeline);
+        OpenFailureCases cases = new OpenFailureCases(stored.cases());
+        this.agentStates = agentStates;
+        this.barrier = new CommandBarrier(spec.key(), stored.life().epoch(), agentStates, nowNanos);
+        this.epoch = new CurrentEpoch(spec, stored.life(), agentStates, cases, nowNanos);
+        TimeLostTracker timeLost = new TimeLostTracker(stored.timeLost(), stored.hasStep() ? epoch.number() : 0);
+        this.incidents = new IncidentTracker(epoch, agentStates, stored.incidents(), timeLost);
+        if (stored.incidents().stream().anyMatch(last -> last.epoch() == epoch.number() && last.replacingPods())) {
+            epoch.replacements().begin(nowNanos);
+        }
+        this.takeover = new EpochTakeover(epoch, agentStates, barrier, incidents::firstError);
+        this.roster = new RosterReviser(epoch, barrier);
+        this.failures = new FailureRecorder(epoch, cases, barrier.deadlines(), incidents);
+        this.recovery = new RecoveryRecorder(epoch, agentStates, cases, incidents);
+        this.formation = new EpochFormation(epoch, agentStates, barrier, nowNanos);
+        this.notifier = new AgentNotifier(epoch, agentStates, cases);
+        this.stateBuilder = new GroupStateBuilder(epoch, formation.waiting(), cases, incidents);
     }
 
     /**
@@ -59,7 +69,7 @@ public final class GroupController {
      * @return the messages to send, in order
      */
     public List<AgentPush> evaluate(Collection<PodFact> all, Set<String> nodesGone, long nowNanos, Instant wall) {
-        GroupPods pods = GroupPods.of(all, epoch.spec(), trackers.agentStates());
+        GroupPods pods = GroupPods.of(all, epoch.spec(), agentStates);
         Evaluation now = Evaluation.of(pods, nodesGone, nowNanos, wall);
         identifyEpoch(now);
         observeFailures(now);
@@ -73,8 +83,8 @@ public final class GroupController {
     /** Phase 1: finds out which epoch is current, and who its members are. */
     private void identifyEpoch(Evaluation now) {
         // Before any change of epoch or fuse, so that the wait for a write counts from that change.
-        trackers.persisted().update(epoch.life(), now.nowNanos());
-        trackers.incidents().observeRun(now.pods(), epoch.fuse());
+        epoch.persisted().update(epoch.life(), now.nowNanos());
+        incidents.observeRun(now.pods());
         takeover.update(now);
     }
 
@@ -88,9 +98,9 @@ public final class GroupController {
         }
         // After the burn, which creates the incident.
         failures.weighEvidence(now);
-        timeline.observeFailure(now);
+
         // Before the next epoch begins, which may happen in the evaluation in which the last command has ended.
-        timeline.observeRecovery(now, remediation);
+        recovery.observe(now, remediation);
     }
 
     /** Phase 3: changes the members, or moves on. Only this phase makes a fuse intact or begins an epoch. */
@@ -98,7 +108,12 @@ public final class GroupController {
         failures.updateReplacements(now, remediation.abandoned());
         roster.revise(now, lastMissing());
         // Last: pending replacements hold up the next epoch, and the barrier tracks the commands of the revised roster.
+        long before = epoch.number();
         formation.advance(now);
+        if (epoch.number() > before) {
+            notifier.epochBegins();
+            epoch.members().announce(incidents.firstError(before), incidents.blame());
+        }
     }
 
     /** Phase 4: tells the agents. These messages follow the facts, so a member knows why a pod leaves the roster. */
@@ -112,7 +127,7 @@ public final class GroupController {
     /** Phase 5: updates the cases and describes the group. The other phases see new cases at the next evaluation. */
     private GroupState describe(Evaluation now) {
         SuspicionAggregator suspicions = failures.updateCases(now);
-        timeline.observeRecovery(now, remediation);
+        recovery.observe(now, remediation);
         return stateBuilder.build(now, suspicions, remediation);
     }
 
@@ -138,18 +153,18 @@ public final class GroupController {
     }
 
     /** Records that this epoch and fuse are persisted on the API server. */
-    public void confirmed(GroupState.EpochState life) {
-        trackers.persisted().confirmed(life);
+    public void confirmed(EpochState life) {
+        epoch.persisted().confirmed(life);
     }
 
     /** Records when the API server last stored a new epoch or fuse of any group. */
     public void apiServerStored(long atNanos) {
-        trackers.persisted().apiServerStored(atNanos);
+        epoch.persisted().apiServerStored(atNanos);
     }
 
     /** Returns whether the current epoch and fuse are persisted on the API server. */
     public boolean isConfirmed() {
-        return trackers.persisted().matches(epoch.life());
+        return epoch.persisted().matches(epoch.life());
     }
 
     /** Returns the current epoch, 0 before the first. */
@@ -159,30 +174,30 @@ public final class GroupController {
 
     /** Records that a member's command has failed in the current epoch or an earlier one. */
     public void commandFailed(PodFact pod, CommandFailure failure, long nowNanos) {
-        trackers.incidents().commandFailed(pod, failure, nowNanos);
+        incidents.commandFailed(pod, failure, nowNanos);
     }
 
     /** Records a member's report about the application's progress in the current epoch. */
     public void progressReported(ProgressReport report, long nowNanos) {
-        trackers.timeLost().record(report, nowNanos);
-        timeline.progressReported(report, nowNanos);
+        incidents.progressReported(report, nowNanos);
     }
 
     /** Records a member's first step of an epoch. Returns whether the status changes. */
     public boolean firstStepReported(String uid, FirstStep first, long nowNanos) {
         return first.getGroupEpoch().getEpoch() == epoch.number()
                 && epoch.members().uids().contains(uid)
-                && timeline.firstStepReported(first, nowNanos);
+                && recovery.firstStepReported(first, nowNanos);
     }
 
-    /** Records that the pod is about to be deleted by force, because its fence time has passed on a dead node. */
-    public void fenced(String uid) {
-        trackers.barrier().fenced(uid);
+    /** Returns what is known of the ends of the group's commands. */
+    public CommandDeadlines deadlines() {
+        return barrier.deadlines();
     }
 
     /** Records that the agent has a new stream. */
     public void reattached(String uid) {
         notifier.reattached(uid);
+        formation.reattached(uid);
     }
 
     /** Returns the group's state as of the last evaluation. */

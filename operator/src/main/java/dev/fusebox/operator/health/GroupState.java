@@ -95,9 +95,6 @@ public record GroupState(
                         .toList();
     }
 
-    /** The epoch and its fuse. A change of either is written to the status at once. */
-    public record EpochState(long epoch, Fuse fuse) {}
-
     /** Returns whether the group is intact with no reported problem, but some agents are not present yet. */
     public boolean awaitsAgents() {
         return nothingAgainstIt() && !isComplete();

@@ -13,15 +13,18 @@ import java.util.function.LongPredicate;
 /** Describes a group at the end of an evaluation, for its status and the repair rules. Not thread-safe. */
 final class GroupStateBuilder {
     private final CurrentEpoch epoch;
-    private final GroupTrackers trackers;
-    private final TimelineRecorder timeline;
+    private final WaitReason waiting;
+    private final OpenFailureCases cases;
+    private final IncidentTracker incidents;
+
     private final UnreplacedPods unreplacedPods = new UnreplacedPods();
     private final UnschedulablePods unschedulablePods = new UnschedulablePods();
 
-    GroupStateBuilder(CurrentEpoch epoch, GroupTrackers trackers, TimelineRecorder timeline) {
+    GroupStateBuilder(CurrentEpoch epoch, WaitReason waiting, OpenFailureCases cases, IncidentTracker incidents) {
         this.epoch = epoch;
-        this.trackers = trackers;
-        this.timeline = timeline;
+        this.waiting = waiting;
+        this.cases = cases;
+        this.incidents = incidents;
     }
 
     /** Updates what the group waits for and the time lost, and returns the group's state. */
@@ -30,10 +33,9 @@ final class GroupStateBuilder {
         EpochReports reports = epoch.reports();
         Set<String> members = epoch.members().uids();
         List<MissingMember> missing = reports.missing(members, suspicions.missing());
-        WaitReason waiting = trackers.waiting();
         updateWait(now, missing);
         List<PodFact> selected = waiting.diagnosed(now.pods().selected(), epoch.fuse(), reports);
-        boolean interrupted = trackers.timeLost().isInterrupted();
+        boolean interrupted = incidents.timeLost().isInterrupted();
         List<PodFact> unreplaced = unreplacedPods.update(now.pods(), spec, epoch.fuse(), interrupted);
         Optional<RemediationView.Stall> unschedulable =
                 unschedulablePods.update(selected, spec.minMembers(), interrupted, now.nowNanos());
@@ -50,18 +52,13 @@ final class GroupStateBuilder {
                 missing,
                 suspicions.all(),
                 suspicions.blindLinks(),
-                trackers.incidents().all(trackers.replacements().isUnderWay()).stream()
-                        .map(timeline::describe)
-                        .toList(),
-                trackers.cases().open(),
+                incidents.describe(),
+                cases.open(),
                 survivorsToReplace(),
                 epoch.fuse() == Fuse.INTACT ? "" : waiting.what(),
                 remediation.under(
                         spec.remediation(),
-                        trackers.incidents()
-                                .givenUp(epoch.number())
-                                .or(() -> unschedulable)
-                                .or(waiting::stall)),
+                        incidents.givenUp().or(() -> unschedulable).or(waiting::stall)),
                 now.pods().failedToStart(spec),
                 unreplaced,
                 updateTimeLost(now, unreplaced),
@@ -69,7 +66,6 @@ final class GroupStateBuilder {
     }
 
     private void updateWait(Evaluation now, List<MissingMember> missing) {
-        WaitReason waiting = trackers.waiting();
         if (epoch.phase() == GroupPhase.FORMING) {
             EpochReports reports = epoch.reports();
             EpochMembers members = epoch.members();
@@ -88,24 +84,23 @@ final class GroupStateBuilder {
     }
 
     private TimeLost updateTimeLost(Evaluation now, List<PodFact> unreplaced) {
-        IncidentTracker incidents = trackers.incidents();
         // A controller that restarts the whole job creates no pod until the last one has gone.
         int size = epoch.size(now.pods().isIdle() ? unreplaced : now.pods().selected());
         LongPredicate noFailure =
                 burnt -> incidents.causedByCompletion(burnt, now.byUid()) || incidents.isWithdrawn(burnt);
-        return trackers.timeLost().update(epoch.life(), size, noFailure, now.wall());
+        return incidents.timeLost().update(epoch.life(), size, noFailure, now.wall());
     }
 
     private int countAttached(List<PodFact> pods) {
         return (int) pods.stream()
-                .filter(pod -> trackers.agentStates().isAttached(pod.uid()))
+                .filter(pod -> epoch.reports().agentStates().isAttached(pod.uid()))
                 .count();
     }
 
     /** Leaves out the members that have failed since their replacement became due. */
     private List<Case> survivorsToReplace() {
-        return trackers.replacements().due().stream()
-                .filter(due -> !trackers.cases().isOpen(due.uid()))
+        return epoch.replacements().due().stream()
+                .filter(due -> !cases.isOpen(due.uid()))
                 .toList();
     }
 }

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.health;
 
+import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.FirstError;
 import java.time.Instant;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.Optional;
  *
  * @param epoch the epoch that burnt
  * @param cause for display
- * @param subjects pod UIDs that the cause is about
+ * @param typedCause for decisions
  * @param notifiedMembers number of members that notified their application
  * @param detectionMilliseconds median time from a member's first suspicion to its notification
  * @param at wall-clock time at which the operator learnt of the burn
@@ -22,7 +23,7 @@ import java.util.Optional;
 public record Incident(
         long epoch,
         String cause,
-        List<String> subjects,
+        Cause typedCause,
         int notifiedMembers,
         Optional<Integer> detectionMilliseconds,
         Instant at,
@@ -30,115 +31,22 @@ public record Incident(
         Optional<FirstError> firstError,
         boolean withdrawn,
         Optional<IncidentDetails> details) {
-    /** How the causes end with which fusebox-run burns the fuse under --save-within. */
-    private static final String ALL_SAVE = "so all members save)";
 
-    private static final String JOINED = "(a member joined)";
-
-    /** Creates an incident without a first error. */
-    public Incident(
-            long epoch,
-            String cause,
-            List<String> subjects,
-            int notifiedMembers,
-            Optional<Integer> detectionMilliseconds,
-            Instant at,
-            boolean replacingPods) {
-        this(
-                epoch,
-                cause,
-                subjects,
-                notifiedMembers,
-                detectionMilliseconds,
-                at,
-                replacingPods,
-                Optional.empty(),
-                false,
-                Optional.empty());
+    /** Returns the UIDs of the pods that the cause is about. */
+    public List<String> subjects() {
+        return typedCause.getSubjectsList();
     }
 
     /** Returns whether the deletion or eviction of a pod caused the burn. */
     public boolean isByDeletion() {
-        return cause.startsWith("Left") || cause.endsWith(ALL_SAVE);
-    }
-
-    /** Returns whether the subject is a survivor, which burnt the fuse because it saw another pod end. */
-    boolean isByWitnessOfDeletion() {
-        return cause.endsWith("(another member's pod ends, " + ALL_SAVE);
-    }
-
-    boolean isByJoin() {
-        return cause.endsWith(JOINED);
+        return FailureKind.isDeletion(typedCause);
     }
 
     /** Returns the UIDs of the pods that failed; none after a planned change, or if the cause is unclear. */
     public List<String> blamedPods() {
-        return isByDeletion() || isByJoin() || cause.startsWith("Unclear") ? List.of() : subjects;
-    }
-
-    Incident with(int notified, Optional<Integer> detection) {
-        return new Incident(
-                epoch, cause, subjects, notified, detection, at, replacingPods, firstError, withdrawn, details);
-    }
-
-    Incident with(Optional<FirstError> first) {
-        return new Incident(
-                epoch,
-                cause,
-                subjects,
-                notifiedMembers,
-                detectionMilliseconds,
-                at,
-                replacingPods,
-                first,
-                withdrawn,
-                details);
-    }
-
-    Incident with(String otherCause, List<String> otherSubjects) {
-        return new Incident(
-                epoch,
-                otherCause,
-                otherSubjects,
-                notifiedMembers,
-                detectionMilliseconds,
-                at,
-                replacingPods,
-                firstError,
-                withdrawn,
-                details);
-    }
-
-    Incident with(IncidentDetails known) {
-        return new Incident(
-                epoch,
-                cause,
-                subjects,
-                notifiedMembers,
-                detectionMilliseconds,
-                at,
-                replacingPods,
-                firstError,
-                withdrawn,
-                Optional.of(known));
-    }
-
-    Incident replacing(boolean now) {
-        return new Incident(
-                epoch,
-                cause,
-                subjects,
-                notifiedMembers,
-                detectionMilliseconds,
-                at,
-                now,
-                firstError,
-                withdrawn,
-                details);
-    }
-
-    Incident withdraw() {
-        return new Incident(
-                epoch, cause, subjects, notifiedMembers, detectionMilliseconds, at, false, firstError, true, details);
+        boolean planned = isByDeletion()
+                || typedCause.getTrigger() == Cause.Trigger.JOINED
+                || typedCause.getTrigger() == Cause.Trigger.MEMBERS_CHANGED;
+        return planned || typedCause.getKind() == Cause.Kind.CAUSE_UNSPECIFIED ? List.of() : subjects();
     }
 }

@@ -2,6 +2,7 @@ package dev.fusebox.operator.health;
 
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.FuseState;
+import dev.fusebox.proto.v1.VerdictKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -84,8 +85,7 @@ record MemberEligibility(
     }
 
     private boolean isUnreachable(PodFact pod) {
-        return cases.stream()
-                .anyMatch(c -> c.uid().equals(pod.uid()) && c.verdict().equals(Suspicion.UNREACHABLE));
+        return cases.stream().anyMatch(c -> c.uid().equals(pod.uid()) && c.is(VerdictKind.UNREACHABLE));
     }
 
     /**

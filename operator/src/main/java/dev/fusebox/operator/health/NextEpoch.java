@@ -5,6 +5,7 @@ import static dev.fusebox.operator.health.PodUids.uids;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.Fate;
+import dev.fusebox.proto.v1.VerdictKind;
 import java.util.List;
 import java.util.Set;
 
@@ -49,7 +50,7 @@ record NextEpoch(
      */
     boolean isTooSoon() {
         boolean unreachable = eligibility.cases().stream()
-                .anyMatch(c -> c.epoch() == eligibility.epoch() && c.verdict().equals(Suspicion.UNREACHABLE));
+                .anyMatch(c -> c.epoch() == eligibility.epoch() && c.is(VerdictKind.UNREACHABLE));
         boolean skipped =
                 spec.fate() == Fate.NOTIFY && (unreachable || ready.stream().allMatch(barrier::isWaiting));
         return !skipped && eligibility.nowNanos() - eligibility.burntNanos() < REFORM_DELAY_NANOS;

@@ -18,8 +18,6 @@ import java.util.stream.Collectors;
  */
 final class OpenFailureCases {
 
-    static final int MAX_OPEN = 32;
-
     /** The limit on the observers of one member, and on the voters listed in a status. */
     static final int MAX_VOTERS = 16;
 
@@ -29,7 +27,7 @@ final class OpenFailureCases {
     private long epoch;
 
     OpenFailureCases(Collection<Case> stored) {
-        stored.stream().limit(MAX_OPEN).forEach(c -> open.put(c.uid(), c));
+        stored.stream().limit(Case.MAX_OPEN).forEach(c -> open.put(c.uid(), c));
     }
 
     List<Case> open() {
@@ -107,14 +105,14 @@ final class OpenFailureCases {
             boolean uncorroborated = existing.uncorroborated() && suspicion.uncorroborated();
             open.put(suspicion.uid(), existing.with(uncorroborated, voters));
         }
-        if (existing != null || open.size() >= MAX_OPEN) {
+        if (existing != null || open.size() >= Case.MAX_OPEN) {
             return Optional.empty();
         }
         Case opened = new Case(
                 suspicion.uid(),
                 pod.name(),
                 pod.node(),
-                suspicion.verdict(),
+                suspicion.word(),
                 suspicion.votes(),
                 suspicion.observers(),
                 suspicion.levelMilli(),

@@ -19,13 +19,13 @@ final class PersistedEpoch {
     /** Watches reconnect within this time after an outage. */
     static final long WATCH_NANOS = 35_000_000_000L;
 
-    private GroupState.EpochState life;
+    private EpochState life;
     private long upToDateNanos;
     private long awayNanos;
     private long otherStoredNanos;
     private boolean leftTooFewOut;
 
-    PersistedEpoch(GroupState.EpochState life, long nowNanos) {
+    PersistedEpoch(EpochState life, long nowNanos) {
         this.life = life;
         this.upToDateNanos = nowNanos;
         this.awayNanos = nowNanos - WATCH_NANOS;
@@ -43,14 +43,14 @@ final class PersistedEpoch {
     }
 
     /** Records a persisted epoch and fuse; an older epoch is ignored. */
-    void confirmed(GroupState.EpochState newer) {
+    void confirmed(EpochState newer) {
         if (newer.epoch() >= life.epoch()) {
             life = newer;
         }
     }
 
     /** Compares the current epoch and fuse with the persisted ones, to detect an outage. */
-    void update(GroupState.EpochState now, long nowNanos) {
+    void update(EpochState now, long nowNanos) {
         if (matches(now)) {
             upToDateNanos = nowNanos;
         } else if (nowNanos - upToDateNanos >= OUTAGE_NANOS) {
@@ -58,7 +58,7 @@ final class PersistedEpoch {
         }
     }
 
-    boolean matches(GroupState.EpochState now) {
+    boolean matches(EpochState now) {
         return life.equals(now);
     }
 
@@ -67,7 +67,7 @@ final class PersistedEpoch {
      *
      * @param tooFewOut whether it would leave out too few pods for another leader's epoch
      */
-    boolean mayBegin(GroupState.EpochState ended, long burntNanos, boolean tooFewOut, long nowNanos) {
+    boolean mayBegin(EpochState ended, long burntNanos, boolean tooFewOut, long nowNanos) {
         boolean burnIsQueued = includes(ended.epoch()) && otherStoredNanos - burntNanos > 0;
         return matches(ended) || burnIsQueued || (isOverdue(nowNanos) && tooFewOut);
     }

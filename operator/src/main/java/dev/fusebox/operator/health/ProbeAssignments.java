@@ -100,9 +100,7 @@ public final class ProbeAssignments {
                     .forEach(subject -> subjects.put(subject.getMember(), subject));
         }
         return CaseWatch.newBuilder()
-                .addAllSubjects(subjects.values().stream()
-                        .limit(OpenFailureCases.MAX_OPEN)
-                        .toList())
+                .addAllSubjects(subjects.values().stream().limit(Case.MAX_OPEN).toList())
                 .build();
     }
 

@@ -39,7 +39,7 @@ public final class ProgressTracker {
     }
 
     /** Returns the report about the epoch if its fuse is intact and the report is current; otherwise an empty report. */
-    public ProgressReport of(GroupState.EpochState life, long nowNanos) {
+    public ProgressReport of(EpochState life, long nowNanos) {
         boolean current = life.fuse() == Fuse.INTACT
                 && life.epoch() == latest.getGroupEpoch().getEpoch()
                 && nowNanos - heardNanos < EXPIRY_NANOS;

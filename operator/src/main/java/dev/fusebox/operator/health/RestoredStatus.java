@@ -11,9 +11,9 @@ import java.util.List;
  * @param hasStep whether the application had reported a step in that epoch
  */
 public record RestoredStatus(
-        GroupState.EpochState life, List<Incident> incidents, List<Case> cases, TimeLost timeLost, boolean hasStep) {
+        EpochState life, List<Incident> incidents, List<Case> cases, TimeLost timeLost, boolean hasStep) {
     /** Returns a status with that epoch and fuse, and no incidents or cases. */
-    public static RestoredStatus of(GroupState.EpochState life) {
+    public static RestoredStatus of(EpochState life) {
         return new RestoredStatus(life, List.of(), List.of(), TimeLost.NONE, false);
     }
 }

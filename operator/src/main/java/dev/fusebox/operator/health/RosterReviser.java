@@ -7,16 +7,8 @@ import dev.fusebox.operator.roster.PodFact;
 import java.util.List;
 import java.util.Set;
 
-/** Keeps the roster of an epoch that is under way in line with the pods. Not thread-safe. */
-final class RosterReviser {
-    private final CurrentEpoch epoch;
-    private final GroupTrackers trackers;
-
-    RosterReviser(CurrentEpoch epoch, GroupTrackers trackers) {
-        this.epoch = epoch;
-        this.trackers = trackers;
-    }
-
+/** Keeps the roster of an epoch that is under way in line with the pods. */
+record RosterReviser(CurrentEpoch epoch, CommandBarrier barrier) {
     /**
      * Gives up a forming epoch that loses a member of its first revision, if fewer than minMembers would remain, or if
      * that member may have started its command or has lost its supervisor. An epoch that has formed anywhere goes on.
@@ -31,7 +23,6 @@ final class RosterReviser {
         List<String> first = members.firstMembers();
         Set<String> gone = uids(first, leaving(now, missing)::contains);
         boolean tooFew = first.size() - gone.size() < epoch.spec().minMembers();
-        CommandBarrier barrier = trackers.barrier();
         if (tooFew || barrier.tracksAnyOf(gone) || barrier.expectsAnyOf(first, now.pods())) {
             epoch.giveUp();
         }
@@ -50,7 +41,7 @@ final class RosterReviser {
         MemberEligibility eligibility = epoch.eligibility(now.nowNanos());
         List<PodFact> joining = now.candidates().stream()
                 .filter(pod -> members.contains(pod.uid()) || eligibility.mayJoin(pod))
-                .map(trackers.takeover()::asMembersKnowIt)
+                .map(epoch.takeover()::asMembersKnowIt)
                 .toList();
         members.revise(joining, leaving(now, missing));
         if (members.isEmpty()) {

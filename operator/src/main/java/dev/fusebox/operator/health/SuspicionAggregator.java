@@ -1,6 +1,5 @@
 package dev.fusebox.operator.health;
 
-import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.proto.v1.Evidence;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.MemberReport;
@@ -130,7 +129,7 @@ final class SuspicionAggregator {
 
     private Suspicion summary(String subject, Map<String, MemberReport> counted) {
         Collection<MemberReport> reports = counted.values();
-        String verdict = verdict(subject, counted);
+        VerdictKind verdict = verdict(subject, counted);
         return new Suspicion(
                 subject,
                 verdict,
@@ -147,29 +146,16 @@ final class SuspicionAggregator {
      * Chooses the verdict to show. Only the subject's own agent knows the state of its application, so
      * ApplicationFailed takes precedence over other verdicts only if the subject reports it.
      */
-    private static String verdict(String subject, Map<String, MemberReport> counted) {
+    private static VerdictKind verdict(String subject, Map<String, MemberReport> counted) {
         boolean byItself = Optional.ofNullable(counted.get(subject))
                 .filter(r -> r.getState() == State.FAILED && r.getVerdict() == VerdictKind.APPLICATION_FAILED)
                 .isPresent();
-        List<String> names = counted.values().stream()
+        Comparator<VerdictKind> preferred =
+                Comparator.comparing(v -> byItself != (v == VerdictKind.APPLICATION_FAILED));
+        return counted.values().stream()
                 .filter(r -> r.getState() == State.FAILED)
-                .map(r -> name(r.getVerdict()))
-                .distinct()
-                .sorted()
-                .toList();
-        String application = name(VerdictKind.APPLICATION_FAILED);
-        return names.stream()
-                .filter(n -> byItself == n.equals(application))
-                .findFirst()
-                .or(() -> names.stream().findFirst())
-                .orElse(Suspicion.SUSPECTED);
-    }
-
-    static String name(VerdictKind verdict) {
-        return switch (verdict) {
-            case VERDICT_UNSPECIFIED, UNRECOGNIZED -> "Unknown";
-            case LEFT, APPLICATION_FAILED, REPORTED, LINK_DEGRADED, UNREACHABLE, ISOLATED ->
-                Reason.camelCase(verdict.name());
-        };
+                .map(r -> r.getVerdict() == VerdictKind.VERDICT_UNSPECIFIED ? VerdictKind.UNRECOGNIZED : r.getVerdict())
+                .min(preferred.thenComparing(VerdictKind::name))
+                .orElse(VerdictKind.VERDICT_UNSPECIFIED);
     }
 }

@@ -43,7 +43,7 @@ final class Takeover {
      * group, or of most agents. A new pod that joined earlier would be unknown to the members, and burn the fuse as
      * isolated.
      */
-    boolean tryEnd(String group, GroupState.EpochState life, Set<String> candidates, long nowNanos) {
+    boolean tryEnd(String group, EpochState life, Set<String> candidates, long nowNanos) {
         Set<String> absent = new HashSet<>(candidates);
         absent.removeIf(agentStates::isAttached);
         boolean underWay = life.fuse() == Fuse.FORMING || life.fuse() == Fuse.INTACT;

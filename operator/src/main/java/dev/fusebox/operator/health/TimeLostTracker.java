@@ -35,9 +35,9 @@ final class TimeLostTracker {
     /** The time of the last progress, if that report showed a pause. */
     private OptionalLong pausedNanos = OptionalLong.empty();
 
-    TimeLostTracker(RestoredStatus stored) {
-        lost = stored.timeLost();
-        stepEpoch = stored.hasStep() ? stored.life().epoch() : 0;
+    TimeLostTracker(TimeLost stored, long stepEpoch) {
+        this.lost = stored;
+        this.stepEpoch = stepEpoch;
     }
 
     /** Records a report about the current epoch. */
@@ -94,7 +94,7 @@ final class TimeLostTracker {
      * @param members the group's size; 0 if it has no pods
      * @param noFailure whether an epoch burnt only because members completed their work, or the job was stopped
      */
-    TimeLost update(GroupState.EpochState life, int members, LongPredicate noFailure, Instant wall) {
+    TimeLost update(EpochState life, int members, LongPredicate noFailure, Instant wall) {
         lost.ongoing().ifPresent(ongoing -> {
             if (noFailure.test(ongoing.epoch())) {
                 lost = lost.with(Optional.empty());
@@ -105,7 +105,7 @@ final class TimeLostTracker {
         return lost;
     }
 
-    private boolean hasResumed(TimeLost.Interruption ongoing, GroupState.EpochState life) {
+    private boolean hasResumed(TimeLost.Interruption ongoing, EpochState life) {
         return life.fuse() == Fuse.INTACT && (!ongoing.awaitsStep() || stepEpoch > ongoing.epoch());
     }
 }

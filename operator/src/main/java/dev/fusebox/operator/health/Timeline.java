@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -30,14 +29,15 @@ final class Timeline {
 
     private Optional<Long> originNanos = Optional.empty();
 
-    /** Begins the timeline of a burn of which the operator learns now. */
-    Timeline(long nowNanos) {
-        originNanos = Optional.of(nowNanos);
-        offsets.put(TimelineEvent.RECORDED.word(), 0L);
-    }
-
     Timeline(List<Point> stored) {
         stored.forEach(point -> offsets.put(point.event(), point.milliseconds()));
+    }
+
+    /** Begins the timeline of a burn of which the operator learns now. */
+    void begin(long nowNanos) {
+        originNanos = Optional.of(nowNanos);
+        set(TimelineEvent.RECORDED, nowNanos);
+        awaited.add(TimelineEvent.COMMANDS_ENDED);
     }
 
     /** Ties a stored timeline to this leader's clock by the time of one of its points. */
@@ -45,21 +45,16 @@ final class Timeline {
         originNanos = originNanos.or(() -> offsetMillis(event).map(millis -> atNanos - millis * 1_000_000L));
     }
 
-    boolean isAligned() {
-        return originNanos.isPresent();
-    }
-
     boolean has(TimelineEvent event) {
         return offsets.containsKey(event.word());
     }
 
-    /** Returns the event's time after the origin, which in a new timeline is {@link TimelineEvent#RECORDED}. */
-    Optional<Long> offsetMillis(TimelineEvent event) {
+    private Optional<Long> offsetMillis(TimelineEvent event) {
         return Optional.ofNullable(offsets.get(event.word()));
     }
 
     void set(TimelineEvent event, long atNanos) {
-        merge(event, atNanos, (known, given) -> given);
+        originNanos.ifPresent(origin -> offsets.put(event.word(), Math.floorDiv(atNanos - origin, 1_000_000L)));
     }
 
     /** Moves a known event back to the time of another one that cannot precede it. */
@@ -72,23 +67,13 @@ final class Timeline {
         offsets.remove(event.word());
     }
 
-    /** Adds the event, or chooses between its known time and this one. */
-    void merge(TimelineEvent event, long atNanos, BinaryOperator<Long> choice) {
-        originNanos.ifPresent(
-                origin -> offsets.merge(event.word(), Math.floorDiv(atNanos - origin, 1_000_000L), choice));
-    }
-
-    void await(TimelineEvent event) {
-        awaited.add(event);
-    }
-
     /** Adds the event when its condition turns from false to true. */
     void watch(TimelineEvent event, BooleanSupplier condition, long nowNanos) {
         if (has(event)) {
             return;
         }
         if (!condition.getAsBoolean()) {
-            await(event);
+            awaited.add(event);
         } else if (awaited.remove(event)) {
             set(event, nowNanos);
         }

@@ -15,7 +15,6 @@ import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.operator.rules.Situation;
 import dev.fusebox.proto.v1.AgentHello;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -365,14 +364,7 @@ public final class Hub {
         });
         heldNodes = (int)
                 facts.nodes().stream().filter(node -> !node.marker().isEmpty()).count();
-        if (job.isPresent() && job.get() instanceof Job.Repair repair) {
-            Situation plan = repair.situation();
-            if (plan.isForced()) {
-                groups.get(plan.spec().key())
-                        .orElseThrow()
-                        .controller()
-                        .fenced(plan.pod().uid());
-            }
+        if (job.isPresent() && job.get() instanceof Job.Repair) {
             // The status that allows the repair goes out first.
             evaluateDirty();
         }

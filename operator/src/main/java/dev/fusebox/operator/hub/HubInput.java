@@ -1,6 +1,6 @@
 package dev.fusebox.operator.hub;
 
-import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.EpochState;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.repair.Job;
 import dev.fusebox.operator.repair.Result;
@@ -34,7 +34,7 @@ public sealed interface HubInput {
     record GroupDeleted(String key, String uid) implements OfGroup {}
 
     /** This epoch and fuse are stored on the API server. */
-    record EpochStored(String key, String uid, GroupState.EpochState life) implements OfGroup {}
+    record EpochStored(String key, String uid, EpochState life) implements OfGroup {}
 
     /** A fact from the watches of pods, nodes and node Leases. */
     sealed interface OfCluster extends HubInput {}

@@ -112,7 +112,8 @@ final class ManagedGroup {
 
     /** Returns the input for the repair rules; empty before the first evaluation. */
     Optional<RepairPlanner.Group> forReview(ClusterFacts facts) {
-        return state().map(state -> new RepairPlanner.Group(spec(), state, () -> pods(facts), planner));
+        return state().map(state ->
+                new RepairPlanner.Group(spec(), state, () -> pods(facts), controller.deadlines(), planner));
     }
 
     GroupPlanner planner() {

@@ -3,8 +3,9 @@ package dev.fusebox.operator.hub;
 import dev.fusebox.operator.health.AgentPush;
 import dev.fusebox.operator.health.AgentStates;
 import dev.fusebox.operator.health.ClusterFacts;
+import dev.fusebox.operator.health.Dismissals;
+import dev.fusebox.operator.health.EpochState;
 import dev.fusebox.operator.health.Fuse;
-import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.Index;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.roster.GroupSpec;
@@ -81,9 +82,8 @@ final class ManagedGroups {
         List<AgentPush> dismissals = get(spec.key(), spec.uid()).isPresent() ? List.of() : remove(spec.key());
         ManagedGroup group = groups.computeIfAbsent(spec.key(), key -> {
             long floor = floors.getOrDefault(key, 0L);
-            RestoredStatus from = floor > stored.life().epoch()
-                    ? RestoredStatus.of(new GroupState.EpochState(floor, Fuse.NONE))
-                    : stored;
+            RestoredStatus from =
+                    floor > stored.life().epoch() ? RestoredStatus.of(new EpochState(floor, Fuse.NONE)) : stored;
             return new ManagedGroup(spec, from, facts.podsIn(spec.namespace()), agentStates, nowNanos);
         });
         if (!group.spec().equals(spec)) {
@@ -168,7 +168,7 @@ final class ManagedGroups {
             dirty.add(group);
         }
         String deletedGroup = deletedGroupByPod.remove(uid);
-        return deletedGroup == null ? List.of() : AgentPush.podGone(uid, deletedGroup);
+        return deletedGroup == null ? List.of() : Dismissals.podGone(uid, deletedGroup);
     }
 
     /** Marks the groups that are due on this tick. */

@@ -2,6 +2,7 @@ package dev.fusebox.operator.kubernetes;
 
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
+import dev.fusebox.operator.health.EpochState;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.hub.Hub;
 import dev.fusebox.operator.hub.HubInput;
@@ -155,7 +156,7 @@ public final class GroupSync {
     }
 
     /** Returns the stored epoch and fuse. */
-    public static GroupState.EpochState life(FailureGroup group) {
+    public static EpochState life(FailureGroup group) {
         return StatusReader.life(Optional.ofNullable(group.getStatus()));
     }
 

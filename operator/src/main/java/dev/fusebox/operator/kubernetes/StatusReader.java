@@ -6,13 +6,14 @@ import dev.fusebox.api.v1alpha1.IncidentStatus;
 import dev.fusebox.api.v1alpha1.SuspectStatus;
 import dev.fusebox.api.v1alpha1.TimeLostStatus;
 import dev.fusebox.operator.health.Case;
+import dev.fusebox.operator.health.EpochState;
 import dev.fusebox.operator.health.Fuse;
-import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.Incident;
 import dev.fusebox.operator.health.IncidentDetails;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.TimeLost;
 import dev.fusebox.operator.health.Vote;
+import dev.fusebox.proto.ReleasedPhrases;
 import dev.fusebox.proto.v1.CommandError;
 import dev.fusebox.proto.v1.FirstError;
 import java.time.Instant;
@@ -40,11 +41,11 @@ final class StatusReader {
     }
 
     /** Returns the epoch and fuse. */
-    static GroupState.EpochState life(Optional<FailureGroupStatus> status) {
+    static EpochState life(Optional<FailureGroupStatus> status) {
         Fuse fuse = status.map(s -> s.fuse)
                 .map(f -> SpecReader.named(Fuse.class, f))
                 .orElse(Fuse.NONE);
-        return new GroupState.EpochState(epoch(status), fuse);
+        return new EpochState(epoch(status), fuse);
     }
 
     private static long epoch(Optional<FailureGroupStatus> status) {
@@ -89,7 +90,7 @@ final class StatusReader {
                 .map(i -> new Incident(
                         i.epoch,
                         text(i.cause),
-                        i.podUIDs == null ? List.of() : i.podUIDs,
+                        ReleasedPhrases.ofStatus(text(i.cause), i.podUIDs == null ? List.of() : i.podUIDs),
                         number(i.notifiedMembers),
                         Optional.ofNullable(i.detectionMilliseconds),
                         instant(text(i.at)),

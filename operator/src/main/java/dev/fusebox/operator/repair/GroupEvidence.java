@@ -12,6 +12,7 @@ import dev.fusebox.operator.rules.Evidence;
 import dev.fusebox.operator.rules.Evidence.SelfReport;
 import dev.fusebox.operator.rules.EvidenceRule;
 import dev.fusebox.proto.v1.Fate;
+import dev.fusebox.proto.v1.VerdictKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -136,7 +137,7 @@ final class GroupEvidence {
             return SelfReport.BURNT;
         }
         boolean failed = stream.get().applicationFailed();
-        if (open.filter(c -> c.verdict().equals("ApplicationFailed")).isPresent()) {
+        if (open.filter(c -> c.is(VerdictKind.APPLICATION_FAILED)).isPresent()) {
             return failed ? SelfReport.FAILED : SelfReport.RECOVERED;
         }
         // Under the other fates, the survivors of a burn report a failure while they restart.

@@ -102,8 +102,8 @@ public final class GroupPlanner {
             }
         }
         failures.keySet().retainAll(found.suspects.stream().map(PodFact::uid).collect(Collectors.toSet()));
-        silent.update(spec, pods, suspects, history, cluster);
-        suspects.replaceAll((pod, evidence) -> evidence.with(silent.of(pod, spec, cluster)));
+        silent.update(group, pods, suspects, history, cluster);
+        suspects.replaceAll((pod, evidence) -> evidence.with(silent.of(pod, group, cluster)));
         Limits limits = limits(group, suspects, found, cluster);
         if (failures.isEmpty() && silent.isEmpty()) {
             largestSize = 0;

@@ -3,6 +3,7 @@ package dev.fusebox.operator.repair;
 import dev.fusebox.operator.health.AgentStates;
 import dev.fusebox.operator.health.Case;
 import dev.fusebox.operator.health.ClusterFacts;
+import dev.fusebox.operator.health.CommandDeadlines;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.HealthEvent;
 import dev.fusebox.operator.health.Moment;
@@ -40,7 +41,12 @@ public final class RepairPlanner {
     private OptionalLong running = OptionalLong.empty();
 
     /** One group at a review. {@code pods} includes the terminating ones. */
-    public record Group(GroupSpec spec, GroupState state, Supplier<List<PodFact>> pods, GroupPlanner planner) {
+    public record Group(
+            GroupSpec spec,
+            GroupState state,
+            Supplier<List<PodFact>> pods,
+            CommandDeadlines deadlines,
+            GroupPlanner planner) {
         boolean repairs() {
             return spec.remediation().mode() != Mode.OBSERVE;
         }

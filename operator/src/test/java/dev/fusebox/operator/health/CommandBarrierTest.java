@@ -182,7 +182,7 @@ class CommandBarrierTest extends SupervisedGroupFixture {
 
     @Test
     void newLeaderWaitsForATerminatingPodWhoseAgentItHasNeverHeard() {
-        cluster = new VirtualCluster(new GroupState.EpochState(1, Fuse.BURNT));
+        cluster = new VirtualCluster(new EpochState(1, Fuse.BURNT));
         attached(2);
         cluster.agentStates.forget(uid(2));
         delete(2, 30);

@@ -46,7 +46,7 @@ class ControllerRanksTest {
 
     @Test
     void newLeaderKeepsTheOrderOfTheEpoch() {
-        VirtualCluster cluster = jobSet(new VirtualCluster(new GroupState.EpochState(1, Fuse.INTACT)));
+        VirtualCluster cluster = jobSet(new VirtualCluster(new EpochState(1, Fuse.INTACT)));
         for (int number = 0; number < 3; number++) {
             cluster.attach(number, VirtualCluster.groupReport(1, 1, FuseState.INTACT));
         }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.proto.v1.FuseState;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -137,7 +138,14 @@ class FenceTimeTest extends SupervisedGroupFixture {
         delete(1, 600);
         assertThat(epochAfter(10_000)).isEqualTo(1);
 
-        cluster.controller.fenced(uid(1));
+        Optional<CommandDeadlines.Silence> neverTold =
+                Optional.of(new CommandDeadlines.Silence(cluster.nowNanos, Optional.empty()));
+        CommandDeadlines deadlines = cluster.controller.deadlines();
+        deadlines.onDeadNode(
+                Objects.requireNonNull(cluster.pods.get(uid(1))),
+                neverTold,
+                cluster.controller.spec().detection());
+        assertThat(deadlines.mayRunUntilNanos(uid(1))).isLessThan(cluster.nowNanos);
         cluster.pods.remove(uid(1));
         cluster.agentStates.forget(uid(1));
 
@@ -146,7 +154,7 @@ class FenceTimeTest extends SupervisedGroupFixture {
 
     @Test
     void newLeaderWaitsForTheFenceTimeBecauseItMayNotKnowADeletedPod() {
-        cluster = new VirtualCluster(new GroupState.EpochState(1, Fuse.BURNT));
+        cluster = new VirtualCluster(new EpochState(1, Fuse.BURNT));
         attached(3);
         supervisors(WAITING, 0, 1, 2);
 
@@ -156,7 +164,7 @@ class FenceTimeTest extends SupervisedGroupFixture {
 
     @Test
     void groupThatWasCreatedAgainWaitsForTheFenceTimeBecauseItMayNotKnowADeletedPod() {
-        cluster = new VirtualCluster(new GroupState.EpochState(1, Fuse.NONE));
+        cluster = new VirtualCluster(new EpochState(1, Fuse.NONE));
         attached(3);
         supervisors(WAITING, 0, 1, 2);
 
@@ -166,7 +174,7 @@ class FenceTimeTest extends SupervisedGroupFixture {
 
     @Test
     void newLeaderCountsTheFenceTimeFromGivingUpAFormingEpoch() {
-        cluster = new VirtualCluster(new GroupState.EpochState(1, Fuse.FORMING));
+        cluster = new VirtualCluster(new EpochState(1, Fuse.FORMING));
         cluster.run(10_000);
         attached(3);
         supervisors(WAITING, 0, 1, 2);
@@ -178,7 +186,7 @@ class FenceTimeTest extends SupervisedGroupFixture {
 
     @Test
     void restoredRosterKeepsTheLongestGrace() {
-        cluster = new VirtualCluster(new GroupState.EpochState(1, Fuse.INTACT));
+        cluster = new VirtualCluster(new EpochState(1, Fuse.INTACT));
         attached(3);
         agents(FuseState.INTACT, 0, 1, 2);
         supervisors(RUNNING, 0, 1, 2);
@@ -189,7 +197,7 @@ class FenceTimeTest extends SupervisedGroupFixture {
 
     @Test
     void newLeaderCountsTheFenceTimeOfAnUnknownPodFromTheEndOfItsTakeover() {
-        cluster = new VirtualCluster(new GroupState.EpochState(1, Fuse.INTACT));
+        cluster = new VirtualCluster(new EpochState(1, Fuse.INTACT));
         cluster.run(10_000);
         attached(3);
         agents(FuseState.INTACT, 0, 1, 2);
@@ -200,5 +208,25 @@ class FenceTimeTest extends SupervisedGroupFixture {
 
         assertThat(epochAfter(6_800)).isEqualTo(1);
         assertThat(epochAfter(300)).isEqualTo(2);
+    }
+
+    @Test
+    void phaseThatThePodCollectorSetsProvesNoEndOfARunningContainer() {
+        training(2);
+        losePod1();
+        change(1, pod -> pod.finished(true));
+
+        assertThat(epochAfter(6_500)).isEqualTo(1);
+        assertThat(epochAfter(100)).isEqualTo(2);
+    }
+
+    @Test
+    void fenceTimeIncludesTheSilenceThatAnAgentOfRelease030Hides() {
+        releasedAgents = true;
+        training(2);
+        losePod1();
+
+        assertThat(epochAfter(7_000)).isEqualTo(1);
+        assertThat(epochAfter(100)).isEqualTo(2);
     }
 }

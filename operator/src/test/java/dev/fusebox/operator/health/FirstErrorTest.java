@@ -127,7 +127,7 @@ class FirstErrorTest {
         FailingEpoch.signals(0, "an exit").accept(new FailingEpoch(cluster));
         List.of(0, 1_000, 0).forEach(cluster::run);
         List.of(0, 1, 2).forEach(member -> cluster.report(member, epoch + 1, FuseState.INTACT));
-        assertThat(cluster.run(0).life()).isEqualTo(new GroupState.EpochState(epoch + 1, Fuse.INTACT));
+        assertThat(cluster.run(0).life()).isEqualTo(new EpochState(epoch + 1, Fuse.INTACT));
         return cluster.state().incidents().getFirst().firstError();
     }
 }

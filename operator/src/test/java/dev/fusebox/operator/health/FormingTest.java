@@ -39,7 +39,7 @@ class FormingTest {
         VirtualCluster cluster = cluster(pods, minMembers).attachAll();
         cluster.run(100);
         cluster.run(100);
-        assertThat(cluster.state().life()).isEqualTo(new GroupState.EpochState(1, Fuse.FORMING));
+        assertThat(cluster.state().life()).isEqualTo(new EpochState(1, Fuse.FORMING));
         return cluster;
     }
 
@@ -63,7 +63,7 @@ class FormingTest {
             }
         }
 
-        assertThat(cluster.run(100).life()).isEqualTo(new GroupState.EpochState(1, Fuse.INTACT));
+        assertThat(cluster.run(100).life()).isEqualTo(new EpochState(1, Fuse.INTACT));
         assertThat(cluster.state().roster()).hasSize(6);
         assertThat(cluster.state().incidents()).isEmpty();
         assertThat(cluster.pushes).noneMatch(push -> push.message().hasFact());
@@ -232,7 +232,7 @@ class FormingTest {
         cluster.pod(2, true, true);
         cluster.run(100);
 
-        assertThat(cluster.run(100).life()).isEqualTo(new GroupState.EpochState(1, Fuse.NONE));
+        assertThat(cluster.run(100).life()).isEqualTo(new EpochState(1, Fuse.NONE));
         assertThat(cluster.pushes).extracting(AgentPush::uid).containsOnly(uid(2));
 
         cluster.pod(3, true, false);
@@ -252,7 +252,7 @@ class FormingTest {
         report(cluster, FuseState.INTACT, 0, 1);
         cluster.pods.remove(uid(2));
 
-        assertThat(cluster.run(100).life()).isEqualTo(new GroupState.EpochState(1, Fuse.INTACT));
+        assertThat(cluster.run(100).life()).isEqualTo(new EpochState(1, Fuse.INTACT));
     }
 
     /** A member of the first revision is gone for good, and a revision without it would have too few founders. */

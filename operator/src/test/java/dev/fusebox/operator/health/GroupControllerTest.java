@@ -21,7 +21,7 @@ class GroupControllerTest {
         VirtualCluster cluster = new VirtualCluster().pods(3);
         assertThat(cluster.run(100).fuse()).isEqualTo(Fuse.NONE);
         cluster.attachAll();
-        assertThat(cluster.run(100).life()).isEqualTo(new GroupState.EpochState(1, Fuse.FORMING));
+        assertThat(cluster.run(100).life()).isEqualTo(new EpochState(1, Fuse.FORMING));
         cluster.run(100);
         Roster roster = cluster.rosters(0).get(0);
         assertThat(roster.getMembersList()).extracting(RosterMember::getId).containsExactly(uid(0), uid(1), uid(2));
@@ -133,16 +133,16 @@ class GroupControllerTest {
         VirtualCluster cluster = VirtualCluster.intact(4);
         cluster.apiServer = false;
         cluster.report(0, 1, FuseState.BURNT);
-        assertThat(cluster.run(10).life()).isEqualTo(new GroupState.EpochState(1, Fuse.BURNT));
+        assertThat(cluster.run(10).life()).isEqualTo(new EpochState(1, Fuse.BURNT));
         assertThat(cluster.state().incidents()).hasSize(1);
         assertThat(cluster.state().incidents().get(0).cause()).isEqualTo("Unreachable cart-1");
         cluster.report(2, 1, FuseState.BURNT);
         cluster.run(10);
-        assertThat(cluster.run(20_000).life()).isEqualTo(new GroupState.EpochState(1, Fuse.BURNT));
+        assertThat(cluster.run(20_000).life()).isEqualTo(new EpochState(1, Fuse.BURNT));
         assertThat(cluster.state().incidents().get(0).notifiedMembers()).isEqualTo(2);
         cluster.apiServer = true;
         cluster.run(10);
-        assertThat(cluster.run(10).life()).isEqualTo(new GroupState.EpochState(2, Fuse.FORMING));
+        assertThat(cluster.run(10).life()).isEqualTo(new EpochState(2, Fuse.FORMING));
     }
 
     /** Another leader could begin with two, and not with one. */
@@ -153,13 +153,13 @@ class GroupControllerTest {
         cluster.report(0, 1, FuseState.BURNT);
         cluster.report(2, 1, FuseState.BURNT);
         cluster.run(10);
-        assertThat(cluster.run(20_000).life()).isEqualTo(new GroupState.EpochState(1, Fuse.BURNT));
+        assertThat(cluster.run(20_000).life()).isEqualTo(new EpochState(1, Fuse.BURNT));
         cluster.report(3, 1, FuseState.BURNT);
         cluster.run(10);
         cluster.run(2_000);
         cluster.run(10);
 
-        assertThat(cluster.state().life()).isEqualTo(new GroupState.EpochState(2, Fuse.FORMING));
+        assertThat(cluster.state().life()).isEqualTo(new EpochState(2, Fuse.FORMING));
         assertThat(cluster.rosters(0).getLast().getMembersList())
                 .extracting(RosterMember::getId)
                 .containsExactly(uid(0), uid(2), uid(3));
@@ -173,15 +173,15 @@ class GroupControllerTest {
             cluster.report(i, 1, FuseState.BURNT);
         }
         cluster.run(10);
-        assertThat(cluster.run(900).life()).isEqualTo(new GroupState.EpochState(1, Fuse.BURNT));
-        assertThat(cluster.run(100).life()).isEqualTo(new GroupState.EpochState(2, Fuse.FORMING));
+        assertThat(cluster.run(900).life()).isEqualTo(new EpochState(1, Fuse.BURNT));
+        assertThat(cluster.run(100).life()).isEqualTo(new EpochState(2, Fuse.FORMING));
         for (int i = 0; i < 3; i++) {
             assertThat(cluster.rosters(i)).last().satisfies(roster -> assertThat(
                             roster.getGroupEpoch().getEpoch())
                     .isEqualTo(2));
             cluster.report(i, 2, FuseState.INTACT);
         }
-        assertThat(cluster.run(10).life()).isEqualTo(new GroupState.EpochState(2, Fuse.INTACT));
+        assertThat(cluster.run(10).life()).isEqualTo(new EpochState(2, Fuse.INTACT));
 
         // What it tells when it is back is older than this epoch.
         cluster.run(20_000);
@@ -207,7 +207,7 @@ class GroupControllerTest {
         cluster.run(10);
         assertThat(cluster.run(1_500).fuse()).isEqualTo(Fuse.BURNT);
         cluster.run(1_000);
-        assertThat(cluster.state().life()).isEqualTo(new GroupState.EpochState(2, Fuse.FORMING));
+        assertThat(cluster.state().life()).isEqualTo(new EpochState(2, Fuse.FORMING));
         assertThat(cluster.state().roster()).containsExactly(uid(0), uid(2));
         cluster.run(5_000);
         assertThat(cluster.state().roster()).containsExactly(uid(0), uid(2));
@@ -322,27 +322,27 @@ class GroupControllerTest {
         cluster.run(10);
         cluster.pods(2).attachAll();
         cluster.run(10);
-        assertThat(cluster.run(2_100).life()).isEqualTo(new GroupState.EpochState(2, Fuse.FORMING));
+        assertThat(cluster.run(2_100).life()).isEqualTo(new EpochState(2, Fuse.FORMING));
         assertThat(cluster.state().incidents()).isEmpty();
     }
 
     @Test
     void burnDuringAnOperatorOutageIsRecordedWhenTheAgentsReconnect() {
-        VirtualCluster cluster = new VirtualCluster(new GroupState.EpochState(7, Fuse.INTACT)).pods(3);
+        VirtualCluster cluster = new VirtualCluster(new EpochState(7, Fuse.INTACT)).pods(3);
         for (int i = 0; i < 3; i++) {
             cluster.attach(i, groupReport(7, 4, FuseState.BURNT));
         }
         cluster.run(10);
-        assertThat(cluster.state().life()).isEqualTo(new GroupState.EpochState(7, Fuse.BURNT));
+        assertThat(cluster.state().life()).isEqualTo(new EpochState(7, Fuse.BURNT));
         assertThat(cluster.state().incidents()).hasSize(1);
         cluster.run(2_100);
-        assertThat(cluster.run(10).life()).isEqualTo(new GroupState.EpochState(8, Fuse.FORMING));
+        assertThat(cluster.run(10).life()).isEqualTo(new EpochState(8, Fuse.FORMING));
     }
 
     /** Two epochs began while nothing could be written, and the leader of that time is gone. */
     @Test
     void newLeaderRecordsABurnThatThePreviousLeaderCouldNotWrite() {
-        VirtualCluster cluster = new VirtualCluster(new GroupState.EpochState(1, Fuse.INTACT)).pods(3);
+        VirtualCluster cluster = new VirtualCluster(new EpochState(1, Fuse.INTACT)).pods(3);
         for (int i = 0; i < 3; i++) {
             cluster.attach(
                     i,
@@ -352,7 +352,7 @@ class GroupControllerTest {
         }
         cluster.run(100);
 
-        assertThat(cluster.state().life()).isEqualTo(new GroupState.EpochState(3, Fuse.INTACT));
+        assertThat(cluster.state().life()).isEqualTo(new EpochState(3, Fuse.INTACT));
         assertThat(cluster.state().incidents()).singleElement().satisfies(incident -> {
             assertThat(incident.epoch()).isEqualTo(2);
             assertThat(incident.cause()).isEqualTo("Unreachable cart-1");
@@ -362,14 +362,14 @@ class GroupControllerTest {
 
     @Test
     void restartedOperatorKeepsAnIntactEpochWhileItsAgentsReconnect() {
-        VirtualCluster cluster = new VirtualCluster(new GroupState.EpochState(7, Fuse.INTACT)).pods(3);
+        VirtualCluster cluster = new VirtualCluster(new EpochState(7, Fuse.INTACT)).pods(3);
         cluster.attach(0, groupReport(7, 4, FuseState.INTACT));
         cluster.run(1_000);
         assertThat(cluster.pushes).isEmpty();
         cluster.attach(1, groupReport(7, 4, FuseState.INTACT));
         cluster.attach(2, groupReport(7, 4, FuseState.INTACT));
         cluster.run(1_000);
-        assertThat(cluster.state().life()).isEqualTo(new GroupState.EpochState(7, Fuse.INTACT));
+        assertThat(cluster.state().life()).isEqualTo(new EpochState(7, Fuse.INTACT));
         cluster.pod(3, true, false);
         cluster.attach(3);
         cluster.run(10);
@@ -400,7 +400,7 @@ class GroupControllerTest {
 
     @Test
     void restartedOperatorIgnoresBurnReportsOfOlderEpochs() {
-        VirtualCluster cluster = new VirtualCluster(new GroupState.EpochState(2, Fuse.INTACT)).pods(3);
+        VirtualCluster cluster = new VirtualCluster(new EpochState(2, Fuse.INTACT)).pods(3);
         for (int i = 0; i < 3; i++) {
             cluster.attach(
                     i,
@@ -409,7 +409,7 @@ class GroupControllerTest {
         }
         cluster.run(100);
         cluster.run(10_000);
-        assertThat(cluster.state().life()).isEqualTo(new GroupState.EpochState(2, Fuse.INTACT));
+        assertThat(cluster.state().life()).isEqualTo(new EpochState(2, Fuse.INTACT));
         assertThat(cluster.state().roster()).hasSize(3);
         assertThat(cluster.state().incidents()).isEmpty();
     }
@@ -461,7 +461,7 @@ class GroupControllerTest {
     /** A node was lost together with the leader; the surviving members report which member failed. */
     @Test
     void newLeaderFormsTheNextEpochWithoutWaitingForFailedMembers() {
-        VirtualCluster cluster = new VirtualCluster(new GroupState.EpochState(7, Fuse.INTACT)).pods(4);
+        VirtualCluster cluster = new VirtualCluster(new EpochState(7, Fuse.INTACT)).pods(4);
         for (int i = 0; i < 3; i++) {
             cluster.attach(i, VirtualCluster.groupReport(7, 1, FuseState.BURNT));
             cluster.accuse(i, 3, 7);
@@ -470,22 +470,22 @@ class GroupControllerTest {
         cluster.run(1_100);
         cluster.run(2_100);
 
-        assertThat(cluster.state().life()).isEqualTo(new GroupState.EpochState(8, Fuse.FORMING));
+        assertThat(cluster.state().life()).isEqualTo(new EpochState(8, Fuse.FORMING));
         assertThat(cluster.state().roster()).containsExactly(uid(0), uid(1), uid(2));
     }
 
     @Test
     void newLeaderDelaysTheNextEpochForAnAgentThatMayStillAttach() {
-        VirtualCluster cluster = new VirtualCluster(new GroupState.EpochState(7, Fuse.INTACT)).pods(4);
+        VirtualCluster cluster = new VirtualCluster(new EpochState(7, Fuse.INTACT)).pods(4);
         for (int i = 0; i < 3; i++) {
             cluster.attach(i, VirtualCluster.groupReport(7, 1, FuseState.BURNT));
         }
         cluster.run(100);
         cluster.run(10_000);
-        assertThat(cluster.state().life()).isEqualTo(new GroupState.EpochState(7, Fuse.BURNT));
+        assertThat(cluster.state().life()).isEqualTo(new EpochState(7, Fuse.BURNT));
 
         cluster.run(5_000);
         cluster.run(2_100);
-        assertThat(cluster.state().life()).isEqualTo(new GroupState.EpochState(8, Fuse.FORMING));
+        assertThat(cluster.state().life()).isEqualTo(new EpochState(8, Fuse.FORMING));
     }
 }

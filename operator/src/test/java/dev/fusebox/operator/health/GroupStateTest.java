@@ -3,6 +3,7 @@ package dev.fusebox.operator.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.proto.v1.ProgressReport;
+import dev.fusebox.proto.v1.VerdictKind;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +12,8 @@ import org.junit.jupiter.api.Test;
 class GroupStateTest {
     private static final Case CASE =
             new Case("a", "cart-a", "n1", "Unreachable", 2, 4, 9_000, 1, 0, Instant.EPOCH, false, List.of());
-    private static final Suspicion SUSPICION = new Suspicion("a", Suspicion.SUSPECTED, 1, 4, 9_000, false, List.of());
+    private static final Suspicion SUSPICION =
+            new Suspicion("a", VerdictKind.VERDICT_UNSPECIFIED, 1, 4, 9_000, false, List.of());
 
     @Test
     void intactGroupWithAllMembersPresentIsAtRest() {

@@ -21,7 +21,7 @@ class LostAgentTest extends SupervisedGroupFixture {
     private void assertEpochGoesOnFor(long milliseconds) {
         epochAfter(milliseconds, 0, 2);
         GroupState state = cluster.state();
-        assertThat(state.life()).isEqualTo(new GroupState.EpochState(1, Fuse.INTACT));
+        assertThat(state.life()).isEqualTo(new EpochState(1, Fuse.INTACT));
         assertThat(state.roster()).hasSize(3);
         assertThat(state.cases()).isEmpty();
         assertThat(state.incidents()).isEmpty();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.proto.v1.Evidence;
+import dev.fusebox.proto.v1.VerdictKind;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -16,8 +17,9 @@ import org.junit.jupiter.api.Test;
 
 class OpenFailureCasesTest {
     private static final List<Suspicion> NOTHING = List.of();
-    private static final Suspicion DOUBT = new Suspicion("a", Suspicion.SUSPECTED, 1, 4, 8_100, false, List.of());
-    private static final Suspicion VERDICT = new Suspicion("a", "Unreachable", 3, 4, 9_000, false, List.of());
+    private static final Suspicion DOUBT =
+            new Suspicion("a", VerdictKind.VERDICT_UNSPECIFIED, 1, 4, 8_100, false, List.of());
+    private static final Suspicion VERDICT = new Suspicion("a", VerdictKind.UNREACHABLE, 3, 4, 9_000, false, List.of());
 
     private final OpenFailureCases cases = new OpenFailureCases(List.of());
     private final Map<String, PodFact> pods = new HashMap<>(Map.of("a", pod(false)));
@@ -44,7 +46,7 @@ class OpenFailureCasesTest {
     @Test
     void verdictOpensOneFailureCaseWithTheVotesAtThatMoment() {
         assertThat(in(1, List.of(VERDICT))).hasSize(1).first().isInstanceOf(HealthEvent.Failed.class);
-        assertThat(in(1, List.of(new Suspicion("a", "Unreachable", 4, 4, 20_000, false, List.of()))))
+        assertThat(in(1, List.of(new Suspicion("a", VerdictKind.UNREACHABLE, 4, 4, 20_000, false, List.of()))))
                 .isEmpty();
         assertThat(cases.open()).singleElement().satisfies(c -> {
             assertThat(c.votes()).isEqualTo(3);
@@ -112,7 +114,7 @@ class OpenFailureCasesTest {
         List<Evidence> votes = Stream.of(observers)
                 .map(o -> Evidence.newBuilder().setObserver(o).setVote(vote).build())
                 .toList();
-        return new Suspicion("a", "Unreachable", 3, 4, 9_000, false, votes);
+        return new Suspicion("a", VerdictKind.UNREACHABLE, 3, 4, 9_000, false, votes);
     }
 
     private void observer(String uid, String node) {
@@ -134,7 +136,7 @@ class OpenFailureCasesTest {
     @Test
     void voteOfAnObserverThatIsItselfSuspectedDoesNotCount() {
         observer("b", "n2");
-        in(1, List.of(voted("b"), new Suspicion("b", Suspicion.SUSPECTED, 1, 4, 8_100, false, List.of())));
+        in(1, List.of(voted("b"), new Suspicion("b", VerdictKind.VERDICT_UNSPECIFIED, 1, 4, 8_100, false, List.of())));
         assertThat(cases.open().get(0).voters()).singleElement().satisfies(v -> assertThat(v.counts())
                 .isFalse());
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ProgressTrackerTest {
     private static final long SECOND = 1_000_000_000L;
-    private static final GroupState.EpochState INTACT = new GroupState.EpochState(2, Fuse.INTACT);
+    private static final EpochState INTACT = new EpochState(2, Fuse.INTACT);
 
     private final ProgressTracker tracker = new ProgressTracker();
 
@@ -28,8 +28,8 @@ class ProgressTrackerTest {
         assertThat(tracker.of(INTACT, 24 * SECOND)).isEqualTo(hang);
         assertThat(List.of(
                         tracker.of(INTACT, 25 * SECOND),
-                        tracker.of(new GroupState.EpochState(2, Fuse.BURNT), 0),
-                        tracker.of(new GroupState.EpochState(3, Fuse.INTACT), 0)))
+                        tracker.of(new EpochState(2, Fuse.BURNT), 0),
+                        tracker.of(new EpochState(3, Fuse.INTACT), 0)))
                 .containsOnly(ProgressReport.getDefaultInstance());
     }
 

@@ -160,13 +160,13 @@ class ReformTest {
     @Test
     void burntFuseIsClearedWhenAllPodsAreGoneUnlessReformIsManual() {
         VirtualCluster cluster = burntAndGone(TestingSpec::new);
-        assertThat(cluster.state().life()).isEqualTo(new GroupState.EpochState(1, Fuse.NONE));
+        assertThat(cluster.state().life()).isEqualTo(new EpochState(1, Fuse.NONE));
         assertThat(cluster.state().incidents()).hasSize(1);
         cluster.pods(3).attachAll().run(1_000);
-        assertThat(cluster.run(100).life()).isEqualTo(new GroupState.EpochState(2, Fuse.FORMING));
+        assertThat(cluster.run(100).life()).isEqualTo(new EpochState(2, Fuse.FORMING));
 
         VirtualCluster manual = burntAndGone(() -> new TestingSpec().manual("seen"));
-        assertThat(manual.state().life()).isEqualTo(new GroupState.EpochState(1, Fuse.BURNT));
+        assertThat(manual.state().life()).isEqualTo(new EpochState(1, Fuse.BURNT));
     }
 
     private static VirtualCluster burntAndGone(Supplier<TestingSpec> spec) {
@@ -214,7 +214,7 @@ class ReformTest {
         }
         cluster.run(10);
         cluster.apiServer = false;
-        assertThat(cluster.run(1_000).life()).isEqualTo(new GroupState.EpochState(2, Fuse.FORMING));
+        assertThat(cluster.run(1_000).life()).isEqualTo(new EpochState(2, Fuse.FORMING));
         cluster.pushes.clear();
 
         cluster.run(190);

@@ -26,6 +26,7 @@ abstract class SupervisedGroupFixture {
     static final CommandFact NOT_STARTED = new CommandFact(true, false, false, Optional.empty());
     static final int FIVE_MINUTES = 300_000;
 
+    boolean releasedAgents;
     VirtualCluster cluster = new VirtualCluster();
 
     void attached(int minMembers) {
@@ -53,7 +54,7 @@ abstract class SupervisedGroupFixture {
         cluster.run(100);
         agents(FuseState.INTACT, 0, 1, 2);
         supervisors(RUNNING, 0, 1, 2);
-        assertThat(cluster.run(100).life()).isEqualTo(new GroupState.EpochState(1, Fuse.INTACT));
+        assertThat(cluster.run(100).life()).isEqualTo(new EpochState(1, Fuse.INTACT));
         cluster.run(60_000);
     }
 
@@ -87,7 +88,8 @@ abstract class SupervisedGroupFixture {
                 .setGroup(group)
                 .setState(state)
                 .setGraceMilliseconds(5_000)
-                .setFenceMilliseconds(7_000);
+                .setFenceMilliseconds(7_000)
+                .setWholeSilence(!releasedAgents);
         cluster.agentStates.onContact(uid(number), cluster.nowNanos);
         cluster.agentStates.supervisors(uid(number), reports.build());
     }

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TakeoverTest {
     @Test
     void newLeaderDoesNotRequireTlsOfAnExistingMemberUntilItAttaches() {
-        VirtualCluster cluster = new VirtualCluster(new GroupState.EpochState(7, Fuse.INTACT)).pods(3);
+        VirtualCluster cluster = new VirtualCluster(new EpochState(7, Fuse.INTACT)).pods(3);
         cluster.pods.replaceAll((uid, pod) ->
                 TestingPod.like(pod).certifiable(true).running(true).fact());
         cluster.attach(0, groupReport(7, 4, FuseState.INTACT));
@@ -54,7 +54,7 @@ class TakeoverTest {
                 .setPhiThresholdMilli(12_345)
                 .build();
         GroupReport plain = VirtualCluster.groupReport(1, 1, FuseState.INTACT);
-        VirtualCluster cluster = new VirtualCluster(new GroupState.EpochState(1, Fuse.INTACT)).pods(3);
+        VirtualCluster cluster = new VirtualCluster(new EpochState(1, Fuse.INTACT)).pods(3);
         for (int i = 0; i < 3; i++) {
             cluster.attach(
                     i, i < reporters ? plain.toBuilder().setDetection(earlier).build() : plain);
@@ -90,7 +90,7 @@ class TakeoverTest {
         }
         waitForAgents(cluster);
 
-        assertThat(cluster.run(100).life()).isEqualTo(new GroupState.EpochState(8, Fuse.FORMING));
+        assertThat(cluster.run(100).life()).isEqualTo(new EpochState(8, Fuse.FORMING));
         assertThat(cluster.rosters(2)).singleElement().satisfies(roster -> {
             assertThat(roster.getGroupEpoch().getEpoch()).isEqualTo(8);
             assertThat(joinedRevisions(roster)).containsExactly(1L, 1L, 1L);
@@ -104,19 +104,19 @@ class TakeoverTest {
             cluster.attach(i, groupReport(7, 1, FuseState.FORMING));
         }
 
-        assertThat(cluster.run(100).life()).isEqualTo(new GroupState.EpochState(7, Fuse.FORMING));
+        assertThat(cluster.run(100).life()).isEqualTo(new EpochState(7, Fuse.FORMING));
         assertThat(joinedRevisions(cluster.rosters(0).getLast())).containsExactly(1L, 1L, 1L);
     }
 
     @Test
     void epochStoredAsFormingGoesOnIfAnAgentThatIsMinutesLateReportsItIntact() {
         VirtualCluster cluster = runningPods(Fuse.FORMING);
-        assertThat(cluster.run(300_000).life()).isEqualTo(new GroupState.EpochState(7, Fuse.FORMING));
+        assertThat(cluster.run(300_000).life()).isEqualTo(new EpochState(7, Fuse.FORMING));
 
         cluster.attach(0, groupReport(7, 1, FuseState.INTACT));
         waitForAgents(cluster);
 
-        assertThat(cluster.state().life()).isEqualTo(new GroupState.EpochState(7, Fuse.INTACT));
+        assertThat(cluster.state().life()).isEqualTo(new EpochState(7, Fuse.INTACT));
         assertThat(cluster.state().roster()).hasSize(3);
     }
 
@@ -125,7 +125,7 @@ class TakeoverTest {
         VirtualCluster cluster = runningPods(Fuse.INTACT).attachAll();
         waitForAgents(cluster);
 
-        assertThat(cluster.run(100).life()).isEqualTo(new GroupState.EpochState(8, Fuse.FORMING));
+        assertThat(cluster.run(100).life()).isEqualTo(new EpochState(8, Fuse.FORMING));
         assertThat(joinedRevisions(cluster.rosters(0).getFirst())).containsExactly(1L, 1L, 1L);
     }
 
@@ -139,7 +139,7 @@ class TakeoverTest {
         waitForAgents(cluster);
 
         assertThat(cluster.rosters(0)).hasSize(rosters);
-        assertThat(cluster.state().life()).isEqualTo(new GroupState.EpochState(7, Fuse.INTACT));
+        assertThat(cluster.state().life()).isEqualTo(new EpochState(7, Fuse.INTACT));
     }
 
     /** The new leader's own revision is 6 when the agent arrives. */
@@ -184,7 +184,7 @@ class TakeoverTest {
     }
 
     private static VirtualCluster runningPods(Fuse stored) {
-        VirtualCluster cluster = new VirtualCluster(new GroupState.EpochState(7, stored)).pods(3);
+        VirtualCluster cluster = new VirtualCluster(new EpochState(7, stored)).pods(3);
         cluster.pods.replaceAll((uid, pod) -> TestingPod.like(pod).running(true).fact());
         return cluster;
     }
@@ -202,7 +202,7 @@ class TakeoverTest {
 
     @Test
     void newLeaderDoesNotWaitForAMemberThatWasLostWithTheOldLeader() {
-        VirtualCluster cluster = new VirtualCluster(new GroupState.EpochState(7, Fuse.INTACT)).pods(4);
+        VirtualCluster cluster = new VirtualCluster(new EpochState(7, Fuse.INTACT)).pods(4);
         for (int survivor : new int[] {0, 2, 3}) {
             assertThat(cluster.run(1_000).epoch())
                     .as("before %d attaches", survivor)

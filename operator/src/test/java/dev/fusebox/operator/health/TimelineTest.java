@@ -233,7 +233,7 @@ class TimelineTest extends SupervisedGroupFixture {
         // A new leader lets the fence time pass first.
         assertThat(cluster.run(10_000).epoch()).as(cluster.state().waitingFor()).isEqualTo(2);
         List.of(0, 1, 2).forEach(number -> cluster.report(number, 2, FuseState.INTACT));
-        assertThat(cluster.run(50).life()).isEqualTo(new GroupState.EpochState(2, Fuse.INTACT));
+        assertThat(cluster.run(50).life()).isEqualTo(new EpochState(2, Fuse.INTACT));
     }
 
     private static GroupReport.Builder burnt() {

@@ -40,10 +40,10 @@ final class VirtualCluster {
     long nowNanos = 1_000_000_000L;
 
     VirtualCluster() {
-        this(new GroupState.EpochState(0, Fuse.NONE));
+        this(new EpochState(0, Fuse.NONE));
     }
 
-    VirtualCluster(GroupState.EpochState stored) {
+    VirtualCluster(EpochState stored) {
         controller = new GroupController(SPEC, RestoredStatus.of(stored), agentStates, nowNanos);
     }
 

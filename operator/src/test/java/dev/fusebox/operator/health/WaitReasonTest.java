@@ -129,7 +129,7 @@ class WaitReasonTest {
 
     @Test
     void newLeaderDoesNotClaimThatAnAgentNeverConnectedToAnEarlierOne() {
-        VirtualCluster cluster = needingAll(new VirtualCluster(new GroupState.EpochState(4, Fuse.BURNT)).pods(3));
+        VirtualCluster cluster = needingAll(new VirtualCluster(new EpochState(4, Fuse.BURNT)).pods(3));
 
         assertThat(cluster.run(GRACE_MILLISECONDS).waitingFor())
                 .contains("has never connected to the operator's current leader on TCP 7443");

@@ -13,6 +13,7 @@ import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.operator.roster.TestingSpec;
+import dev.fusebox.proto.ReleasedPhrases;
 import dev.fusebox.proto.v1.ProgressReport;
 import java.time.Instant;
 import java.util.List;
@@ -192,7 +193,7 @@ class FailureHistoryTest {
         incidents = List.of(new Incident(
                 epoch,
                 cause,
-                List.of(subjects),
+                ReleasedPhrases.ofStatus(cause, List.of(subjects)),
                 1,
                 Optional.empty(),
                 now().wall(),

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.AgentStates;
 import dev.fusebox.operator.health.ClusterFacts;
+import dev.fusebox.operator.health.EpochState;
 import dev.fusebox.operator.health.Fuse;
-import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.RemediationView;
 import dev.fusebox.operator.health.RemediationView.Stall;
 import dev.fusebox.operator.health.RestoredStatus;
@@ -45,7 +45,7 @@ class LargeGroupsTest {
         for (int number = 0; number < pods; number++) {
             pod(number);
         }
-        groups.put(SPEC, RestoredStatus.of(new GroupState.EpochState(0, Fuse.NONE)), 0);
+        groups.put(SPEC, RestoredStatus.of(new EpochState(0, Fuse.NONE)), 0);
         return groups.drainDirty().getFirst();
     }
 
@@ -96,7 +96,7 @@ class LargeGroupsTest {
     private void addGroupsInTrouble(int count) {
         for (int number = 0; number < count; number++) {
             GroupSpec spec = new TestingSpec().named("cart-" + number).spec();
-            groups.put(spec, RestoredStatus.of(new GroupState.EpochState(1, Fuse.BURNT)), 0);
+            groups.put(spec, RestoredStatus.of(new EpochState(1, Fuse.BURNT)), 0);
         }
         groups.drainDirty().forEach(group -> group.judged(RemediationView.EMPTY));
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.operator.health.AgentStates;
 import dev.fusebox.operator.health.Case;
 import dev.fusebox.operator.health.ClusterFacts;
+import dev.fusebox.operator.health.EpochState;
 import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.RestoredStatus;
@@ -31,8 +32,7 @@ class ManagedGroupTest {
     private ManagedGroup group(Case... open) {
         return new ManagedGroup(
                 CART,
-                new RestoredStatus(
-                        new GroupState.EpochState(1, Fuse.INTACT), List.of(), List.of(open), TimeLost.NONE, false),
+                new RestoredStatus(new EpochState(1, Fuse.INTACT), List.of(), List.of(open), TimeLost.NONE, false),
                 facts.podsIn(CART.namespace()),
                 new AgentStates(),
                 0);
@@ -97,8 +97,7 @@ class ManagedGroupTest {
         there(pod("a"));
         TimeLost.Interruption ongoing = new TimeLost.Interruption(Instant.EPOCH, 1, 4, true);
         TimeLost lost = new TimeLost(0, 0, 0, 0, Optional.of(ongoing));
-        RestoredStatus stored =
-                new RestoredStatus(new GroupState.EpochState(2, Fuse.INTACT), List.of(), List.of(), lost, false);
+        RestoredStatus stored = new RestoredStatus(new EpochState(2, Fuse.INTACT), List.of(), List.of(), lost, false);
         ManagedGroup group = new ManagedGroup(CART, stored, facts.podsIn(CART.namespace()), new AgentStates(), 0);
         ProgressReport step = ProgressReport.newBuilder()
                 .setGroupEpoch(GroupEpoch.newBuilder().setEpoch(2))

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.operator.health.AgentPush;
 import dev.fusebox.operator.health.AgentStates;
 import dev.fusebox.operator.health.ClusterFacts;
+import dev.fusebox.operator.health.EpochState;
 import dev.fusebox.operator.health.Fuse;
-import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.TestingSpec;
@@ -21,7 +21,7 @@ class ManagedGroupsTest {
     void attachingAgentIsDismissedOnlyFromAGroupKnownToBeDeleted() {
         ManagedGroups groups = new ManagedGroups(new AgentStates(), new ClusterFacts());
         GroupSpec spec = new TestingSpec().spec();
-        RestoredStatus stored = RestoredStatus.of(new GroupState.EpochState(1, Fuse.INTACT));
+        RestoredStatus stored = RestoredStatus.of(new EpochState(1, Fuse.INTACT));
         AgentHello hello = AgentHello.newBuilder()
                 .setMember("a")
                 .addGroups(GroupReport.newBuilder()

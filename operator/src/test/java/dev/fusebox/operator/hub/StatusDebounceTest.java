@@ -7,6 +7,7 @@ import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.Incident;
 import dev.fusebox.operator.health.RemediationView;
+import dev.fusebox.operator.health.StoredIncidents;
 import dev.fusebox.operator.health.TimeLost;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
@@ -78,7 +79,7 @@ class StatusDebounceTest {
 
     /** Returns an intact group in which a member has just been replaced. */
     private static GroupState replaced(int present, int reporting, int notified, RemediationView remediation) {
-        Incident burn = new Incident(1, "Unreachable", List.of(), notified, Optional.empty(), Instant.EPOCH, false);
+        Incident burn = StoredIncidents.of(1, "Unreachable", List.of(), notified, Optional.empty(), Instant.EPOCH);
         return state(2, Fuse.INTACT, present, reporting, List.of(), List.of(burn), List.of(), remediation);
     }
 

@@ -7,9 +7,9 @@ import dev.fusebox.api.v1alpha1.IncidentStatus;
 import dev.fusebox.api.v1alpha1.SuspectStatus;
 import dev.fusebox.api.v1alpha1.TimeLostStatus;
 import dev.fusebox.operator.health.AgentStates;
+import dev.fusebox.operator.health.EpochState;
 import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupController;
-import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.TimeLost;
 import dev.fusebox.operator.health.Vote;
@@ -37,7 +37,7 @@ class StatusReaderTest {
     @Test
     void groupWithoutAStatusIsRestoredAtEpochZeroWithoutAFuse() {
         assertThat(StatusReader.stored(Optional.empty(), NOW))
-                .isEqualTo(RestoredStatus.of(new GroupState.EpochState(0, Fuse.NONE)));
+                .isEqualTo(RestoredStatus.of(new EpochState(0, Fuse.NONE)));
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.Incident;
 import dev.fusebox.operator.health.RemediationView;
+import dev.fusebox.operator.health.StoredIncidents;
 import dev.fusebox.operator.health.TimeLost;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
@@ -32,7 +33,7 @@ final class Groups {
     static final PodFact B = pod("b", true);
     static final Case CASE = of("a");
     static final Incident INCIDENT =
-            new Incident(1, "Unreachable pod-a", List.of("a"), 1, Optional.of(430), EARLY, false);
+            StoredIncidents.of(1, "Unreachable pod-a", List.of("a"), 1, Optional.of(430), EARLY);
 
     private Groups() {}
 
@@ -77,7 +78,7 @@ final class Groups {
         GroupState state = state(epoch, Fuse.BURNT, List.of(A, B), List.of(), RemediationView.EMPTY);
         return with(
                 2,
-                List.of(new Incident(epoch, "Unreachable pod-a", List.of("a"), 2, Optional.of(430), EARLY, false)),
+                List.of(StoredIncidents.of(epoch, "Unreachable pod-a", List.of("a"), 2, Optional.of(430), EARLY)),
                 state);
     }
 
