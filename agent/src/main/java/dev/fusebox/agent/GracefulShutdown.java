@@ -16,13 +16,8 @@ import java.util.function.LongSupplier;
  */
 record GracefulShutdown(
         DelayScheduler scheduler, LongSupplier clock, ProtocolLoop loop, ApplicationHealth application, Runnable done) {
-    /** How long a leave may stay unacknowledged. A peer that lacks it takes the closed port for a failure. A silent stream is dropped after this time anyway. */
+    /** How long a leave or failure may stay unacknowledged. A silent stream is dropped after this time anyway. */
     static final long MAX_LEAVE_NANOS = Nanos.ofMillis(2_000);
-
-    private static final long MAX_FAILURE_NANOS = Nanos.ofMillis(1_000);
-
-    /** Longer than the member's grace period for a termination without a leave. */
-    private static final long UNEXPLAINED_NANOS = Nanos.ofMillis(400);
 
     private static final long POLL_NANOS = Nanos.ofMillis(20);
 
@@ -35,9 +30,8 @@ record GracefulShutdown(
 
     private void checkDone(long startNanos) {
         long passedNanos = clock.getAsLong() - startNanos;
-        boolean explained = application.leaving() || loop.views().isEmpty() || passedNanos >= UNEXPLAINED_NANOS;
-        long maxNanos = application.leaving() ? MAX_LEAVE_NANOS : MAX_FAILURE_NANOS;
-        if ((explained && loop.settled()) || passedNanos >= maxNanos) {
+        boolean explained = loop.hasLeftOrFailed() || loop.views().isEmpty();
+        if ((explained && loop.settled()) || passedNanos >= MAX_LEAVE_NANOS) {
             done.run();
         } else {
             scheduler.after(POLL_NANOS, () -> checkDone(startNanos));

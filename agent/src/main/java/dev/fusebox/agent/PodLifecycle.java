@@ -22,7 +22,6 @@ import dev.fusebox.core.member.EpochStatus;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.roster.MemberId;
-import dev.fusebox.core.roster.Roster;
 import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.BarrierStatus;
 import dev.fusebox.proto.v1.Blame;
@@ -101,7 +100,7 @@ public final class PodLifecycle
     /** Reports an application that is about to be restarted, or is down, as failed, so that no new epoch starts with it. */
     public ApplicationState applicationState() {
         boolean downAfterBurn =
-                application.isExitHeldBack() && epochs().stream().anyMatch(epoch -> epoch.fuse() == FuseState.BURNT);
+                application.isExitPending() && epochs().stream().anyMatch(epoch -> epoch.fuse() == FuseState.BURNT);
         if (restarts.pending() || hasFailed() || downAfterBurn) {
             return ApplicationState.APPLICATION_FAILED_STATE;
         }
@@ -282,13 +281,8 @@ public final class PodLifecycle
     }
 
     @Override
-    public List<Roster> rosters() {
-        return loop.rosters();
-    }
-
-    @Override
-    public boolean dependsOnExecHook() {
-        return localPrestop && !isAttached();
+    public boolean hasExecHook() {
+        return localPrestop;
     }
 
     @Override

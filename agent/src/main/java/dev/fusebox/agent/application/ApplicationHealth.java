@@ -7,8 +7,6 @@ import dev.fusebox.core.hang.RankSample;
 import dev.fusebox.core.hang.Sample;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Notice;
-import dev.fusebox.core.roster.Roster;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
 
@@ -18,14 +16,11 @@ import java.util.function.LongFunction;
  * failed check until it succeeds. A leave lasts until the next life; the preStop hook is final. On the loop's thread.
  */
 public final class ApplicationHealth implements NoticeListener {
-    /** The reason of a failure that is the end of a process, and no failed check. */
-    public static final String LIFELINE_CLOSED = "lifeline closed";
-
     private static final Input TERMINATES = new Input.Leaving("the pod terminates");
 
     private final Environment environment;
     private final Lifelines lifelines = new Lifelines();
-    private final PlannedExits exits;
+    private final PendingExit exit;
     private final ProcessSteps steps = new ProcessSteps();
 
     private final EpochSteps epochSteps = new EpochSteps();
@@ -56,10 +51,8 @@ public final class ApplicationHealth implements NoticeListener {
         /** Returns whether a reported failure is final: a leave can no longer explain it. */
         boolean hasFailed();
 
-        List<Roster> rosters();
-
-        /** Returns whether the first sign of a termination would be a preStop hook that has to start a program. */
-        boolean dependsOnExecHook();
+        /** Returns whether the pod's preStop hook has to start a program. */
+        boolean hasExecHook();
 
         /** Returns whether the kubelet is known to restart a crashed application, and so to run no hook after a crash. */
         boolean hookProvesPlan();
@@ -79,7 +72,7 @@ public final class ApplicationHealth implements NoticeListener {
 
     public ApplicationHealth(Environment environment) {
         this.environment = environment;
-        this.exits = new PlannedExits(environment, () -> fail(LIFELINE_CLOSED), this::reportIfWell);
+        this.exit = new PendingExit(environment);
     }
 
     /** Returns whether the application has ever opened a lifeline. */
@@ -89,7 +82,7 @@ public final class ApplicationHealth implements NoticeListener {
 
     /** Returns whether the application has left, or its pod terminates. */
     public boolean leaving() {
-        return left || terminating || exits.hasNetworkPrestop();
+        return left || terminating || exit.hasNetworkPrestop();
     }
 
     /** Returns whether the pod's local preStop hook has run, even after a failure. */
@@ -106,8 +99,8 @@ public final class ApplicationHealth implements NoticeListener {
     }
 
     /** Returns whether a lifeline has closed, and it is not known yet whether that was planned. */
-    public boolean isExitHeldBack() {
-        return exits.isHeldBack();
+    public boolean isExitPending() {
+        return exit.isPending();
     }
 
     /** Returns the number of progress reports. */
@@ -161,7 +154,7 @@ public final class ApplicationHealth implements NoticeListener {
     private Lifelines.Lifeline open(Caller holder) {
         if (lifelines.isEmpty()) {
             // A terminating pod gets no new container, so the request was not the kubelet's.
-            exits.forgetNetworkPrestop();
+            exit.forgetNetworkPrestop();
         }
         everHeld = true;
         Lifelines.Lifeline lifeline = lifelines.add(holder);
@@ -216,7 +209,7 @@ public final class ApplicationHealth implements NoticeListener {
     public void checkFailed(String reason) {
         if (!terminating) {
             checkFailed = true;
-            fail(reason);
+            environment.accept(new Input.ApplicationFailing(reason));
         }
     }
 
@@ -231,7 +224,7 @@ public final class ApplicationHealth implements NoticeListener {
      * termination is a consequence, and no leave.
      */
     public void terminationBegins() {
-        beginTermination(!exits.hookMayFollowCrash());
+        beginTermination(!exit.hookMayFollowCrash());
     }
 
     /** Handles the operator's answer about a closed lifeline. A deletion counts like the preStop hook. */
@@ -239,7 +232,7 @@ public final class ApplicationHealth implements NoticeListener {
         if (planned) {
             beginTermination(true);
         } else {
-            exits.onUnplanned(number);
+            exit.onPodStays(number);
         }
     }
 
@@ -254,7 +247,7 @@ public final class ApplicationHealth implements NoticeListener {
             environment.accept(TERMINATES);
         }
         lifelines.forgetFailures();
-        exits.retractFailure();
+        exit.onPlanned();
         if (checkFailed) {
             checksRecovered();
         }
@@ -262,21 +255,21 @@ public final class ApplicationHealth implements NoticeListener {
 
     /** Handles {@code /prestop} on the health port, which any pod may have sent. */
     public void onNetworkPrestop() {
-        if (!environment.hasFailed() && !exits.hookMayFollowCrash()) {
-            exits.onNetworkPrestop();
+        if (!environment.hasFailed() && !exit.hookMayFollowCrash()) {
+            exit.onNetworkPrestop();
         }
     }
 
     /** Handles the agent's termination signal: the member leaves if a preStop request has announced it. */
     public void terminated() {
-        if (terminating || exits.hasNetworkPrestop()) {
+        if (terminating || exit.hasNetworkPrestop()) {
             environment.accept(TERMINATES);
         }
     }
 
     @Override
     public void onNotice(Notice notice, long nowNanos) {
-        exits.onNotice(notice);
+
         epochSteps.onNotice(notice);
     }
 
@@ -289,7 +282,7 @@ public final class ApplicationHealth implements NoticeListener {
             }
         } else if (!planned) {
             lifelines.addFailure(lifeline);
-            exits.closed();
+            exit.onClosed();
         } else if (awaited) {
             leaveIfAllEndsArePlanned();
         }
@@ -300,7 +293,7 @@ public final class ApplicationHealth implements NoticeListener {
             return;
         }
         if (lifelines.forgetPlannedEnds()) {
-            exits.retractFailure();
+            exit.onPlanned();
         }
         if (lifelines.allEndsArePlanned()) {
             latestLeave.ifPresent(leave -> {
@@ -324,17 +317,13 @@ public final class ApplicationHealth implements NoticeListener {
             left = false;
             environment.accept(new Input.ApplicationReturned());
         }
-        exits.opened(lifelines.firstFailure().map(caller::speaksFor).orElse(true));
+        exit.onNewLife(lifelines.firstFailure().map(caller::speaksFor).orElse(true));
         lifelines.forgetFailures();
         reportIfWell();
     }
 
-    private void fail(String reason) {
-        environment.accept(new Input.ApplicationFailing(reason));
-    }
-
     private void reportIfWell() {
-        if (!checkFailed && !exits.failed()) {
+        if (!checkFailed && !exit.hasFailed()) {
             environment.accept(new Input.ApplicationHealthy());
         }
     }

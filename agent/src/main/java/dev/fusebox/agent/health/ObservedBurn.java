@@ -1,9 +1,9 @@
 package dev.fusebox.agent.health;
 
-import dev.fusebox.agent.application.ApplicationHealth;
 import dev.fusebox.agent.application.EpochSteps;
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.BurnCause;
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.member.Contact;
 import dev.fusebox.core.member.Notice;
 import java.util.Optional;
@@ -19,9 +19,7 @@ record ObservedBurn(Notice.FuseBurnt notice, long atNanos, Optional<EpochSteps.S
     String how() {
         BurnCause cause = notice.cause();
         if (cause.kind() == BurnCause.Kind.SIGNAL) {
-            boolean hung =
-                    cause.detail().startsWith("MemberHangs: ") || cause.detail().startsWith("AllRanksWait: ");
-            return hung ? "Hung" : "Requested";
+            return cause.trigger() == Trigger.HANG ? "Hung" : "Requested";
         }
         return cause.verdict().map(this::byVerdict).orElse("Unclear");
     }
@@ -29,8 +27,7 @@ record ObservedBurn(Notice.FuseBurnt notice, long atNanos, Optional<EpochSteps.S
     private String byVerdict(VerdictKind verdict) {
         return switch (verdict) {
             case UNREACHABLE -> notice.contact().map(ObservedBurn::byContact).orElse("Unreachable");
-            case APPLICATION_FAILED ->
-                notice.cause().detail().equals(ApplicationHealth.LIFELINE_CLOSED) ? "Crashed" : "Unhealthy";
+            case APPLICATION_FAILED -> notice.cause().trigger() == Trigger.PROCESS_ENDED ? "Crashed" : "Unhealthy";
             case ISOLATED -> "CutOff";
             case LINK_DEGRADED -> "LinkBroken";
             case LEFT -> "Left";

@@ -1,11 +1,13 @@
 package dev.fusebox.agent.local;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.google.common.base.CaseFormat;
 import dev.fusebox.agent.http.Json;
 import dev.fusebox.agent.wire.PeerAddress;
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.hang.Hang;
 import dev.fusebox.core.hang.Progress;
 import dev.fusebox.core.member.GroupView;
@@ -113,6 +115,12 @@ public final class GroupJson {
         json.writeStringField("kind", apiName(cause.kind()));
         if (cause.verdict().isPresent()) {
             json.writeStringField("verdict", apiName(cause.verdict().get()));
+        }
+        if (cause.trigger() != Trigger.NONE) {
+            json.writeStringField(
+                    "trigger",
+                    CaseFormat.UPPER_UNDERSCORE.to(
+                            CaseFormat.UPPER_CAMEL, cause.trigger().name()));
         }
         writeMembers(json, "subjects", cause.subjects(), names);
         json.writeFieldName("origin");

@@ -1,5 +1,7 @@
 package dev.fusebox.agent.local;
 
+import com.google.common.base.CaseFormat;
+import com.google.common.base.Enums;
 import dev.fusebox.agent.application.ApplicationHealth;
 import dev.fusebox.agent.application.Caller;
 import dev.fusebox.agent.count.AgentCounters;
@@ -13,11 +15,13 @@ import dev.fusebox.agent.supervisor.Supervision;
 import dev.fusebox.agent.wire.HangCodec;
 import dev.fusebox.agent.wire.PrintableText;
 import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
+import dev.fusebox.proto.ReleasedPhrases;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -271,6 +275,12 @@ public final class LocalApi implements RequestHandler, NoticeListener {
         });
     }
 
+    private static Trigger trigger(Request request, String reason) {
+        String name = Json.plainFields(request.body()).orElse(Map.of()).getOrDefault("trigger", "");
+        return Enums.getIfPresent(Trigger.class, CaseFormat.UPPER_CAMEL.to(CaseFormat.UPPER_UNDERSCORE, name))
+                .or(() -> Trigger.valueOf(ReleasedPhrases.ofSignal(reason).name()));
+    }
+
     private void signal(GroupView before, Request request, HttpResponder responder) {
         Optional<String> reason = reason(request, responder);
         if (reason.isEmpty()) {
@@ -283,7 +293,8 @@ public final class LocalApi implements RequestHandler, NoticeListener {
             return;
         }
         if (before.fuse() == FuseState.INTACT) {
-            inputs.accept(new Input.Signalled(before.groupEpoch().group(), reason.get()));
+            Trigger trigger = caller(request).supervisor() ? trigger(request, reason.get()) : Trigger.REQUESTED;
+            inputs.accept(new Input.Signalled(before.groupEpoch().group(), trigger, reason.get()));
         }
         GroupView after = views.get().stream()
                 .filter(view -> view.groupEpoch().equals(before.groupEpoch()))

@@ -139,6 +139,11 @@ public final class ProtocolLoop {
         return member.hasFailed();
     }
 
+    /** Returns whether the member has left or failed. On the loop's thread. */
+    public boolean hasLeftOrFailed() {
+        return member.hasLeftOrFailed();
+    }
+
     /** Returns lifeguard's local health, 0 to 8. On the loop's thread. */
     public int localHealth() {
         return member.localHealth();

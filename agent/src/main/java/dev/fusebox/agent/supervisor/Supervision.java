@@ -5,6 +5,7 @@ import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.agent.loop.NoticeListener;
 import dev.fusebox.agent.wire.SupervisorPort;
 import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.member.EpochStatus;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Notice;
@@ -130,10 +131,7 @@ public final class Supervision implements NoticeListener {
                         .isPresent(),
                 !toldByEvent && group.endedEpoch >= Math.max(1, state.epoch()),
                 timeout,
-                // A shorter silence is the time between two heartbeats.
-                current.map(now -> Nanos.toMillis(now.silenceNanos()))
-                        .filter(silence -> timeout > 0 && silence > timeout / 4)
-                        .orElse(0L),
+                timeout > 0 ? Nanos.toMillis(current.orElseThrow().silenceNanos()) : 0,
                 environment.isTerminating(),
                 current.flatMap(now -> supervisorAddress(now.roster())).orElse(""),
                 environment.isAttached() ? group.barrier : BarrierStatus.getDefaultInstance());
@@ -162,6 +160,7 @@ public final class Supervision implements NoticeListener {
                     .setGroup(one.group())
                     .setState(one.state())
                     .setGraceMilliseconds(one.graceMilliseconds())
+                    .setWholeSilence(true)
                     .setFenceMilliseconds((int) (timeout + grace));
         }
         return reports.build();
@@ -219,6 +218,7 @@ public final class Supervision implements NoticeListener {
         if (status.roster().fate() != Fate.NONE && founders(status.roster()).contains(environment.self())) {
             environment.accept(new Input.Signalled(
                     status.roster().groupEpoch().group(),
+                    Trigger.MEMBERS_CHANGED,
                     "the members changed, or the agent restarted, before a command had started"));
         }
     }

@@ -3,9 +3,11 @@ package dev.fusebox.agent.wire;
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Session;
+import dev.fusebox.proto.ReleasedPhrases;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,6 +47,8 @@ public final class GroupCodec {
                 .addAllSubjects(cause.subjects().stream().map(MemberId::value).toList())
                 .setOrigin(cause.origin().value())
                 .setDetail(cause.detail())
+                .setTrigger(dev.fusebox.proto.v1.Cause.Trigger.valueOf(
+                        cause.trigger().name()))
                 .setUncorroborated(cause.uncorroborated())
                 .build();
     }
@@ -57,8 +61,16 @@ public final class GroupCodec {
         Optional<VerdictKind> verdict =
                 kind == BurnCause.Kind.VERDICT ? Optional.of(decode(wire.getVerdict())) : Optional.empty();
         String detail = FieldValidator.text("detail", wire.getDetail(), BurnCause.MAX_DETAIL_LENGTH);
+        Trigger trigger =
+                Trigger.valueOf(ReleasedPhrases.withTrigger(wire).getTrigger().name());
         return new BurnCause(
-                kind, verdict, subjects, FieldValidator.member(wire.getOrigin()), detail, wire.getUncorroborated());
+                kind,
+                verdict,
+                subjects,
+                FieldValidator.member(wire.getOrigin()),
+                detail,
+                wire.getUncorroborated(),
+                trigger);
     }
 
     public static dev.fusebox.proto.v1.VerdictKind encode(VerdictKind kind) {

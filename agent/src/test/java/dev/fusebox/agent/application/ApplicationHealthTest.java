@@ -17,7 +17,8 @@ class ApplicationHealthTest {
     void leaveWithoutALifelineLastsUntilTheNextLifelineOpens() {
         health.leave(A, "");
         health.lifelineOpened(A).run();
-        assertThat(agent.reported).containsExactly("away", "back", "well", "failing");
+        agent.run(100);
+        assertThat(agent.reported).containsExactly("away", "back", "well", "ended");
         assertThat(agent.resets).containsExactly("all");
     }
 
@@ -71,27 +72,27 @@ class ApplicationHealthTest {
         health.lifelineOpened(A);
         health.lifelineOpened(B).run();
         health.leave(A, "");
-        assertThat(agent.reported).containsExactly("well", "well", "failing");
+        agent.run(100);
+        assertThat(agent.reported).containsExactly("well", "well", "ended");
     }
 
     @Test
     void crashOfOneProcessIsReportedEvenIfAnotherOpensALifeline() {
         health.lifelineOpened(A).run();
         health.lifelineOpened(B);
-        assertThat(agent.reported).endsWith("failing");
-        agent.run(1_000);
-        assertThat(agent.reported).endsWith("well");
+        assertThat(agent.reported).containsExactly("well", "ended", "well");
     }
 
     @Test
     void finalApplicationFailureIsNotUndoneByALeaveOrPodTermination() {
         health.lifelineOpened(A).run();
-        agent.failed = true;
+        agent.run(100);
         health.leave(A, "");
         health.onNetworkPrestop();
         health.terminationBegins();
         health.terminated();
-        assertThat(agent.reported).containsExactly("well", "failing");
+        agent.run(100);
+        assertThat(agent.reported).containsExactly("well", "ended");
     }
 
     @Test
@@ -99,7 +100,7 @@ class ApplicationHealthTest {
         health.lifelineOpened(RUN);
         health.lifelineOpened(A).run();
         health.leave(RUN, "");
-        assertThat(agent.reported).containsExactly("well", "well", "failing", "well", "away");
+        assertThat(agent.reported).containsExactly("well", "well", "away");
     }
 
     @Test
@@ -108,7 +109,8 @@ class ApplicationHealthTest {
         Runnable closeOther = health.lifelineOpened(new Caller("other", true));
         health.leave(RUN, "");
         closeOther.run();
-        assertThat(agent.reported).containsExactly("well", "well", "failing");
+        agent.run(100);
+        assertThat(agent.reported).containsExactly("well", "well", "ended");
     }
 
     @Test
@@ -120,7 +122,8 @@ class ApplicationHealthTest {
         health.restarted(RUN);
         assertThat(agent.reported).containsExactly("well", "well", "well");
         health.lifelineOpened(B).run();
-        assertThat(agent.reported).endsWith("failing");
+        agent.run(100);
+        assertThat(agent.reported).endsWith("ended");
     }
 
     @Test
@@ -128,7 +131,8 @@ class ApplicationHealthTest {
         Runnable closeRun = health.lifelineOpened(RUN);
         health.restarting(RUN);
         closeRun.run();
-        assertThat(agent.reported).containsExactly("well", "failing");
+        agent.run(100);
+        assertThat(agent.reported).containsExactly("well", "ended");
     }
 
     @Test
@@ -137,15 +141,17 @@ class ApplicationHealthTest {
         health.leave(A, "");
         health.restarted(RUN);
         closeRun.run();
-        assertThat(agent.reported).containsExactly("well", "away", "back", "well", "failing");
+        agent.run(100);
+        assertThat(agent.reported).containsExactly("well", "away", "back", "well", "ended");
     }
 
     @Test
     void recoveredApplicationCheckDoesNotClearAClosedLifeline() {
         health.lifelineOpened(A).run();
+        agent.run(100);
         health.checkFailed("");
         health.checksRecovered();
-        assertThat(agent.reported).containsExactly("well", "failing", "failing");
+        assertThat(agent.reported).containsExactly("well", "ended", "unhealthy");
     }
 
     @Test

@@ -2,9 +2,6 @@ package dev.fusebox.agent.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.core.member.Notice;
-import dev.fusebox.core.roster.GroupEpoch;
-import dev.fusebox.core.roster.MemberId;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,22 +32,23 @@ class ExitQuestionsTest {
     }
 
     @Test
-    void crashIsNotDelayedWhenTheAnswerIsPrompt() {
+    void crashIsReported100MsAfterTheExitWhenTheAnswerIsPrompt() {
         exit();
-        assertThat(reported).containsExactly("failing");
-        agent.run(79);
+        agent.run(20);
         answer(false);
-        agent.run(2_000);
-        assertThat(reported).containsExactly("failing");
+        agent.run(79);
+        assertThat(reported).isEmpty();
+        agent.run(1);
+        assertThat(reported).containsExactly("ended");
     }
 
     @Test
     void exitIsALeaveWithoutAHookWhenALateAnswerSaysPlanned() {
         exit();
-        agent.run(799);
+        agent.run(899);
         answer(true);
         agent.run(2_000);
-        assertThat(reported).containsExactly("failing", "well", "leave");
+        assertThat(reported).containsExactly("leave");
     }
 
     @Test
@@ -58,23 +56,23 @@ class ExitQuestionsTest {
         exit();
         agent.run(300);
         answer(false);
-        assertThat(reported).containsExactly("failing", "well", "failing");
+        assertThat(reported).containsExactly("ended");
     }
 
     @Test
-    void crashIsReportedAfter800MsWithoutAnAnswer() {
+    void crashIsReportedAfter900MsWithoutAnAnswer() {
         exit();
-        agent.run(799);
-        assertThat(health.isExitHeldBack()).isTrue();
+        agent.run(899);
+        assertThat(health.isExitPending()).isTrue();
         agent.run(1);
-        assertThat(reported).containsExactly("failing", "well", "failing");
+        assertThat(reported).containsExactly("ended");
     }
 
     @Test
     void overloadedNodeWaitsLongerForTheAnswerAndReportsNothingMeanwhile() {
         agent.slowdown = 5;
         exit();
-        agent.run(3_999);
+        agent.run(4_499);
         answer(true);
         agent.run(2_000);
         assertThat(reported).containsExactly("leave");
@@ -84,9 +82,9 @@ class ExitQuestionsTest {
     void crashOnAnOverloadedNodeIsReportedWithTheAnswer() {
         agent.slowdown = 5;
         exit();
-        agent.run(20);
+        agent.run(120);
         answer(false);
-        assertThat(reported).containsExactly("failing");
+        assertThat(reported).containsExactly("ended");
     }
 
     @Test
@@ -96,17 +94,17 @@ class ExitQuestionsTest {
         agent.run(9_999);
         assertThat(reported).isEmpty();
         agent.run(1);
-        assertThat(reported).containsExactly("failing");
+        assertThat(reported).containsExactly("ended");
     }
 
     @Test
     void lateHookExcusesAnExitInAPodThatRestartsItsContainers() {
         agent.hookProvesPlan = true;
         exit();
-        agent.run(799);
+        agent.run(899);
         health.terminationBegins();
         agent.run(2_000);
-        assertThat(reported).containsExactly("failing", "well", "leave");
+        assertThat(reported).containsExactly("leave");
     }
 
     @Test
@@ -117,17 +115,17 @@ class ExitQuestionsTest {
         health.onNetworkPrestop();
         health.terminated();
         agent.run(2_000);
-        assertThat(reported).containsExactly("failing", "well", "failing");
+        assertThat(reported).containsExactly("ended");
     }
 
     @Test
     void hookOfACrashedJobPodCausesNoLeaveJustAfterALateAnswer() {
-        health.onNotice(new Notice.MemberLeft(new GroupEpoch("g", 1), new MemberId("other")), 0);
+
         exit();
         agent.run(300);
         answer(false);
         health.terminationBegins();
-        assertThat(reported).containsExactly("failing");
+        assertThat(reported).containsExactly("ended");
     }
 
     @Test
@@ -137,7 +135,7 @@ class ExitQuestionsTest {
         health.terminationBegins();
         answer(true);
         agent.run(2_000);
-        assertThat(reported).containsExactly("failing", "well", "leave");
+        assertThat(reported).containsExactly("leave");
     }
 
     @Test
@@ -146,7 +144,7 @@ class ExitQuestionsTest {
         exit();
         agent.run(300);
         health.onExitAnswer(agent.questions.getFirst(), false);
-        assertThat(health.isExitHeldBack()).isTrue();
+        assertThat(health.isExitPending()).isTrue();
     }
 
     @Test
@@ -159,18 +157,18 @@ class ExitQuestionsTest {
     void answerDoesNotTakeBackAFailureThatIsFinal() {
         exit();
         agent.run(900);
-        agent.failed = true;
+
         answer(true);
         assertThat(reported).doesNotContain("leave");
     }
 
     @Test
-    void hookGets800MsWithoutAnOperatorInAPodThatRestartsItsContainers() {
+    void hookGets900MsWithoutAnOperatorInAPodThatRestartsItsContainers() {
         agent.operatorAnswers = false;
         agent.execHook = true;
         agent.hookProvesPlan = true;
         exit();
-        agent.run(799);
+        agent.run(899);
         health.terminationBegins();
         agent.run(2_000);
         assertThat(reported).containsExactly("leave");

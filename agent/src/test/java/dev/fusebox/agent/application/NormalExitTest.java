@@ -34,42 +34,45 @@ class NormalExitTest {
         health.exitsNormally(B);
         closeB.run();
         closeC.run();
-        assertThat(agent.reported).containsExactly("well", "well", "well", "failing");
+        agent.run(100);
+        assertThat(agent.reported).containsExactly("well", "well", "well", "ended");
     }
 
     @Test
     void normalExitIsAFailureWhenNoProcessHasLeft() {
         health.exitsNormally(A);
         closeA.run();
-        assertThat(agent.reported).containsExactly("well", "failing");
+        agent.run(100);
+        assertThat(agent.reported).containsExactly("well", "ended");
     }
 
     @Test
-    void leaveRetractsTheUnpublishedFailureOfANormalExitJustBeforeIt() {
+    void leaveExcusesANormalExitJustBeforeIt() {
         Runnable closeB = health.lifelineOpened(B);
         health.exitsNormally(B);
         closeB.run();
         health.leave(A, "");
-        assertThat(agent.reported).containsExactly("well", "well", "failing", "well", "away");
+        assertThat(agent.reported).containsExactly("well", "well", "away");
     }
 
     @Test
-    void normalExitRetractsTheUnpublishedFailureOfItsOwnClosedLifeline() {
+    void normalExitExcusesItsOwnClosedLifeline() {
         health.lifelineOpened(B).run();
         health.leave(A, "");
         health.exitsNormally(B);
-        assertThat(agent.reported).containsExactly("well", "well", "failing", "well", "away");
+        assertThat(agent.reported).containsExactly("well", "well", "away");
     }
 
     @Test
-    void leaveRetractsNothingWhenACrashFollowedANormalExit() {
+    void leaveExcusesNothingWhenACrashFollowedANormalExit() {
         Runnable closeB = health.lifelineOpened(B);
         Runnable closeC = health.lifelineOpened(C);
         health.exitsNormally(B);
         closeB.run();
         closeC.run();
         health.leave(A, "");
-        assertThat(agent.reported).endsWith("failing", "failing");
+        agent.run(100);
+        assertThat(agent.reported).endsWith("well", "ended");
     }
 
     @Test
@@ -78,7 +81,8 @@ class NormalExitTest {
         health.leave(A, "");
         health.exitsNormally(C);
         closeB.run();
-        assertThat(agent.reported).containsExactly("well", "well", "failing");
+        agent.run(100);
+        assertThat(agent.reported).containsExactly("well", "well", "ended");
     }
 
     @Test
@@ -88,7 +92,8 @@ class NormalExitTest {
         Runnable closeB = health.lifelineOpened(B);
         health.exitsNormally(B);
         closeB.run();
-        assertThat(agent.reported).containsExactly("well", "away", "back", "well", "failing");
+        agent.run(100);
+        assertThat(agent.reported).containsExactly("well", "away", "back", "well", "ended");
     }
 
     @Test

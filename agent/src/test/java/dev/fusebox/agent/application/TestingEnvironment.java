@@ -2,8 +2,8 @@ package dev.fusebox.agent.application;
 
 import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.core.member.Input;
-import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.time.Nanos;
+import io.netty.channel.EventLoop;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,13 +14,14 @@ import java.util.function.Consumer;
 public final class TestingEnvironment implements ApplicationHealth.Environment {
     final List<String> reported = new ArrayList<>();
     final List<String> resets = new ArrayList<>();
-    List<Roster> rosters = List.of();
+
     boolean failed;
     boolean execHook;
     boolean hookProvesPlan;
     boolean operatorAnswers;
     double slowdown = 1;
     final List<Long> questions = new ArrayList<>();
+    private DelayScheduler timers = this::after;
     private final Consumer<Input> inputs;
     private final PriorityQueue<Due> due = new PriorityQueue<>(Comparator.comparingLong(Due::atNanos));
     private long nowNanos;
@@ -29,6 +30,12 @@ public final class TestingEnvironment implements ApplicationHealth.Environment {
 
     public TestingEnvironment(Consumer<Input> inputs) {
         this.inputs = inputs;
+    }
+
+    /** Replaces the virtual timers, for a test with real sockets. */
+    public TestingEnvironment withTimersOf(EventLoop loop) {
+        timers = DelayScheduler.on(loop);
+        return this;
     }
 
     void run(long milliseconds) {
@@ -43,7 +50,7 @@ public final class TestingEnvironment implements ApplicationHealth.Environment {
 
     @Override
     public DelayScheduler scheduler() {
-        return this::after;
+        return timers;
     }
 
     private Runnable after(long nanos, Runnable action) {
@@ -62,12 +69,14 @@ public final class TestingEnvironment implements ApplicationHealth.Environment {
         reported.add(
                 switch (input) {
                     case Input.ApplicationHealthy i -> "well";
-                    case Input.ApplicationFailing i -> "failing";
+                    case Input.ApplicationFailing i -> "unhealthy";
+                    case Input.ApplicationEnded i -> "ended";
                     case Input.ApplicationLeaving i -> "away";
                     case Input.ApplicationReturned i -> "back";
                     case Input.Leaving i -> "leave";
                     default -> input.toString();
                 });
+        failed = input instanceof Input.ApplicationEnded || (failed && !(input instanceof Input.ApplicationHealthy));
         inputs.accept(input);
     }
 
@@ -77,12 +86,7 @@ public final class TestingEnvironment implements ApplicationHealth.Environment {
     }
 
     @Override
-    public List<Roster> rosters() {
-        return rosters;
-    }
-
-    @Override
-    public boolean dependsOnExecHook() {
+    public boolean hasExecHook() {
         return execHook;
     }
 

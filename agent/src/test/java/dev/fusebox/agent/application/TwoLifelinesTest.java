@@ -43,7 +43,8 @@ class TwoLifelinesTest {
         assertThat(agent.reported).endsWith("well");
 
         play(order.substring(3), PAST_ALL_TIMERS_MILLISECONDS);
-        assertThat(agent.reported).endsWith("failing");
+        agent.run(100);
+        assertThat(agent.reported).endsWith("ended");
     }
 
     @ParameterizedTest
@@ -82,6 +83,7 @@ class TwoLifelinesTest {
 
         health.lifelineOpened(holder).run();
 
-        assertThat(agent.reported).endsWith("failing");
+        agent.run(100);
+        assertThat(agent.reported).endsWith("ended");
     }
 }

@@ -8,6 +8,7 @@ import dev.fusebox.agent.http.StreamingBody;
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.hang.Activity;
 import dev.fusebox.core.hang.Diagnosis;
 import dev.fusebox.core.hang.Hang;
@@ -87,7 +88,13 @@ class ViewRouteTest {
     @CsvSource({"REFUSED, Killed", "UNRESPONSIVE, Frozen", "SILENT, Silent", "DIRECT, Unreachable"})
     void burnSaysHowAndWhenButNotItsDetail(Contact.Link link, String how) {
         BurnCause cause = new BurnCause(
-                BurnCause.Kind.VERDICT, Optional.of(VerdictKind.UNREACHABLE), List.of(id(1)), id(0), SECRET, false);
+                BurnCause.Kind.VERDICT,
+                Optional.of(VerdictKind.UNREACHABLE),
+                List.of(id(1)),
+                id(0),
+                SECRET,
+                false,
+                Trigger.NONE);
         route.onNotice(
                 new Notice.FuseBurnt(
                         EPOCH, cause, Nanos.ofMillis(250), Optional.of(new Contact(link, Nanos.ofMillis(700)))),

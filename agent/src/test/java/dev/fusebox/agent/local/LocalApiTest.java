@@ -12,6 +12,7 @@ import dev.fusebox.agent.supervisor.Supervision;
 import dev.fusebox.agent.supervisor.TestingAgent;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.hang.Hang;
 import dev.fusebox.core.hang.Progress;
 import dev.fusebox.core.hang.Sample;
@@ -67,7 +68,8 @@ class LocalApiTest {
     private final BlockingQueue<Input> inputs = new LinkedBlockingQueue<>();
     private final List<GroupView> views = new ArrayList<>(List.of(view(G, FuseState.INTACT)));
     private final AtomicInteger viewsTaken = new AtomicInteger();
-    private final ApplicationHealth application = new ApplicationHealth(new TestingEnvironment(inputs::add));
+    private final ApplicationHealth application =
+            new ApplicationHealth(new TestingEnvironment(inputs::add).withTimersOf(loop.eventLoop()));
     private final BlockingQueue<CommandFailure> reported = new LinkedBlockingQueue<>();
     private final CommandFailures failures = new CommandFailures(reported::add);
     private final LocalApi api = api(false);
@@ -194,7 +196,7 @@ class LocalApiTest {
 
         assertThat(answer.statusCode()).isEqualTo(200);
         assertThat(answer.body()).contains("\"fuse\":\"Burnt\",\"cause\":{\"kind\":\"Signal\"");
-        assertThat(nextInput()).isEqualTo(new Input.Signalled("team/trainer", "NaN"));
+        assertThat(nextInput()).isEqualTo(new Input.Signalled("team/trainer", Trigger.REQUESTED, "NaN"));
     }
 
     @Test
@@ -284,7 +286,7 @@ class LocalApiTest {
 
         long killedNanos = System.nanoTime();
         holder.destroyForcibly();
-        assertThat(nextInput()).isEqualTo(new Input.ApplicationFailing("lifeline closed"));
+        assertThat(nextInput()).isEqualTo(new Input.ApplicationEnded());
         System.out.println(
                 "a killed application was noticed in " + (System.nanoTime() - killedNanos) / 1_000 + " microseconds");
     }
@@ -329,8 +331,8 @@ class LocalApiTest {
         assertThat(get("/v1/lifeline").statusCode()).isEqualTo(429);
         for (Socket socket : held) {
             socket.close();
-            assertThat(nextInput()).isEqualTo(new Input.ApplicationFailing("lifeline closed"));
         }
+        assertThat(nextInput()).isEqualTo(new Input.ApplicationEnded());
     }
 
     private Socket open(String request) throws IOException {

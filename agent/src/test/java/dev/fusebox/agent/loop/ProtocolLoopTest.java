@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.fuse.PersistedEpochs;
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.message.Message;
@@ -81,7 +82,7 @@ class ProtocolLoopTest {
         group.formed();
         a.log.clear();
 
-        a.loop.accept(new Input.Signalled(VirtualLoops.GROUP, "out of memory"));
+        a.loop.accept(new Input.Signalled(VirtualLoops.GROUP, Trigger.REQUESTED, "out of memory"));
 
         assertThat(a.notices).last().isInstanceOf(Notice.FuseBurnt.class);
         assertThat(a.log)

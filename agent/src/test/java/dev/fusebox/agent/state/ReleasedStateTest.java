@@ -6,6 +6,7 @@ import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.fuse.PersistedEpochs;
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.member.PersistedState;
 import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.DetectorKind;
@@ -36,7 +37,13 @@ class ReleasedStateTest {
                 Fate.NOTIFY,
                 true);
         BurnCause isolated = new BurnCause(
-                BurnCause.Kind.VERDICT, Optional.of(VerdictKind.ISOLATED), List.of(a), a, "nobody answers", true);
+                BurnCause.Kind.VERDICT,
+                Optional.of(VerdictKind.ISOLATED),
+                List.of(a),
+                a,
+                "nobody answers",
+                true,
+                Trigger.NONE);
         Path folder = Path.of(Objects.requireNonNull(ReleasedStateTest.class.getResource("/0.1.0-alpha"))
                 .toURI());
 

@@ -6,6 +6,7 @@ import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.fuse.PersistedEpochs;
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.member.PersistedState;
 import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.DetectorKind;
@@ -54,7 +55,8 @@ class StateFileTest {
                                             List.of(A),
                                             A,
                                             "nobody answers",
-                                            true)))),
+                                            true,
+                                            Trigger.NONE)))),
                     List.of(new GroupEpoch("g", 1), new GroupEpoch("g", 2))));
 
     @TempDir

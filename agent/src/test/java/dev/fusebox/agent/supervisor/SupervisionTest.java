@@ -194,11 +194,9 @@ class SupervisionTest {
     }
 
     @Test
-    void leaseShowsASilenceOfThePeersOnlyIfItIsLongerThanHeartbeatsExplain() {
+    void leaseShowsEvenAShortSilenceBecauseTheAgentMayStallAfterIt() {
         inEpoch1(FuseState.INTACT, false, 200);
-        assertThat(supervision.answer(RUNS).silenceMilliseconds()).isZero();
-        inEpoch1(FuseState.INTACT, false, 900);
-        assertThat(supervision.answer(RUNS).silenceMilliseconds()).isEqualTo(900);
+        assertThat(supervision.answer(RUNS).silenceMilliseconds()).isEqualTo(200);
     }
 
     @Test

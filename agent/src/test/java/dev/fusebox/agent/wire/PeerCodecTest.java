@@ -9,6 +9,7 @@ import dev.fusebox.core.detect.GossipTable;
 import dev.fusebox.core.detect.PathHeartbeat;
 import dev.fusebox.core.fuse.AdvertisedEpoch;
 import dev.fusebox.core.fuse.BurnCause;
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.hang.Activity;
 import dev.fusebox.core.hang.Diagnosis;
 import dev.fusebox.core.hang.Hang;
@@ -54,7 +55,13 @@ class PeerCodecTest {
 
     static List<Message> messages() {
         BurnCause cause = new BurnCause(
-                BurnCause.Kind.VERDICT, Optional.of(VerdictKind.UNREACHABLE), List.of(A, B), A, "4 of 5 votes", true);
+                BurnCause.Kind.VERDICT,
+                Optional.of(VerdictKind.UNREACHABLE),
+                List.of(A, B),
+                A,
+                "4 of 5 votes",
+                true,
+                Trigger.NONE);
         return List.of(
                 new Message.Hello(1, A, B, new Session(3, -9), 12, 0),
                 new Message.Heartbeat(1, 2, 8, true, -1),

@@ -7,6 +7,7 @@ import dev.fusebox.core.detect.GossipTable;
 import dev.fusebox.core.detect.PathHeartbeat;
 import dev.fusebox.core.fuse.AdvertisedEpoch;
 import dev.fusebox.core.fuse.BurnCause;
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.message.ProbeReplyProof;
@@ -37,7 +38,13 @@ class ReleasedMessagesTest {
     /** In the order of the file. */
     private static List<Message> meant() {
         BurnCause verdict = new BurnCause(
-                BurnCause.Kind.VERDICT, Optional.of(VerdictKind.UNREACHABLE), List.of(A, B), A, "4 of 5 votes", true);
+                BurnCause.Kind.VERDICT,
+                Optional.of(VerdictKind.UNREACHABLE),
+                List.of(A, B),
+                A,
+                "4 of 5 votes",
+                true,
+                Trigger.NONE);
         return List.of(
                 new Message.Hello(1, A, B, new Session(3, -9), 12, 0),
                 new Message.Heartbeat(1, 2, 8, true, -1),

@@ -21,7 +21,8 @@ public record BurnCause(
         List<MemberId> subjects,
         MemberId origin,
         String detail,
-        boolean uncorroborated) {
+        boolean uncorroborated,
+        Trigger trigger) {
     /** Enough to name a node's pods. */
     public static final int MAX_SUBJECTS = 32;
 
@@ -32,7 +33,7 @@ public record BurnCause(
     public enum Kind {
         /** A verdict about a member. */
         VERDICT,
-        /** An application requested the burn. */
+        /** An application, a supervisor or an agent requested the burn. */
         SIGNAL,
         /** Not all members acknowledged the roster in time. */
         NOT_FORMED,
@@ -49,6 +50,12 @@ public record BurnCause(
 
     /** Creates a cause without a verdict. */
     public static BurnCause of(Kind kind, List<MemberId> subjects, MemberId origin, String detail) {
-        return new BurnCause(kind, Optional.empty(), subjects, origin, detail, false);
+        Trigger trigger = kind == Kind.SIGNAL ? Trigger.REQUESTED : Trigger.NONE;
+        return new BurnCause(kind, Optional.empty(), subjects, origin, detail, false, trigger);
+    }
+
+    /** Creates the cause of a signal. */
+    public static BurnCause signal(Trigger trigger, List<MemberId> subjects, MemberId origin, String detail) {
+        return new BurnCause(Kind.SIGNAL, Optional.empty(), subjects, origin, detail, false, trigger);
     }
 }

@@ -1,5 +1,6 @@
 package dev.fusebox.core.member;
 
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.hang.Diagnosis;
 import dev.fusebox.core.hang.Sample;
 import dev.fusebox.core.message.Message;
@@ -72,11 +73,12 @@ public sealed interface Input {
     record HangDiagnosed(Diagnosis diagnosis) implements Input {}
 
     /** The application burns the fuse of a group. */
-    record Signalled(String group, String reason) implements Input {}
+    record Signalled(String group, Trigger trigger, String reason) implements Input {}
 
-    /**
-     * The application's lifeline closed, or its health check failed. This is a failure unless a leave follows at once.
-     */
+    /** The application has ended, and no leave can explain that any more. */
+    record ApplicationEnded() implements Input {}
+
+    /** The application's health check failed. This is a failure unless a leave follows at once. */
     record ApplicationFailing(String reason) implements Input {}
 
     /** The application opened a lifeline, or its health check passes again. */

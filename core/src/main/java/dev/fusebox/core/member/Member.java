@@ -157,6 +157,11 @@ public final class Member {
         return self.failure().isPresent();
     }
 
+    /** Returns whether this member has left or failed, so that its peers need no further word from it. */
+    public boolean hasLeftOrFailed() {
+        return self.leaving() || hasFailed();
+    }
+
     /** Returns how starved of CPU this process is, from 0 (healthy) to 8. */
     public int localHealth() {
         return clock.lagScore();
@@ -245,9 +250,14 @@ public final class Member {
             case Input.FactReported fact -> factReported(fact, nowNanos);
             case Input.ApplicationSampled sampled -> hangs.onSample(sampled.sample());
             case Input.HangDiagnosed diagnosed -> hangs.onDiagnosis(diagnosed.diagnosis());
-            case Input.Signalled signal -> signalled(signal.group(), signal.reason(), nowNanos);
+            case Input.Signalled signal -> signalled(signal, nowNanos);
+            case Input.ApplicationEnded ended -> {
+                self.applicationEnded();
+                // The next input may begin a new life.
+                advance();
+            }
             case Input.ApplicationFailing failing ->
-                self.failUnlessLeaving(failing.reason(), nowNanos + OwnState.LIFELINE_GRACE_NANOS);
+                self.failUnlessLeaving(failing.reason(), nowNanos + OwnState.CHECK_GRACE_NANOS);
             case Input.ApplicationHealthy well -> self.applicationIsBack();
             case Input.ApplicationLeaving leaving -> {
                 if (self.applicationLeaves()) {
@@ -290,9 +300,9 @@ public final class Member {
         clock.expect(dueLoopNanos);
     }
 
-    private void signalled(String group, String reason, long nowNanos) {
-        BurnCause cause = BurnCause.of(BurnCause.Kind.SIGNAL, List.of(self.id()), self.id(), reason);
-        groups.find(group).ifPresent(g -> groups.burn(g.groupEpoch(), cause, nowNanos));
+    private void signalled(Input.Signalled signal, long nowNanos) {
+        BurnCause cause = BurnCause.signal(signal.trigger(), List.of(self.id()), self.id(), signal.reason());
+        groups.find(signal.group()).ifPresent(g -> groups.burn(g.groupEpoch(), cause, nowNanos));
     }
 
     private void epochEnded(Input.EpochEnded ended, long nowNanos) {

@@ -1,5 +1,6 @@
 package dev.fusebox.core.member;
 
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.message.Message.ProbeQuery;
 import dev.fusebox.core.message.Message.ProbeReply;
 import dev.fusebox.core.message.ProbeReplyProof;
@@ -14,10 +15,8 @@ import java.util.random.RandomGenerator;
 
 /** A member's own state, shared by its groups. Not thread-safe. */
 public final class OwnState {
-    /**
-     * How long to wait for a leave after a lifeline closed: the kubelet runs preStop and sends SIGTERM concurrently.
-     */
-    static final long LIFELINE_GRACE_NANOS = Nanos.ofMillis(100);
+    /** How long to wait for a leave after a check failed: the kubelet runs preStop and sends SIGTERM concurrently. */
+    static final long CHECK_GRACE_NANOS = Nanos.ofMillis(100);
 
     /** How long to wait after SIGTERM for the operator to report a planned exit. */
     static final long TERMINATION_GRACE_NANOS = Nanos.ofMillis(250);
@@ -31,6 +30,7 @@ public final class OwnState {
     private boolean applicationLeft;
     private Optional<RemovalReason> podEnd = Optional.empty();
     private Optional<String> failure = Optional.empty();
+    private Trigger failureTrigger = Trigger.NONE;
     private long failsAtNanos = Nanos.NEVER;
     private String pendingFailure = "";
 
@@ -134,6 +134,22 @@ public final class OwnState {
         }
     }
 
+    void applicationEnded() {
+        if (!leaving && !applicationLeft && failure.isEmpty()) {
+            fail(Trigger.PROCESS_ENDED, "lifeline closed");
+        }
+    }
+
+    private void fail(Trigger trigger, String reason) {
+        failure = Optional.of(reason);
+        failureTrigger = trigger;
+        failsAtNanos = Nanos.NEVER;
+    }
+
+    public Trigger failureTrigger() {
+        return failureTrigger;
+    }
+
     void applicationIsBack() {
         failure = Optional.empty();
         failsAtNanos = Nanos.NEVER;
@@ -146,8 +162,7 @@ public final class OwnState {
 
     void advance(long nowNanos, EarliestDeadline next) {
         if (nowNanos >= failsAtNanos) {
-            failure = Optional.of(pendingFailure);
-            failsAtNanos = Nanos.NEVER;
+            fail(Trigger.UNHEALTHY, pendingFailure);
         }
         next.at(failsAtNanos);
     }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.message.Message.ProbeReply;
 import dev.fusebox.core.message.ProbeReplyProof;
@@ -170,7 +171,7 @@ class CutOffTest {
     @Test
     void memberDoesNotDeclareItselfIsolatedOnceTheEpochHasBurnt() {
         LoneMember lone = silencedFor(500);
-        lone.give(new Input.Signalled("g", "test"));
+        lone.give(new Input.Signalled("g", Trigger.REQUESTED, "test"));
         lone.run(5_000);
         assertThat(lone.told(Notice.MemberFailed.class))
                 .noneMatch(f -> f.verdict().kind() == VerdictKind.ISOLATED);

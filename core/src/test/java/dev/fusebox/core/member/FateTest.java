@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.DetectorKind;
 import dev.fusebox.core.roster.Fate;
@@ -50,7 +51,7 @@ class FateTest {
     @Test
     void withFateNoneTheEpochSurvivesSignalsLeavesLostStateAndApplicationFailures() {
         VirtualGroup group = withoutFate(4);
-        group.give(0, new Input.Signalled("g", "test"));
+        group.give(0, new Input.Signalled("g", Trigger.REQUESTED, "test"));
         group.run(1_000);
         assertIntact(group, 0, 1, 2, 3);
         group.give(1, new Input.ApplicationFailing("lifeline closed"));

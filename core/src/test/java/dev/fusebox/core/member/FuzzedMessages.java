@@ -6,6 +6,7 @@ import dev.fusebox.core.detect.GossipTable;
 import dev.fusebox.core.detect.PathHeartbeat;
 import dev.fusebox.core.fuse.AdvertisedEpoch;
 import dev.fusebox.core.fuse.BurnCause;
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.message.Message.Ack;
@@ -145,7 +146,14 @@ record FuzzedMessages(
         BurnCause.Kind kind = data.pickValue(BurnCause.Kind.values());
         Optional<VerdictKind> verdict =
                 kind == BurnCause.Kind.VERDICT ? Optional.of(data.pickValue(VerdictKind.values())) : Optional.empty();
-        return new BurnCause(kind, verdict, list(this::member), member(), data.consumeString(8), data.consumeBoolean());
+        return new BurnCause(
+                kind,
+                verdict,
+                list(this::member),
+                member(),
+                data.consumeString(8),
+                data.consumeBoolean(),
+                Trigger.NONE);
     }
 
     private Evidence evidence() {

@@ -5,6 +5,7 @@ import static dev.fusebox.core.member.LoneMember.SELF;
 import static dev.fusebox.core.member.LoneMember.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.message.Message.EpochList;
 import dev.fusebox.core.message.Message.Heartbeat;
 import dev.fusebox.core.overlay.StableHash;
@@ -85,7 +86,7 @@ class HeartbeatSenderTest {
         lone.log.clear();
         lone.run(300);
         assertThat(lone.sent(Heartbeat.class)).isNotEmpty().allMatch(h -> h.epochsDigest() == StableHash.of(EPOCH));
-        lone.give(new Input.Signalled("g", "test"));
+        lone.give(new Input.Signalled("g", Trigger.REQUESTED, "test"));
         lone.log.clear();
         lone.run(300);
         assertThat(lone.sent(Heartbeat.class)).isNotEmpty().allMatch(h -> h.epochsDigest() == StableHash.of());

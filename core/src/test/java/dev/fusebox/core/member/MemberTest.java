@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.Fate;
 import dev.fusebox.core.roster.GroupEpoch;
@@ -134,7 +135,7 @@ class MemberTest {
     @Test
     void failureSignalFromOneMemberBurnsTheEpochForAllWithinTenMilliseconds() {
         VirtualGroup group = new VirtualGroup(6, 3, 5).formed();
-        group.give(3, new Input.Signalled("g", "out of memory"));
+        group.give(3, new Input.Signalled("g", Trigger.REQUESTED, "out of memory"));
         assertThat(group.node(3).kept.fuses().epochs().get(0).state()).isEqualTo(FuseState.BURNT);
         assertAllToldOnceWithin(group, 6, Set.of(), 10);
         assertThat(group.burns(0).get(0).cause().kind()).isEqualTo(BurnCause.Kind.SIGNAL);
@@ -379,7 +380,7 @@ class MemberTest {
     @Test
     void burntEpochStaysBurntOnARosterRevisionAndTheNextEpochForms() {
         VirtualGroup group = new VirtualGroup(3, 3, 2).formed();
-        group.give(0, new Input.Signalled("g", "test"));
+        group.give(0, new Input.Signalled("g", Trigger.REQUESTED, "test"));
         group.run(1_000);
         group.give(0, new Input.RosterReceived(group.roster(1, 5, 0, 1, 2)));
         group.run(1_000);

@@ -4,6 +4,7 @@ import static dev.fusebox.core.member.VirtualGroup.m;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.message.Message.Heartbeat;
 import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.DetectorKind;
@@ -71,7 +72,7 @@ class OverlappingGroupsTest {
     @Test
     void failureSignalFromAMemberOfTwoGroupsBurnsOnlyTheNamedGroup() {
         VirtualGroup group = overlapping(1);
-        group.give(0, new Input.Signalled("right", "test"));
+        group.give(0, new Input.Signalled("right", Trigger.REQUESTED, "test"));
         group.run(10_000);
         assertThat(burns(group, 3, RIGHT)).hasSize(1);
         assertCalm(group, LEFT, 0, 1, 2);

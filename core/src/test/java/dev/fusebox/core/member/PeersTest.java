@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.member.peer.PeerConnections;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.message.Message.Ack;
@@ -183,7 +184,7 @@ class PeersTest {
         LoneMember lone = LoneMember.formed(2);
         lone.talking.clear();
         lone.log.clear();
-        lone.give(new Input.Signalled("g", "test"));
+        lone.give(new Input.Signalled("g", Trigger.REQUESTED, "test"));
         lone.run(100);
         assertThat(lone.sent(Burn.class)).hasSize(1);
         lone.give(new Input.StreamClosed(peer(1)));
@@ -219,8 +220,8 @@ class PeersTest {
     @Test
     void burnReachesAPeerThatWasDroppedFromTheRosterAndLaterAddedAgain() {
         VirtualGroup group = new VirtualGroup(3, 3, 5).formed();
-        group.give(0, new Input.Signalled(VirtualGroup.GROUP, "first"));
-        group.give(1, new Input.Signalled(VirtualGroup.GROUP, "first"));
+        group.give(0, new Input.Signalled(VirtualGroup.GROUP, Trigger.REQUESTED, "first"));
+        group.give(1, new Input.Signalled(VirtualGroup.GROUP, Trigger.REQUESTED, "first"));
         group.run(1_000);
         Roster without1 = group.roster(2, 1, 0, 2);
         group.give(0, new Input.RosterReceived(without1));
@@ -232,7 +233,7 @@ class PeersTest {
         }
         group.run(5_000);
         assertThat(group.fuse(0)).isEqualTo(FuseState.INTACT);
-        group.give(0, new Input.Signalled(VirtualGroup.GROUP, "second"));
+        group.give(0, new Input.Signalled(VirtualGroup.GROUP, Trigger.REQUESTED, "second"));
         group.run(300);
         assertThat(group.burns(1)).last().satisfies(b -> assertThat(b.cause().detail())
                 .isEqualTo("second"));

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.fuse.AdvertisedEpoch;
 import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.message.Message.Burn;
 import dev.fusebox.core.message.Message.EpochList;
 import dev.fusebox.core.message.Message.Reliable;
@@ -27,7 +28,7 @@ class PromiseTest {
     @Test
     void memberPersistsABurnThenNotifiesItsApplicationThenSendsItToPeers() {
         LoneMember lone = LoneMember.formed(4);
-        List<Effect> effects = lone.give(new Input.Signalled("g", "test"));
+        List<Effect> effects = lone.give(new Input.Signalled("g", Trigger.REQUESTED, "test"));
         List<String> order = new ArrayList<>();
         for (Effect effect : effects) {
             switch (effect) {
@@ -49,7 +50,7 @@ class PromiseTest {
         for (int i = 1; i <= 100; i++) {
             lone.receive(peer(1), lone.vote(peer(1), peer(2), i, 0));
         }
-        List<Effect> effects = lone.give(new Input.Signalled("g", "test"));
+        List<Effect> effects = lone.give(new Input.Signalled("g", Trigger.REQUESTED, "test"));
         assertThat(effects.stream().filter(Effect.Send.class::isInstance).findFirst())
                 .hasValueSatisfying(e -> assertThat(((Effect.Send) e).message()).isInstanceOf(Reliable.class));
     }
@@ -57,7 +58,7 @@ class PromiseTest {
     @Test
     void peerThatStillAdvertisesABurntEpochIsResentTheBurnOnceWhileItIsPending() {
         LoneMember lone = LoneMember.formed(3);
-        lone.give(new Input.Signalled("g", "test"));
+        lone.give(new Input.Signalled("g", Trigger.REQUESTED, "test"));
         lone.run(500);
         lone.talking.clear();
         lone.give(new Input.Leaving("something else that waits"));
@@ -77,7 +78,7 @@ class PromiseTest {
     @Test
     void peerThatAdvertisesAnOldBurntEpochIsSentTheBurnAfterTheNextEpochBegan() {
         LoneMember lone = LoneMember.formed(3);
-        lone.give(new Input.Signalled("g", "test"));
+        lone.give(new Input.Signalled("g", Trigger.REQUESTED, "test"));
         lone.run(100);
         lone.talking.clear();
         lone.give(new Input.RosterReceived(LoneMember.roster(new GroupEpoch("g", 2), 1, 3)));
@@ -118,13 +119,13 @@ class PromiseTest {
     @Test
     void memberThatReceivesItsRosterLateStillLearnsThatTheEpochBurnt() {
         VirtualGroup group = new VirtualGroup(3, 3, 2).formed();
-        group.give(0, new Input.Signalled("g", "first life"));
+        group.give(0, new Input.Signalled("g", Trigger.REQUESTED, "first life"));
         group.run(1_000);
         Roster second = group.roster(2, 1, 0, 1, 2);
         group.give(0, new Input.RosterReceived(second));
         group.give(1, new Input.RosterReceived(second));
         group.run(20);
-        group.give(0, new Input.Signalled("g", "second life"));
+        group.give(0, new Input.Signalled("g", Trigger.REQUESTED, "second life"));
         group.run(200);
         group.give(2, new Input.RosterReceived(second));
         group.run(3_000);

@@ -10,6 +10,7 @@ import dev.fusebox.core.fuse.AdvertisedEpoch;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.fuse.PersistedEpochs;
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.message.Message.EpochList;
 import dev.fusebox.core.message.Message.Heartbeat;
 import dev.fusebox.core.message.Message.Hello;
@@ -100,7 +101,7 @@ class RestartTest {
     @Test
     void memberPersistsATombstoneWhenItsEpochBurns() {
         LoneMember lone = LoneMember.formed(3);
-        lone.give(new Input.Signalled("g", "test"));
+        lone.give(new Input.Signalled("g", Trigger.REQUESTED, "test"));
         List<Effect.Persist> states = lone.effects(Effect.Persist.class);
         assertThat(states.get(states.size() - 1).state().fuses().tombstones()).containsExactly(EPOCH);
     }
@@ -109,7 +110,7 @@ class RestartTest {
     void restartedPeerIsResentUnacknowledgedMessagesNumberedFromOne() {
         LoneMember lone = LoneMember.formed(2);
         lone.talking.clear();
-        lone.give(new Input.Signalled("g", "test"));
+        lone.give(new Input.Signalled("g", Trigger.REQUESTED, "test"));
         lone.give(new Input.StreamClosed(peer(1)));
         lone.give(new Input.StreamOpened(peer(1)));
         lone.log.clear();

@@ -4,6 +4,7 @@ import static dev.fusebox.core.member.LoneMember.EPOCH;
 import static dev.fusebox.core.member.VirtualGroup.m;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.message.Message.Leave;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -13,7 +14,7 @@ class RestartingTest {
     @Test
     void memberRestartingInPlaceSendsEveryPeerALeaveForTheBurntEpoch() {
         LoneMember lone = LoneMember.formed(4);
-        lone.give(new Input.Signalled("g", "over"));
+        lone.give(new Input.Signalled("g", Trigger.REQUESTED, "over"));
         lone.log.clear();
         lone.give(new Input.Restarting("in place"));
         assertThat(lone.sent(Leave.class)).hasSize(3).allMatch(leave -> leave.epochs()
@@ -31,7 +32,7 @@ class RestartingTest {
     @Test
     void peersSeeARestartInPlaceAfterABurnAsALeaveAndNotAsAFailure() {
         VirtualGroup group = new VirtualGroup(4, 4, 3).formed();
-        group.give(0, new Input.Signalled("g", "over"));
+        group.give(0, new Input.Signalled("g", Trigger.REQUESTED, "over"));
         group.run(100);
         group.give(1, new Input.Restarting("in place"));
         group.run(50);

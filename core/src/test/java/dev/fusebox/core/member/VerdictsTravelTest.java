@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.BurnCause;
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.message.Message.Burn;
 import dev.fusebox.core.message.Message.Payload;
@@ -69,7 +70,14 @@ class VerdictsTravelTest {
                 from,
                 new Burn(
                         EPOCH,
-                        new BurnCause(BurnCause.Kind.VERDICT, verdict, List.of(subject), from, "", uncorroborated)));
+                        new BurnCause(
+                                BurnCause.Kind.VERDICT,
+                                verdict,
+                                List.of(subject),
+                                from,
+                                "",
+                                uncorroborated,
+                                Trigger.NONE)));
     }
 
     /** Delivers an objection from one of the subject's observers. */

@@ -9,6 +9,7 @@ import dev.fusebox.core.fuse.EpochFuse;
 import dev.fusebox.core.fuse.FuseEffect;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.fuse.FuseTable;
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.link.Backoff;
 import dev.fusebox.core.member.EffectCollector;
 import dev.fusebox.core.member.GroupView;
@@ -320,7 +321,14 @@ public final class GroupProtocol {
                 List.of(verdict.subject()),
                 self.id(),
                 verdict.detail(),
-                verdict.uncorroborated());
+                verdict.uncorroborated(),
+                switch (verdict.kind()) {
+                    case APPLICATION_FAILED ->
+                        verdict.subject().equals(self.id()) ? self.failureTrigger() : Trigger.NONE;
+                    case REPORTED ->
+                        reported.isRestart(verdict.subject()) ? Trigger.PROCESS_ENDED : Trigger.POD_REMOVED;
+                    default -> Trigger.NONE;
+                });
         List<FuseEffect> effects = fuseTable.burn(groupEpoch(), cause, nowNanos);
         host.carryOut(effects, nowNanos);
         // The verdicts of an isolated member may rest on delayed votes.

@@ -3,6 +3,7 @@ package dev.fusebox.core.member.group;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.EpochFuse;
 import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.hang.Activity;
 import dev.fusebox.core.hang.Diagnosis;
 import dev.fusebox.core.hang.Hang;
@@ -249,7 +250,7 @@ final class HangProtocol {
             // A signal, because agents of every release know that cause, and because it opens no case for a repair.
             Hang hang = found.hang().orElseThrow();
             String reason = hang.members().isEmpty() ? "AllRanksWait: " : "MemberHangs: ";
-            burn.accept(BurnCause.of(BurnCause.Kind.SIGNAL, hang.members(), self, reason + hang.text()));
+            burn.accept(BurnCause.signal(Trigger.HANG, hang.members(), self, reason + hang.text()));
         }
     }
 

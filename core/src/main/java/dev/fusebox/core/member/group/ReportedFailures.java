@@ -40,6 +40,10 @@ final class ReportedFailures {
         return details.containsKey(member);
     }
 
+    boolean isRestart(MemberId member) {
+        return restartsUntilNanos.containsKey(member);
+    }
+
     /** Records a fact. A restart is ignored if it was planned, or if the member already counts as failed. */
     void add(Input.FactReported fact, long nowNanos) {
         MemberId member = fact.subject();

@@ -1,5 +1,6 @@
 package dev.fusebox.lab.sim.world;
 
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.message.Evidence;
@@ -222,7 +223,9 @@ final class FaultInjector {
             case Fault.Signal signal ->
                 each(
                         signal.members(),
-                        m -> world.deliver(m, new Input.Signalled(Simulation.GROUP, "the application says so")));
+                        m -> world.deliver(
+                                m,
+                                new Input.Signalled(Simulation.GROUP, Trigger.REQUESTED, "the application says so")));
             case Fault.Leave leave -> each(leave.members(), this::leave);
             case Fault.Application application ->
                 each(application.members(), m -> {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.AdvertisedEpoch;
 import dev.fusebox.core.fuse.BurnCause;
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.roster.GroupEpoch;
@@ -93,7 +94,8 @@ class MessageSizeTest {
                 List.of(M1, M2),
                 M1,
                 "4 of 5 votes",
-                false);
+                false,
+                Trigger.NONE);
 
         assertThat(MessageSize.of(new Message.Reliable(1, 1, new Message.Burn(EPOCH, cause))))
                 .isEqualTo(FRAMING

@@ -14,6 +14,7 @@ import dev.fusebox.core.cut.Verdict;
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.GroupView.MemberState;
 import dev.fusebox.core.member.GroupView.MemberView;
@@ -195,7 +196,8 @@ final class SwarmAgent implements AgentInfo, OperatorCommandListener {
                             List.of(subject),
                             origin,
                             verdict.detail(),
-                            false);
+                            false,
+                            Trigger.NONE);
                     cause = Optional.of(why);
                     bury(r.groupEpoch());
                     tell(new Notice.FuseBurnt(r.groupEpoch(), why, detectionNanos));

@@ -1,5 +1,6 @@
 package dev.fusebox.load.agents;
 
+import dev.fusebox.operator.health.EpochState;
 import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.Moment;
@@ -78,11 +79,11 @@ final class TestingOperator implements AutoCloseable {
     void leads(List<Member> members) {
         hub.submit(new HubInput.RoleChanged(true));
         members.forEach(member -> hub.submit(new HubInput.PodChanged(pod(member))));
-        observe(new GroupState.EpochState(0, Fuse.NONE));
+        observe(new EpochState(0, Fuse.NONE));
     }
 
     /** Simulates a new leader, which has no agents attached and starts from this status. */
-    void restartAsLeader(GroupState.EpochState stored) {
+    void restartAsLeader(EpochState stored) {
         hub.submit(new HubInput.RoleChanged(false));
         gateway.dismissAll(all -> Refusal.newBuilder().setReason("a test").build());
         hub.submit(new HubInput.RoleChanged(true));
@@ -90,7 +91,7 @@ final class TestingOperator implements AutoCloseable {
         observe(stored);
     }
 
-    private void observe(GroupState.EpochState stored) {
+    private void observe(EpochState stored) {
         hub.submit(new HubInput.GroupRead(
                 new GroupSpec(
                         NAMESPACE,
