@@ -89,7 +89,7 @@ record JobSeed(int seed, List<String> faults, List<String> violations, long epoc
         world.run(end - world.now());
     }
 
-    private static boolean awaitSteadyJob(World world, SimJob job) {
+    static boolean awaitSteadyJob(World world, SimJob job) {
         double deadline = world.now() + RECOVERY_SECONDS;
         while (world.runUntil(job::goesOn, deadline - world.now())) {
             if (!world.runUntil(() -> !job.goesOn(), STEADY_SECONDS)) {

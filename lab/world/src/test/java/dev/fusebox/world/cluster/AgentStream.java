@@ -10,6 +10,7 @@ import dev.fusebox.operator.ingest.RosterDiffEncoder;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.OrderResult;
+import dev.fusebox.proto.v1.SupervisorReport;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -61,7 +62,18 @@ final class AgentStream extends ClientCall<AgentMessage, OperatorMessage> {
         if (message.getOrderResult().getOutcome() == OrderResult.Outcome.OBEYED) {
             world.referee.onPodAction(pod, OperatorAction.Kind.RESTARTED);
         }
-        sendToOperator(message);
+        sendToOperator(pod.released ? withoutWholeSilence(message.toBuilder()) : message);
+    }
+
+    private static AgentMessage withoutWholeSilence(AgentMessage.Builder message) {
+        if (message.getIdle().hasSupervisors() || message.getHello().hasSupervisors()) {
+            (message.hasHello()
+                            ? message.getHelloBuilder().getSupervisorsBuilder()
+                            : message.getIdleBuilder().getSupervisorsBuilder())
+                    .getReportsBuilderList()
+                    .forEach(SupervisorReport.Builder::clearWholeSilence);
+        }
+        return message.build();
     }
 
     void sendToOperator(AgentMessage message) {

@@ -1,62 +1,57 @@
 package dev.fusebox.world.cluster;
 
 import dev.fusebox.agent.supervisor.SupervisorAnswer;
+import dev.fusebox.core.time.Nanos;
+import java.util.List;
 
-/** A command's right to run. It follows {@code lease.go} in {@code run/internal/supervise}. Times are seconds. */
+/** A command's right to run. It follows {@code lease.go} in {@code run/internal/supervise}. Times are nanoseconds. */
 final class CommandLease {
-    private final World world;
-    private final SimProcess process;
-    private final double grace;
-    private final Runnable onChange;
-    private Runnable cancelLateTimer = () -> {};
+    private final long grace;
     private SupervisorAnswer latest;
     private boolean over;
-    private double renewedAt;
-    private double awakeAt;
+    private long renewedAt;
+    private long awakeAt;
 
     /** Is not 0 from the end of a freeze until the agent has confirmed the epoch. */
-    private double frozenFor;
+    private long frozenFor;
 
-    private double wokeAt;
+    private long wokeAt;
 
-    /**
-     * A lease at one moment.
-     *
-     * @param late whether the status can change without a renewal
-     * @param stale whether the process has woken from a freeze, and the group may have gone on without it
-     * @param fenceAt when the command must have been killed
-     */
-    record Status(boolean expired, boolean late, boolean stale, boolean terminating, double fenceAt) {}
-
-    CommandLease(World world, SimProcess process, SupervisorAnswer first, double grace, Runnable onChange) {
-        this.world = world;
-        this.process = process;
+    CommandLease(SupervisorAnswer first, long grace, long now) {
         this.grace = grace;
-        this.onChange = onChange;
         latest = first;
         over = first.over();
-        awakeAt = world.now();
-        restartTimeout();
+        awakeAt = now;
+        renewedAt = now;
     }
 
-    void renew(SupervisorAnswer answer) {
-        SupervisorAnswer before = latest;
-        boolean overBefore = over;
-        double frozenBefore = frozenFor;
-        detectFreeze();
+    void wake(long now) {
+        if (timeout() > 0 && now - awakeAt >= timeout()) {
+            frozenFor += now - awakeAt;
+            wokeAt = now;
+            renewedAt = now;
+        }
+        awakeAt = now;
+    }
+
+    /** Returns whether the answer says anything new. */
+    boolean renew(SupervisorAnswer answer) {
+        List<Object> before = terms();
         over = answer.over();
         if (answer.timeoutMilliseconds() >= 0) {
             confirmAfterFreeze(answer);
             latest = answer;
-            restartTimeout();
+            renewedAt = awakeAt;
         }
-        if (!latest.equals(before) || over != overBefore || frozenFor != frozenBefore) {
-            onChange.run();
-        }
+        return !terms().equals(before);
+    }
+
+    private List<Object> terms() {
+        return List.of(latest.intact(), over, latest.terminating(), timeout(), silence(), frozenFor);
     }
 
     private void confirmAfterFreeze(SupervisorAnswer answer) {
-        if (frozenFor == 0 || world.now() - wokeAt < period()) {
+        if (frozenFor == 0 || awakeAt - wokeAt < period()) {
             return;
         }
         boolean removed = answer.timeoutMilliseconds() == 0;
@@ -67,48 +62,39 @@ final class CommandLease {
         }
     }
 
-    Status status() {
-        detectFreeze();
-        boolean limited = timeout() > 0;
-        double age = world.now() - renewedAt;
-        double silence = latest.silenceMilliseconds() / 1e3;
-        boolean agentLost = !over && limited && age >= period() + timeout();
-        return new Status(
-                over || agentLost || (limited && silence >= timeout()),
-                limited && age >= 2 * period(),
-                frozenFor > 0,
-                latest.terminating() && !agentLost,
-                limited ? renewedAt + timeout() + grace - silence : Double.POSITIVE_INFINITY);
+    boolean isExpired() {
+        return over || isAgentLost() || (timeout() > 0 && silence() >= timeout());
     }
 
-    private void detectFreeze() {
-        double gap = world.now() - awakeAt;
-        if (timeout() > 0 && gap >= timeout()) {
-            frozenFor += gap;
-            wokeAt = world.now();
-            restartTimeout();
-        }
-        awakeAt = world.now();
+    private boolean isAgentLost() {
+        return !over && timeout() > 0 && awakeAt - renewedAt >= period() + timeout();
     }
 
-    private void restartTimeout() {
-        renewedAt = world.now();
-        stop();
-        if (timeout() > 0) {
-            // The microsecond keeps a rounding error from hiding that the lease is late.
-            cancelLateTimer = process.after(World.nanos(2 * period() + 1e-6), onChange);
-        }
+    boolean isTerminating() {
+        return latest.terminating() && !isAgentLost();
     }
 
-    void stop() {
-        cancelLateTimer.run();
+    boolean isStale() {
+        return frozenFor > 0;
     }
 
-    private double timeout() {
-        return latest.timeoutMilliseconds() / 1e3;
+    long lateAt() {
+        return timeout() > 0 ? renewedAt + 2 * period() : Nanos.NEVER;
     }
 
-    private double period() {
-        return latest.periodMilliseconds() / 1e3;
+    long fenceAt() {
+        return timeout() > 0 ? renewedAt + timeout() + grace - silence() : Nanos.NEVER;
+    }
+
+    private long timeout() {
+        return Nanos.ofMillis(latest.timeoutMilliseconds());
+    }
+
+    private long period() {
+        return Nanos.ofMillis(latest.periodMilliseconds());
+    }
+
+    private long silence() {
+        return Nanos.ofMillis(latest.silenceMilliseconds());
     }
 }

@@ -2,226 +2,200 @@ package dev.fusebox.world.cluster;
 
 import dev.fusebox.agent.supervisor.SupervisorAnswer;
 import dev.fusebox.agent.supervisor.SupervisorState;
+import dev.fusebox.core.fuse.Trigger;
+import dev.fusebox.core.time.Nanos;
 import dev.fusebox.proto.v1.SupervisorReport.State;
 import dev.fusebox.world.cluster.SimLocalApi.EpochEnd;
-import java.util.Optional;
+import dev.fusebox.world.cluster.SupervisorMachine.Cause;
+import java.util.function.Consumer;
 
 /**
- * A supervisor during one run of its command. It follows {@code execution.go}, {@code ending.go} and {@code report.go}
- * in {@code run/internal/supervise}, and has their names. Times are seconds.
+ * A supervisor during one run of its command: passes events to its machine, and talks to the agent. It follows
+ * {@code execution.go} and {@code report.go} in {@code run/internal/supervise}.
  */
 final class Execution {
-    private static final double TICK = 0.1;
-    private static final double REPORT_TIMEOUT = 1;
-    private static final double NEVER = Double.POSITIVE_INFINITY;
+    private static final double REPORT_SECONDS = SupervisorMachine.REPORT_TIMEOUT / 1e9;
+    private static final double LEAVE_SECONDS = 2;
 
     final SimCommand command;
+    final SupervisorMachine machine;
+    final long epoch;
+    boolean burntFuse;
+    boolean givesUp;
 
     private final SimSupervisor supervisor;
-    private final World world;
+    private final SimProcess process;
     private final AgentClient client;
-    private final long epoch;
-    private final double grace;
     private final boolean mayRestart;
-    private final CommandLease lease;
+    private final SupervisorTrace trace;
     private final AgentClient.Stream<SupervisorAnswer> renewals;
-    private AgentClient.Stream<Optional<EpochEnd>> events;
-    private Runnable cancelTick = () -> {};
-    private Cause cause = Cause.NONE;
-    private boolean senderOwnsDeadline;
-    private boolean gotSigterm;
-    private boolean heldSigterm;
-    private boolean deletedByForce;
-    private boolean epochIsOver;
-    private double endBegunAt;
-    private double killAt = NEVER;
-    private boolean terminated;
-    private boolean killed;
-
-    /** Whether SIGTERM waits until the agent knows that the command is ended. */
-    private boolean announcing;
-
+    private Runnable stopWatching;
+    private Runnable cancelTimer = () -> {};
+    private long tickAt = Nanos.NEVER;
+    private long timerAt = Nanos.NEVER;
+    private boolean reportBegun;
     private boolean reportPending;
-    private boolean burntFuse;
     private boolean finished;
-
-    /** Why a command ends. The first one counts. */
-    enum Cause {
-        NONE,
-        EPOCH_OVER,
-        REMOVED,
-        LEASE_EXPIRED,
-        FAILED,
-        FAILED_FOR_GOOD,
-        SIGNALLED
-    }
 
     Execution(SimSupervisor supervisor, Ranks ranks, SupervisorAnswer first, boolean mayRestart) {
         this.supervisor = supervisor;
         this.mayRestart = mayRestart;
-        world = supervisor.world;
+        process = supervisor.process;
         client = supervisor.client;
         epoch = ranks.epoch();
-        grace = supervisor.job.settings.graceSeconds();
-        command = new SimCommand(world, supervisor.pod, supervisor.job, supervisor.process, ranks, this::step);
-        lease = new CommandLease(world, supervisor.process, first, grace, this::step);
+        JobSettings settings = supervisor.job.settings;
+        trace = new SupervisorTrace(process);
+        trace.add("start " + settings.graceSeconds() + " " + settings.saveWithinSeconds() + " "
+                + SupervisorTrace.of(first));
+        supervisor.job.addTrace(supervisor.pod, trace);
+        command = new SimCommand(supervisor, ranks, trace, this::onProcessEnd);
+        machine = new SupervisorMachine(command, settings, first, process.nowNanos());
         SupervisorState running = supervisor.state(State.RUNNING, epoch);
-        renewals = client.hold((api, send) -> api.holdLease(supervisor.caller, running, send), lease::renew);
-        events = watch(epoch);
+        renewals = client.hold((api, send) -> api.holdLease(supervisor.caller, running, send), this::onRenewal);
+        stopWatching = supervisor.watch(epoch, this::onEpochEnd);
+        advance();
     }
 
-    private AgentClient.Stream<Optional<EpochEnd>> watch(long watched) {
-        return client.hold((api, send) -> api.watch(watched, send), end -> end.ifPresent(this::onEpochEnd));
+    /** Returns whether the machine takes the event. A timer that is due at the same time comes first. */
+    private boolean takes(String event) {
+        if (process.nowNanos() >= timerAt) {
+            advance();
+        }
+        if (!finished) {
+            trace.add(event);
+            machine.wake(process.nowNanos());
+        }
+        return !finished;
     }
 
-    /** One turn of the loop in {@code finish}. */
-    private void step() {
+    private void step(String event, Runnable change) {
+        if (takes(event)) {
+            change.run();
+            advance();
+        }
+    }
+
+    private void advance() {
         if (finished) {
             return;
         }
-        cancelTick.run();
-        if (command.hasExited() && cause == Cause.NONE) {
-            onExit();
+        machine.wake(process.nowNanos());
+        tickAt = machine.advance();
+        setTimer();
+        if (machine.cause != Cause.NONE && !reportBegun) {
+            startReport();
         }
-        CommandLease.Status status = lease.status();
-        onLease(status);
-        if (cause != Cause.NONE && !command.hasEnded() && !killed) {
-            signalProcesses(status);
-        }
-        if (command.hasEnded() && (!reportPending || gotSigterm)) {
+        if (command.hasEnded() && (!reportPending || machine.gotSigterm)) {
             finished = true;
-            lease.stop();
             renewals.close();
-            events.close();
-            supervisor.onFinished(epoch, cause, burntFuse, gotSigterm);
-        } else if (cause != Cause.NONE || status.late() || status.stale()) {
-            double wait = killed || command.hasEnded() ? TICK : Math.clamp(killAt - world.now(), 0.001, TICK);
-            cancelTick = supervisor.process.after(World.nanos(wait), this::step);
+            stopWatching.run();
+            supervisor.onFinished(this);
         }
+    }
+
+    /** A supervisor of 0.3.0 has a second timer, for a late renewal. */
+    private void setTimer() {
+        long now = process.nowNanos();
+        long lateAt = machine.lease.lateAt();
+        boolean awaitsRenewal = tickAt == Nanos.NEVER || (supervisor.pod.released && lateAt > now);
+        timerAt = awaitsRenewal ? Math.min(tickAt, lateAt) : tickAt;
+        cancelTimer.run();
+        if (timerAt != Nanos.NEVER) {
+            cancelTimer = process.after(timerAt - now, this::advance);
+        }
+    }
+
+    /** A supervisor of 0.3.0 sleeps through a renewal that says nothing new. */
+    private void onRenewal(SupervisorAnswer answer) {
+        if (!takes("renewal " + SupervisorTrace.of(answer))) {
+            return;
+        }
+        if (machine.lease.renew(answer) || !supervisor.pod.released) {
+            advance();
+        } else {
+            setTimer();
+        }
+    }
+
+    private void onProcessEnd(int code, boolean all) {
+        step("exit " + code + " " + all, () -> {
+            command.exit(all);
+            machine.onExit(code);
+        });
     }
 
     void onSigterm() {
-        gotSigterm = true;
-        if (isStale(lease.status())) {
-            heldSigterm = true;
-        } else {
-            senderOwnsDeadline = true;
-            command.terminate();
-        }
-        step();
+        step("sigterm", machine::onSigterm);
     }
 
-    private boolean isStale(CommandLease.Status status) {
-        return status.stale() && !senderOwnsDeadline && !terminated;
-    }
-
-    private void onLease(CommandLease.Status status) {
-        if (heldSigterm && !status.stale()) {
-            heldSigterm = false;
-            senderOwnsDeadline = true;
-            command.terminate();
-        }
-        if (status.expired() && cause == Cause.NONE && !senderOwnsDeadline) {
-            end(Cause.LEASE_EXPIRED);
-        }
-    }
-
-    private void onExit() {
-        if (gotSigterm) {
-            senderOwnsDeadline = !heldSigterm;
-            end(Cause.SIGNALLED);
-        } else {
-            end(mayRestart ? Cause.FAILED : Cause.FAILED_FOR_GOOD);
+    void setFrozen(boolean frozen) {
+        trace.add(frozen ? "freeze" : "wake");
+        if (!frozen) {
+            advance();
         }
     }
 
     private void onEpochEnd(EpochEnd end) {
-        events.close();
-        if (end != EpochEnd.DELETED_BY_FORCE) {
-            // A forced deletion may follow while the command ends.
-            events = watch(SimLocalApi.UNTIL_POD_DELETED);
-        }
-        deletedByForce |= end == EpochEnd.DELETED_BY_FORCE;
-        epochIsOver = true;
-        if (cause == Cause.NONE && (!senderOwnsDeadline || deletedByForce)) {
-            end(end == EpochEnd.BURNT ? Cause.EPOCH_OVER : Cause.REMOVED);
-        }
-        step();
-    }
-
-    private void signalProcesses(CommandLease.Status status) {
-        if (world.now() >= killAt) {
-            kill();
-        } else if (isStale(status)) {
-            if (epochIsOver || status.expired()) {
-                kill();
+        step("end " + end, () -> {
+            if (end != EpochEnd.DELETED_BY_FORCE) {
+                // A forced deletion may follow while the command ends.
+                stopWatching = supervisor.watch(SimLocalApi.UNTIL_POD_DELETED, this::onEpochEnd);
             }
-        } else if ((senderOwnsDeadline || status.terminating()) && !deletedByForce) {
-            killAt = NEVER;
-            if (command.hasExited()) {
-                terminate();
-            }
-        } else if (!terminated && world.now() >= status.fenceAt()) {
-            kill();
-        } else if (!announcing || world.now() - endBegunAt >= REPORT_TIMEOUT || status.late()) {
-            terminate();
-            if (killAt == NEVER) {
-                killAt = Math.min(world.now() + grace, status.fenceAt());
-            }
-        }
+            machine.onEpochEnd(end);
+        });
     }
 
-    private void terminate() {
-        terminated = true;
-        command.terminate();
-    }
-
-    private void kill() {
-        killed = true;
-        command.kill();
-    }
-
-    private void end(Cause why) {
-        world.log(command + " must end: " + why);
-        cause = why;
-        endBegunAt = world.now();
-        announcing = why != Cause.SIGNALLED;
-        reportPending = announcing;
-        String failure = "rank " + command.rank() + " ended with exit code 1";
-        switch (why) {
-            case FAILED ->
-                client.insist(api -> api.burn(epoch, failure), first -> {
-                    burntFuse = first;
-                    announceRestart();
-                });
-            case FAILED_FOR_GOOD ->
-                client.call(api -> api.burn(epoch, failure), REPORT_TIMEOUT, first -> {
-                    if (first.orElse(true)) {
-                        announced();
-                    } else {
-                        // An exit after another member's burn costs no restart.
-                        cause = Cause.FAILED;
-                        announceRestart();
-                    }
-                });
+    private void startReport() {
+        supervisor.world.log(command + " must end: " + machine.cause);
+        reportBegun = true;
+        reportPending = machine.cause != Cause.SIGNALLED;
+        switch (machine.cause) {
+            case FAILED -> reportFailure();
+            case SUCCEEDED ->
+                client.post(
+                        api -> api.application().leave(supervisor.caller, "its work is done"),
+                        LEAVE_SECONDS,
+                        this::announced);
+            case DEPARTING -> client.insist(api -> api.burn(epoch, Trigger.DEPARTS), first -> announceRestart());
             case EPOCH_OVER, REMOVED, LEASE_EXPIRED -> announceRestart();
             case NONE, SIGNALLED -> {}
         }
     }
 
+    private void reportFailure() {
+        Consumer<Boolean> onBurn = first -> {
+            burntFuse = first;
+            // An exit after another member's burn costs no restart.
+            givesUp = first && !mayRestart;
+            if (givesUp) {
+                announced();
+            } else {
+                announceRestart();
+            }
+        };
+        if (mayRestart) {
+            client.insist(api -> api.burn(epoch, Trigger.COMMAND_FAILED), onBurn);
+        } else {
+            client.call(
+                    api -> api.burn(epoch, Trigger.COMMAND_FAILED),
+                    REPORT_SECONDS,
+                    first -> onBurn.accept(first.orElse(true)));
+        }
+    }
+
     private void announceRestart() {
-        client.post(api -> api.application().restarting(supervisor.caller), REPORT_TIMEOUT, this::announced);
+        client.post(api -> api.application().restarting(supervisor.caller), REPORT_SECONDS, this::announced);
     }
 
     private void announced() {
-        announcing = false;
-        reportPending = cause == Cause.LEASE_EXPIRED;
-        if (reportPending) {
-            client.insist(api -> api.burn(epoch, "a rank lost its agent"), first -> {
-                reportPending = false;
-                step();
-            });
-        }
-        step();
+        step("announced", () -> {
+            machine.announced = true;
+            reportPending = machine.cause == Cause.LEASE_EXPIRED;
+            if (reportPending) {
+                client.insist(
+                        api -> api.burn(epoch, Trigger.AGENT_LOST),
+                        first -> step("reported", () -> reportPending = false));
+            }
+        });
     }
 }

@@ -13,9 +13,6 @@ public final class JobReferee {
     /** How long a woken command may run, if its agent can ask the other members. */
     private static final double WAKING_SECONDS = 1.5;
 
-    /** How long it may run otherwise: the longest detection timeout of any seed, and two renewals. */
-    private static final double WAKING_ALONE_SECONDS = 7;
-
     /** The end of a supervisor this shortly before the first roster of an epoch cannot have reached the operator. */
     private static final double IN_FLIGHT_SECONDS = 1;
 
@@ -45,6 +42,11 @@ public final class JobReferee {
     /** Returns the latest epoch in which a command has started. */
     public long latestEpoch() {
         return latestEpoch;
+    }
+
+    /** Returns whether commands have overlapped in a situation of {@link KnownLimits}. */
+    public boolean metKnownLimit() {
+        return limits.hasExcused();
     }
 
     void setWaiting(SimPod pod, boolean now) {
@@ -100,7 +102,7 @@ public final class JobReferee {
         SimPod frozen = wokeAt(first.pod) > wokeAt(second.pod) ? first.pod : second.pod;
         double awake = world.now() - wokeAt(frozen);
         boolean alone = wasAlone || (awake > 0 && !frozen.isReachable());
-        if (awake > (alone ? WAKING_ALONE_SECONDS : WAKING_SECONDS)) {
+        if (awake > (alone ? wakingAloneSeconds() : WAKING_SECONDS)) {
             if (!limits.excuse(second)) {
                 violation(what + ": " + first + " runs beside " + second);
             }
@@ -114,7 +116,12 @@ public final class JobReferee {
     }
 
     boolean isFrozenOrWaking(SimPod pod) {
-        return world.now() - wokeAt(pod) <= WAKING_ALONE_SECONDS;
+        return world.now() - wokeAt(pod) <= wakingAloneSeconds();
+    }
+
+    /** Returns how long a woken command may run if its agent reaches no peer: the timeout, and two renewals. */
+    private double wakingAloneSeconds() {
+        return job.timeoutSeconds + 2;
     }
 
     private double wokeAt(SimPod pod) {

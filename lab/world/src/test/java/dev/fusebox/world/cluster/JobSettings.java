@@ -15,4 +15,29 @@ public record JobSettings(
         int terminationGraceSeconds,
         boolean burnsOnLeave,
         boolean failsWithPeers,
-        boolean defaultDetection) {}
+        boolean defaultDetection,
+        int saveWithinSeconds,
+        boolean waitsForAll) {
+    /** Creates settings without {@code --save-within} and {@code --wait-for-all}. */
+    public JobSettings(
+            int minMembers,
+            int graceSeconds,
+            int terminationGraceSeconds,
+            boolean burnsOnLeave,
+            boolean failsWithPeers,
+            boolean defaultDetection) {
+        this(
+                minMembers,
+                graceSeconds,
+                terminationGraceSeconds,
+                burnsOnLeave,
+                failsWithPeers,
+                defaultDetection,
+                0,
+                false);
+    }
+
+    int longestGraceSeconds() {
+        return Math.max(graceSeconds, saveWithinSeconds);
+    }
+}

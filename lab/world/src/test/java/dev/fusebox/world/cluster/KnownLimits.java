@@ -31,6 +31,10 @@ final class KnownLimits {
         return excused.contains(command);
     }
 
+    boolean hasExcused() {
+        return !excused.isEmpty();
+    }
+
     /**
      * A pod that knows of its deletion needs no peers and keeps its command, for the kubelet to end. A kubelet that
      * learns late of the deletion misses the deadline, and only the operator could make up for that.

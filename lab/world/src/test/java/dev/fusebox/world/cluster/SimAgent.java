@@ -83,7 +83,7 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
                         (kind, timeout, healthy) -> {},
                         () -> 1,
                         () -> pod.kill(true)));
-        localApi = new SimLocalApi(pod.name, process, loop, lifecycle);
+        localApi = new SimLocalApi(pod, process, loop, lifecycle);
         AgentCounters counts = new AgentCounters();
         PodAgentInfo info = new PodAgentInfo(
                 self,

@@ -13,20 +13,27 @@ final class SimCommand {
     private final World world;
     private final SimJob job;
     private final SimProcess process;
-    private final Runnable onChange;
+    private final SupervisorTrace trace;
+    private final Parent parent;
     private boolean terminated;
     private boolean killed;
     private boolean exited;
     private boolean ended;
 
-    /** Starts the command. {@code onChange} runs when its first process exits, and when its last has ended. */
-    SimCommand(World world, SimPod pod, SimJob job, SimProcess process, Ranks ranks, Runnable onChange) {
-        this.world = world;
-        this.pod = pod;
-        this.job = job;
-        this.process = process;
+    /** Receives the exit of the first process, or the end of all, and then calls {@link SimCommand#exit}. */
+    interface Parent {
+        void onProcessEnd(int code, boolean all);
+    }
+
+    /** Starts the command. */
+    SimCommand(SimSupervisor supervisor, Ranks ranks, SupervisorTrace trace, Parent parent) {
+        this.world = supervisor.world;
+        this.pod = supervisor.pod;
+        this.job = supervisor.job;
+        this.process = supervisor.process;
         this.ranks = ranks;
-        this.onChange = onChange;
+        this.trace = trace;
+        this.parent = parent;
         world.log(this + " starts with " + ranks.members());
         job.started(this);
     }
@@ -49,18 +56,21 @@ final class SimCommand {
         return ended;
     }
 
-    /** Lets the first process exit with an error, unless it saves by then. It may leave workers behind. */
-    void failAfter(double seconds) {
+    /** Lets the first process exit, unless it saves by then. It may leave workers behind. */
+    void exitAfter(double seconds, int code) {
         process.after(World.nanos(seconds), () -> {
             if (!terminated && !killed && !exited) {
-                world.log(this + " fails");
-                exited = true;
-                if (job.random.nextBoolean()) {
-                    end();
-                }
-                onChange.run();
+                world.log(this + (code == 0 ? " is done" : " fails"));
+                parent.onProcessEnd(code, job.random.nextBoolean());
             }
         });
+    }
+
+    void exit(boolean all) {
+        exited = true;
+        if (all) {
+            end();
+        }
     }
 
     /** Sends SIGTERM. Only the first one has an effect. */
@@ -69,8 +79,9 @@ final class SimCommand {
             return;
         }
         terminated = true;
+        trace.add("SIGTERM");
         job.referee.onSigterm(this);
-        int grace = job.settings.graceSeconds();
+        int grace = job.settings.longestGraceSeconds();
         double seconds =
                 switch (job.random.nextInt(6)) {
                     case 0 -> 0.01;
@@ -91,8 +102,7 @@ final class SimCommand {
             double step = Math.min(secondsLeft, SAVE_STEP_SECONDS);
             process.after(World.nanos(step), () -> save(secondsLeft - step));
         } else {
-            end();
-            onChange.run();
+            parent.onProcessEnd(143, true);
         }
     }
 
@@ -100,11 +110,11 @@ final class SimCommand {
     void kill() {
         world.log(this + " gets SIGKILL");
         killed = true;
+        trace.add("SIGKILL");
         job.stopped(this);
-        process.after(World.nanos(job.random.nextInt(8) == 0 ? world.random.nextDouble(20) : 0.01), () -> {
-            end();
-            onChange.run();
-        });
+        process.after(
+                World.nanos(job.random.nextInt(8) == 0 ? world.random.nextDouble(20) : 0.01),
+                () -> parent.onProcessEnd(137, true));
     }
 
     /** Ends all processes at once, as the end of their container does. */

@@ -3,7 +3,9 @@ package dev.fusebox.world.cluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /** The job of a group whose pods run {@code fusebox-run}: its commands, and the referee that watches them. */
 public final class SimJob {
@@ -15,11 +17,19 @@ public final class SimJob {
     /** Draws how long commands take to end, and containers to start. */
     public RandomGenerator random;
 
+    /** Chooses, by their numbers, the pods that behave as those of 0.3.0. */
+    public IntPredicate releasedPods = number -> false;
+
     final JobSettings settings;
+
+    /** The longest detection timeout of the group, or more. */
+    double timeoutSeconds = 5;
 
     /** The commands of which a process can still run an instruction. */
     final List<SimCommand> commands = new ArrayList<>();
 
+    private final List<SupervisorTrace> traces = new ArrayList<>();
+    private final List<SupervisorTrace> releasedTraces = new ArrayList<>();
     private final World world;
     private final SimGroup group;
 
@@ -60,7 +70,29 @@ public final class SimJob {
 
     /** Lets the pod's command exit with an error, if it runs one. */
     public void failCommand(SimPod pod) {
-        commands.stream().filter(command -> command.pod == pod).forEach(command -> command.failAfter(0));
+        commands.stream().filter(command -> command.pod == pod).forEach(command -> command.exitAfter(0, 1));
+    }
+
+    /** Lets the pod's command exit with 0, if it runs one. */
+    public void finishCommand(SimPod pod) {
+        commands.stream().filter(command -> command.pod == pod).forEach(command -> command.exitAfter(0, 0));
+    }
+
+    /** Gives the group the timeouts of the profile {@code training}. */
+    public void usePatientSettings() {
+        timeoutSeconds = 60;
+        group.edit("'detection':{'suspicionTimeoutMilliseconds':10000,'unresponsiveTimeoutMilliseconds':60000,"
+                + "'refusedTimeoutMilliseconds':0}");
+    }
+
+    /** Returns the traces of the current supervisors, or of those of 0.3.0, with an empty line between two. */
+    public String traces(boolean released) {
+        return (released ? releasedTraces : traces)
+                .stream().map(SupervisorTrace::toString).collect(Collectors.joining("\n"));
+    }
+
+    void addTrace(SimPod pod, SupervisorTrace trace) {
+        (pod.released ? releasedTraces : traces).add(trace);
     }
 
     void started(SimCommand command) {
@@ -72,7 +104,7 @@ public final class SimJob {
         if (commands.remove(command) && settings.failsWithPeers()) {
             commands.stream()
                     .filter(other -> other.ranks.epoch() == command.ranks.epoch())
-                    .forEach(other -> other.failAfter(world.random.nextDouble(3)));
+                    .forEach(other -> other.exitAfter(world.random.nextDouble(3), 1));
         }
     }
 }

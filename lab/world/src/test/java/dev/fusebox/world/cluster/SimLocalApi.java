@@ -7,16 +7,22 @@ import dev.fusebox.agent.loop.NoticeListener;
 import dev.fusebox.agent.loop.ProtocolLoop;
 import dev.fusebox.agent.supervisor.SupervisorAnswer;
 import dev.fusebox.agent.supervisor.SupervisorState;
+import dev.fusebox.core.cut.VerdictKind;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.member.RemovalReason;
+import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.RosterMember;
 import dev.fusebox.core.time.Nanos;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -28,6 +34,7 @@ final class SimLocalApi implements NoticeListener {
     static final long UNTIL_POD_DELETED = Long.MAX_VALUE;
 
     private final String self;
+    private final boolean released;
     private final SimProcess process;
     private final ProtocolLoop loop;
     private final PodLifecycle lifecycle;
@@ -40,12 +47,24 @@ final class SimLocalApi implements NoticeListener {
     /** Why an epoch is over for this member. */
     enum EpochEnd {
         BURNT,
+        PLANNED,
+        BY_LEAVE,
+        UNEXPLAINED,
         REMOVED,
-        DELETED_BY_FORCE
+        DELETED_BY_FORCE;
+
+        boolean isRemoval() {
+            return this == REMOVED || this == DELETED_BY_FORCE;
+        }
+
+        boolean mayBePlanned() {
+            return this != BURNT && !isRemoval();
+        }
     }
 
-    SimLocalApi(String self, SimProcess process, ProtocolLoop loop, PodLifecycle lifecycle) {
-        this.self = self;
+    SimLocalApi(SimPod pod, SimProcess process, ProtocolLoop loop, PodLifecycle lifecycle) {
+        this.self = pod.name;
+        this.released = pod.released;
         this.process = process;
         this.loop = loop;
         this.lifecycle = lifecycle;
@@ -85,7 +104,21 @@ final class SimLocalApi implements NoticeListener {
 
     SupervisorAnswer report(Caller caller, SupervisorState state) {
         lifecycle.supervision().report(caller.process(), state);
-        return lifecycle.supervision().answer(state);
+        return answer(state);
+    }
+
+    /** An agent of 0.3.0 reports a silence of up to a quarter of the timeout as none. */
+    private SupervisorAnswer answer(SupervisorState state) {
+        SupervisorAnswer whole = lifecycle.supervision().answer(state);
+        boolean hides = released && whole.silenceMilliseconds() <= whole.timeoutMilliseconds() / 4;
+        return new SupervisorAnswer(
+                whole.intact(),
+                whole.over(),
+                whole.timeoutMilliseconds(),
+                hides ? 0 : whole.silenceMilliseconds(),
+                whole.terminating(),
+                whole.supervisorAddress(),
+                whole.barrier());
     }
 
     Runnable holdLease(Caller caller, SupervisorState state, Consumer<SupervisorAnswer> send) {
@@ -95,7 +128,7 @@ final class SimLocalApi implements NoticeListener {
 
             @Override
             public void run() {
-                SupervisorAnswer answer = lifecycle.supervision().answer(state);
+                SupervisorAnswer answer = answer(state);
                 send.accept(answer);
                 cancel = process.after(Nanos.ofMillis(answer.periodMilliseconds()), this);
             }
@@ -137,7 +170,7 @@ final class SimLocalApi implements NoticeListener {
                 receiver.accept(end.filter(why -> epoch != UNTIL_POD_DELETED || why == EpochEnd.DELETED_BY_FORCE));
         send.accept(removal.map(SimLocalApi::endBy)
                 .or(() -> view().filter(view -> isOver(epoch, view.groupEpoch().epoch(), view.fuse()))
-                        .map(view -> EpochEnd.BURNT)));
+                        .map(view -> endOf(epoch))));
         return subscribe(notice -> {
             long current = notice.groupEpoch().epoch();
             if (notice instanceof Notice.RemovedFromGroup removed
@@ -145,7 +178,37 @@ final class SimLocalApi implements NoticeListener {
                 send.accept(Optional.of(endBy(removed.reason())));
             } else if ((notice instanceof Notice.FuseBurnt && isOver(epoch, current, FuseState.BURNT))
                     || (notice instanceof Notice.FuseIntact && isOver(epoch, current, FuseState.INTACT))) {
-                send.accept(Optional.of(EpochEnd.BURNT));
+                send.accept(Optional.of(endOf(epoch)));
+            }
+        });
+    }
+
+    private EpochEnd endOf(long epoch) {
+        return causeOf(epoch)
+                .map(cause -> switch (cause.trigger()) {
+                    case JOINED, DEPARTS, OTHER_DEPARTS -> EpochEnd.PLANNED;
+                    default ->
+                        cause.verdict().equals(Optional.of(VerdictKind.LEFT))
+                                ? EpochEnd.BY_LEAVE
+                                : cause.kind() == BurnCause.Kind.TOMBSTONE ? EpochEnd.UNEXPLAINED : EpochEnd.BURNT;
+                })
+                .orElse(EpochEnd.BURNT);
+    }
+
+    private Optional<BurnCause> causeOf(long epoch) {
+        return view().filter(view -> view.groupEpoch().epoch() == epoch).flatMap(GroupView::cause);
+    }
+
+    /** Sends true when the roster drops a member that has left, which {@code rendezvous/departures.go} polls for. */
+    Runnable watchDepartures(long epoch, Consumer<Boolean> send) {
+        Set<MemberId> left = new HashSet<>();
+        send.accept(false);
+        return subscribe(notice -> {
+            if (notice instanceof Notice.MemberLeft leave && notice.groupEpoch().epoch() == epoch) {
+                left.add(leave.subject());
+            }
+            if (left.removeIf(id -> loop.rosters().stream().noneMatch(roster -> roster.contains(id)))) {
+                send.accept(!application().leaving());
             }
         });
     }
@@ -159,13 +222,13 @@ final class SimLocalApi implements NoticeListener {
     }
 
     /** Burns the fuse of that epoch. Returns false if it had burnt for another reason. */
-    boolean burn(long epoch, String reason) {
+    boolean burn(long epoch, Trigger trigger) {
         view().filter(view -> view.groupEpoch().epoch() == epoch && view.fuse() == FuseState.INTACT)
                 .ifPresent(view ->
-                        loop.accept(new Input.Signalled(view.groupEpoch().group(), reason)));
-        return view().filter(view -> view.groupEpoch().epoch() == epoch)
-                .flatMap(GroupView::cause)
-                .map(cause -> cause.detail().equals(reason))
+                        loop.accept(new Input.Signalled(view.groupEpoch().group(), trigger, trigger.name())));
+        return causeOf(epoch)
+                .map(cause ->
+                        cause.trigger() == trigger && cause.origin().value().equals(self))
                 .orElse(true);
     }
 

@@ -183,11 +183,20 @@ public final class SimNode {
         }
         for (SimPod pod : pods()) {
             if (!world.api.has(path)) {
-                world.api.remove(pod.path);
+                collect(pod);
             } else if (pod.isLive() && world.now() - seenAt - GRACE_SECONDS >= pod.group.tolerationSeconds) {
                 world.log("Kubernetes deletes " + pod + ", whose node does not answer");
                 world.api.delete(pod.path, Map.of());
             }
+        }
+    }
+
+    /** The pod collector marks the pod of a deleted Node as failed, without asking its kubelet, and then deletes it. */
+    private void collect(SimPod pod) {
+        if (world.api.has(pod.path)) {
+            world.log("the pod collector removes " + pod);
+            world.api.mergeStatus(pod.path, "{'phase':'Failed'}");
+            world.after(0.5, () -> world.api.remove(pod.path));
         }
     }
 

@@ -26,6 +26,10 @@ public final class SimPod {
     public boolean unhealthyDevice;
 
     final int host;
+
+    /** Whether supervisor and agent keep the lease as those of 0.3.0 do. */
+    final boolean released;
+
     PersistedState state = PersistedState.NONE;
 
     private final World world;
@@ -49,6 +53,7 @@ public final class SimPod {
         this.node = node;
         this.host = world.pods.size();
         this.name = "m" + host;
+        this.released = group.job.filter(job -> job.releasedPods.test(host)).isPresent();
         this.path = "/api/v1/namespaces/" + group.name + "/pods/" + name;
         this.application = group.job
                 .<Application>map(job -> new SupervisedApplication(world, this, job))

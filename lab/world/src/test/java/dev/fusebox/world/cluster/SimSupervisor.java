@@ -5,11 +5,15 @@ import static dev.fusebox.world.cluster.AgentClient.TIMEOUT_SECONDS;
 import dev.fusebox.agent.application.Caller;
 import dev.fusebox.agent.supervisor.SupervisorAnswer;
 import dev.fusebox.agent.supervisor.SupervisorState;
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.proto.v1.SupervisorReport.State;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
- * A model of one {@code fusebox-run} process with its default options. It follows {@code supervisor.go} in
+ * A model of one {@code fusebox-run} process. It follows {@code supervisor.go} in
  * {@code run/internal/supervise}, and {@code run/internal/rendezvous}. No seed lasts as long as {@code --wait}.
  */
 final class SimSupervisor {
@@ -121,7 +125,7 @@ final class SimSupervisor {
             hadLeft = false;
             nextEpoch = epoch;
             burntEpoch = epoch;
-            client.insist(api -> api.burn(epoch, "a member joined"), first -> awaitEpoch(again));
+            client.insist(api -> api.burn(epoch, Trigger.JOINED), first -> awaitEpoch(again));
             return;
         }
         SupervisorState running = state(State.RUNNING, epoch);
@@ -135,29 +139,69 @@ final class SimSupervisor {
         job.referee.setWaiting(pod, false);
     }
 
-    /** Goes on after all processes of the command in that epoch have ended. */
-    void onFinished(long epoch, Execution.Cause cause, boolean burntFuse, boolean gotSigterm) {
+    /** Watches the epoch until its end, and returns what stops that sooner. */
+    Runnable watch(long epoch, Consumer<SimLocalApi.EpochEnd> onEnd) {
+        List<AgentClient.Stream<?>> streams = new ArrayList<>();
+        Runnable stop = () -> streams.forEach(AgentClient.Stream::close);
+        AgentClient.Route<Optional<SimLocalApi.EpochEnd>> events = (api, send) -> api.watch(epoch, send);
+        streams.add(client.hold(
+                events,
+                end -> end.ifPresent(why -> {
+                    stop.run();
+                    onEnd.accept(why);
+                })));
+        if (job.settings.saveWithinSeconds() > 0) {
+            AgentClient.Route<Boolean> departures = (api, send) -> api.watchDepartures(epoch, send);
+            streams.add(client.hold(departures, departed -> {
+                if (departed) {
+                    client.insist(api -> api.burn(epoch, Trigger.OTHER_DEPARTS), first -> {});
+                }
+            }));
+        }
+        return stop;
+    }
+
+    /** Goes on after all processes of the command have ended. */
+    void onFinished(Execution ended) {
         execution = Optional.empty();
-        if (gotSigterm) {
+        nextEpoch = switch (ended.machine.cause) {
+            case FAILED, LEASE_EXPIRED -> ended.epoch;
+            case REMOVED -> 0;
+            default -> ended.epoch + 1;
+        };
+        if (ended.machine.gotSigterm) {
             process.after(World.nanos(PRESTOP_SECONDS), () -> exit("has terminated"));
             awaitPlan();
-            return;
-        }
-        if (cause == Execution.Cause.FAILED_FOR_GOOD) {
+        } else if (ended.givesUp) {
             exit("gives up");
-            return;
+        } else if (ended.machine.cause != SupervisorMachine.Cause.SUCCEEDED) {
+            restart(ended);
+        } else if (job.settings.waitsForAll()) {
+            report(State.PAUSED, ended.epoch, () -> awaitOthers(ended));
+        } else {
+            exit("is done");
         }
-        nextEpoch = switch (cause) {
-            case FAILED, LEASE_EXPIRED -> epoch;
-            case REMOVED -> 0;
-            default -> epoch + 1;
-        };
-        failures += burntFuse ? 1 : 0;
-        Runnable backOff = () -> report(State.PAUSED, epoch, () -> process.after(pause.nextNanos(), this::meet));
+    }
+
+    /** No seed lets all commands finish, so only the end of the epoch ends this wait. */
+    private void awaitOthers(Execution ended) {
+        world.log("the supervisor of " + pod + " waits for the others");
+        watch(ended.epoch, end -> {
+            if (end == SimLocalApi.EpochEnd.BY_LEAVE || end.isRemoval()) {
+                exit("is done");
+            } else {
+                restart(ended);
+            }
+        });
+    }
+
+    private void restart(Execution ended) {
+        failures += ended.burntFuse ? 1 : 0;
+        Runnable backOff = () -> report(State.PAUSED, ended.epoch, () -> process.after(pause.nextNanos(), this::meet));
         client.post(
                 api -> api.application().restarted(caller),
                 TIMEOUT_SECONDS,
-                burntFuse && failures > 1 ? backOff : this::meet);
+                ended.burntFuse && failures > 1 ? backOff : this::meet);
     }
 
     private void awaitPlan() {
@@ -176,7 +220,7 @@ final class SimSupervisor {
     }
 
     SupervisorState state(State state, long epoch) {
-        return new SupervisorState(group, state, epoch, 1_000 * job.settings.graceSeconds());
+        return new SupervisorState(group, state, epoch, 1_000 * job.settings.longestGraceSeconds());
     }
 
     void onSigterm() {
@@ -184,8 +228,12 @@ final class SimSupervisor {
     }
 
     void setFrozen(boolean now) {
+        boolean changes = process.runs() == now;
         process.setFrozen(now);
         job.referee.setFrozen(pod, now);
+        if (changes) {
+            execution.ifPresent(running -> running.setFrozen(now));
+        }
     }
 
     /** Ends the process, and with it the container and all that is left of the command. */

@@ -3,6 +3,7 @@ package dev.fusebox.world.fault;
 import dev.fusebox.world.cluster.SimPod;
 import dev.fusebox.world.cluster.World;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** One kind of fault. */
 public interface Fault {
@@ -29,6 +30,12 @@ public interface Fault {
                 new NodeCutOff(),
                 new NodeLost(),
                 new LeaderLost());
+    }
+
+    /** Returns the kinds that hit one pod of a job in pairs. */
+    static List<Fault> ofOnePod() {
+        return Stream.concat(ofJobs().stream(), Stream.of(new NodeObjectDeleted(), new CommandFinishesEarly()))
+                .toList();
     }
 
     /**

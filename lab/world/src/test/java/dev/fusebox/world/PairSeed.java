@@ -1,0 +1,77 @@
+package dev.fusebox.world;
+
+import dev.fusebox.world.cluster.JobSettings;
+import dev.fusebox.world.cluster.SimGroup;
+import dev.fusebox.world.cluster.SimJob;
+import dev.fusebox.world.cluster.SimPod;
+import dev.fusebox.world.cluster.World;
+import dev.fusebox.world.fault.Fault;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * One run of a job in which two faults hit the same pod. Consecutive seeds go through all ordered pairs, and draw the
+ * times and the job's options. In a third of them, some or all pods behave as those of 0.3.0.
+ */
+record PairSeed(int seed, List<Fault> faults, List<String> violations, SimJob job, String timeline) {
+    static PairSeed run(int seed) {
+        List<Fault> kinds = Fault.ofOnePod();
+        List<Fault> faults = List.of(kinds.get(seed % kinds.size()), kinds.get(seed / kinds.size() % kinds.size()));
+        try (World world = new World(seed, 4)) {
+            SimGroup group = world.addGroup("job", 3, "'podAction':'None'");
+            SimJob job = job(world, group);
+            List<String> violations = new ArrayList<>();
+            if (JobSeed.awaitSteadyJob(world, job)) {
+                inject(world, world.pick(group.pods()), faults);
+            }
+            if (!JobSeed.awaitSteadyJob(world, job)) {
+                violations.add("the job does not go on: it waits for "
+                        + group.status().path("waitingFor").asText());
+            }
+            violations.addAll(job.referee.violations());
+            violations.addAll(world.referee.violations());
+            return new PairSeed(seed, faults, violations, job, world.timeline());
+        }
+    }
+
+    /** Half of the jobs have the options of the label {@code fusebox.dev/run}, and the profile's timeouts. */
+    private static SimJob job(World world, SimGroup group) {
+        boolean labelled = world.random.nextBoolean();
+        int grace = world.pick(List.of(2, 10, 60));
+        JobSettings settings = new JobSettings(
+                world.pick(List.of(2, 2, 3)),
+                grace,
+                labelled ? grace : world.pick(List.of(5, 30)),
+                !labelled && world.random.nextBoolean(),
+                world.random.nextBoolean(),
+                false,
+                world.pick(List.of(0, 0, grace + 10)),
+                labelled || world.random.nextBoolean());
+        SimJob job = new SimJob(world, group, settings);
+        if (labelled) {
+            job.usePatientSettings();
+        }
+        int released = world.pick(List.of(0, 0, 0, 0, 2, 3));
+        job.releasedPods = number -> number < released;
+        world.log((labelled ? "labelled, " : "") + released + " pods of 0.3.0, " + settings);
+        return job;
+    }
+
+    private static void inject(World world, SimPod victim, List<Fault> faults) {
+        double end = 0;
+        for (Fault fault : faults) {
+            world.run(world.random.nextDouble(world.pick(List.of(0.05, 2.0, 12.0, 12.0))));
+            double seconds = world.pick(List.of(2, 12, 100, 100)) * world.random.nextDouble(0.5, 1.2);
+            world.log(
+                    "%s at %s for %d ms".formatted(fault.getClass().getSimpleName(), victim, (int) (1_000 * seconds)));
+            fault.inject(world, victim, seconds);
+            end = Math.max(end, world.now() + seconds);
+        }
+        world.run(end - world.now());
+    }
+
+    @Override
+    public String toString() {
+        return "seed " + seed + ", " + faults + ": " + violations;
+    }
+}
