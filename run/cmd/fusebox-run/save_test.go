@@ -6,7 +6,6 @@ import (
 	"syscall"
 	"testing"
 
-	"fusebox.dev/run/internal/agent"
 	"fusebox.dev/run/internal/agenttest"
 )
 
@@ -39,7 +38,7 @@ func TestProgramSavesForAnotherPodsLeaveAndForItsOwnAndItsExitCode0EndsNoJob(t *
 	if code != 143 || !slices.Equal(lines, []string{"epoch 4 600", "saved", "epoch 5 600", "saved"}) {
 		t.Errorf("%d, %q", code, lines)
 	}
-	if !slices.Contains(calls, "burnt 5: "+agent.ReasonDeparts) || slices.Contains(calls, "left") {
+	if !slices.Contains(calls, "burnt 5: it was told to end, so all members save") || slices.Contains(calls, "left") {
 		t.Errorf("%q", calls)
 	}
 }

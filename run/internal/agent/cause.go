@@ -1,54 +1,55 @@
 package agent
 
 import (
-	"slices"
+	"cmp"
 	"strings"
 )
 
-// The reasons with which a supervisor burns the fuse for a planned change. The other supervisors compare them, and so
-// does the operator.
+// Trigger is the typed reason of a burn.
+type Trigger string
+
+// The triggers with which a supervisor burns the fuse. docs/reference/agent-api.md explains them.
 const (
-	ReasonJoined       = "a member joined"
-	ReasonDeparts      = "it was told to end, so all members save"
-	ReasonOtherDeparts = "another member's pod ends, so all members save"
+	CommandFailed   Trigger = "CommandFailed"
+	CommandLostPeer Trigger = "CommandLostPeer"
+	AgentLost       Trigger = "AgentLost"
+	Joined          Trigger = "Joined"
+	Departs         Trigger = "Departs"
+	OtherDeparts    Trigger = "OtherDeparts"
 )
+
+// Signal is a supervisor's request to burn the fuse.
+type Signal struct {
+	Trigger        Trigger
+	Rank, ExitCode int
+}
 
 // Cause is why a fuse burnt.
 type Cause struct {
-	Kind     string `json:"kind"`
-	Verdict  string `json:"verdict"`
-	Subjects []struct {
-		ID   string `json:"id"`
-		Name string `json:"name"`
-	} `json:"subjects"`
-	Detail string `json:"detail"`
+	Kind     string   `json:"kind"`
+	Verdict  string   `json:"verdict"`
+	Trigger  Trigger  `json:"trigger"`
+	Subjects []Member `json:"subjects"`
+	Origin   Member   `json:"origin"`
+	Detail   string   `json:"detail"`
 }
 
 // epochEnd describes the end of an epoch that has burnt with this cause.
 func (c Cause) epochEnd() EpochEnd {
-	byLeave := c.Verdict == "Left"
-	planned := []string{ReasonJoined, ReasonDeparts, ReasonOtherDeparts}
+	byLeave, trigger := c.Verdict == "Left", c.trigger()
 	return EpochEnd{
-		Reason: c.String(), ByLeave: byLeave, Unexplained: c.Kind == "Tombstone",
-		Planned: byLeave || (c.Kind == "Signal" && slices.Contains(planned, c.Detail)),
+		Reason: c.String(), ByLeave: byLeave, ByVictim: trigger == CommandLostPeer, Unexplained: c.Kind == "Tombstone",
+		Planned: byLeave || trigger == Joined || trigger == Departs || trigger == OtherDeparts,
 	}
 }
 
 // String describes the cause on one line, for a log.
 func (c Cause) String() string {
-	kind := c.Kind
-	if c.Verdict != "" {
-		kind = c.Verdict
-	}
 	var subjects []string
 	for _, subject := range c.Subjects {
-		if subject.Name != "" {
-			subjects = append(subjects, subject.Name)
-		} else {
-			subjects = append(subjects, subject.ID)
-		}
+		subjects = append(subjects, cmp.Or(subject.Name, subject.ID))
 	}
-	text := strings.TrimSpace(kind + " " + strings.Join(subjects, ", "))
+	text := strings.TrimSpace(cmp.Or(c.Verdict, c.Kind) + " " + strings.Join(subjects, ", "))
 	if c.Detail != "" {
 		text += ": " + c.Detail
 	}

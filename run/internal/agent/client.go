@@ -117,16 +117,16 @@ func (c Client) Await(ctx context.Context, group string, epoch int64, timeout ti
 	return intact, err
 }
 
-// Burn burns the fuse of that epoch, and returns the cause, which is an earlier one if the fuse had burnt before. A
-// StatusError with status 409 means that there is nothing to burn.
-func (c Client) Burn(ctx context.Context, group string, epoch int64, reason string) (Cause, error) {
-	body, err := json.Marshal(map[string]any{"reason": reason, "epoch": epoch})
+// Burn burns the fuse of that epoch. first is false if it had burnt before. A StatusError with status 409 means that
+// there is nothing to burn.
+func (c Client) Burn(ctx context.Context, group string, epoch int64, why Signal) (first bool, err error) {
+	body, err := json.Marshal(map[string]any{"trigger": why.Trigger, "reason": why.phrase(), "epoch": epoch})
 	if err != nil {
-		return Cause{}, err
+		return false, err
 	}
 	var burnt Group
 	err = c.call(ctx, "POST", "/v1/groups/"+url.PathEscape(group)+"/signal", string(body), c.timeout, &burnt)
-	return burnt.Cause, err
+	return burnt.isBurntBy(why), err
 }
 
 // Leave tells the agent that this member ends as planned.

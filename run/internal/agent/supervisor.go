@@ -2,7 +2,6 @@ package agent
 
 import (
 	"bufio"
-	"bytes"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -97,19 +96,14 @@ func (c Client) readAnswers(ctx context.Context, state SupervisorState, next fun
 	if resp.status != 200 {
 		return fmt.Errorf("the agent answers the supervisor's report with status %d", resp.status)
 	}
-	var answer Answer
-	var last []byte
 	lines := bufio.NewScanner(resp.body)
 	for lines.Scan() {
-		// Nearly all renewals are the same, and decoding them would be most of this program's idle work.
-		if !bytes.Equal(lines.Bytes(), last) {
-			answer, last = Answer{}, bytes.Clone(lines.Bytes())
-			if err := json.Unmarshal(last, &answer); err != nil {
-				return err
-			}
-			// From here on, the lease is the deadline.
-			resp.conn.SetDeadline(time.Time{})
+		var answer Answer
+		if err := json.Unmarshal(lines.Bytes(), &answer); err != nil {
+			return err
 		}
+		// From here on, the lease is the deadline.
+		resp.conn.SetDeadline(time.Time{})
 		if !next(answer) {
 			return nil
 		}

@@ -32,7 +32,7 @@ func (g *Group) watchWithDepartures(ctx context.Context, epoch int64) agent.Epoc
 	}
 	go func() {
 		if g.awaitDeparture(ctx, epoch, leaves) {
-			g.Burn(ctx, epoch, agent.ReasonOtherDeparts)
+			g.Burn(ctx, epoch, agent.Signal{Trigger: agent.OtherDeparts})
 		}
 	}()
 	return client.Watch(ctx, g.Name, epoch, g.Log)

@@ -23,7 +23,7 @@ func TestWatchBurnsTheFuseWhenAMemberThatHasLeftIsRemoved(t *testing.T) {
 	fake.SetGroup(group)
 	go g.Watch(ctx, 4)
 
-	fake.AwaitCall(t, "burnt 4: "+agent.ReasonOtherDeparts)
+	fake.AwaitCall(t, "burnt 4: another member's pod ends, so all members save")
 }
 
 func TestMemberThatHasLeftAndStaysInTheRosterIsNoDeparture(t *testing.T) {

@@ -88,7 +88,7 @@ func (w *wait) tryToStart(ctx context.Context) (Start, error) {
 	if intact.Epoch != w.burntEpoch && w.joinedLate(intact) {
 		w.Log(fmt.Sprintf("epoch %d began without this pod: burning the fuse, "+
 			"so that all members start again with it", intact.Epoch))
-		if _, err := w.Burn(ctx, intact.Epoch, agent.ReasonJoined); err != nil {
+		if _, err := w.Burn(ctx, intact.Epoch, agent.Signal{Trigger: agent.Joined}); err != nil {
 			return Start{}, finalError{err}
 		}
 		// Under fate None no later epoch comes.

@@ -139,15 +139,15 @@ func (g *Group) state(state string, epoch int64) agent.SupervisorState {
 }
 
 // Burn burns the fuse of the epoch, unless the group's fate is None. first is false if the fuse had burnt before.
-func (g *Group) Burn(ctx context.Context, epoch int64, reason string) (first bool, err error) {
+func (g *Group) Burn(ctx context.Context, epoch int64, why agent.Signal) (first bool, err error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, g.Timeout,
 		errors.New("the agent did not answer the request to burn the fuse within --wait"))
 	defer cancel()
 	for pause := retryBackoff(); ; {
-		cause, err := g.Client.Burn(ctx, g.Name, epoch, reason)
+		first, err := g.Client.Burn(ctx, g.Name, epoch, why)
 		var statusErr agent.StatusError
 		if err == nil || (errors.As(err, &statusErr) && agent.IsFinal(err)) {
-			return err != nil || cause.Detail == reason, nil
+			return err != nil || first, nil
 		}
 		if agent.IsFinal(err) {
 			return false, err

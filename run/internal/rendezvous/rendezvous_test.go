@@ -238,12 +238,13 @@ func TestBurnIsRetriedWhenTheAgentAnswers429(t *testing.T) {
 		if calls.Add(1) == 1 {
 			http.Error(w, `{"error":"too many"}`, 429)
 		} else {
-			w.Write([]byte(`{"cause":{"detail":"why"}}`))
+			w.Write([]byte(`{"cause":{"detail":"a member joined"}}`))
 		}
 	}))
 	defer busy.Close()
 
-	if first, err := group(t, busy.URL).Burn(testenv.Context(t), 1, "why"); !first || err != nil || calls.Load() != 2 {
+	first, err := group(t, busy.URL).Burn(testenv.Context(t), 1, agent.Signal{Trigger: agent.Joined})
+	if !first || err != nil || calls.Load() != 2 {
 		t.Error(first, err, calls.Load())
 	}
 }

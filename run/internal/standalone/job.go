@@ -247,10 +247,10 @@ func (j *Job) Watch(ctx context.Context, epoch int64) agent.EpochEnd {
 }
 
 // Burn burns the fuse, unless the job is over.
-func (j *Job) Burn(ctx context.Context, epoch int64, reason string) (first bool, err error) {
+func (j *Job) Burn(ctx context.Context, epoch int64, why agent.Signal) (first bool, err error) {
 	ctx, release := j.whileAlive(ctx)
 	defer release()
-	return j.Group.Burn(ctx, epoch, reason)
+	return j.Group.Burn(ctx, epoch, why)
 }
 
 // End reports the exit code, and stops the agent. Any code but 0 ends the job. With 0, the first host stays for as long

@@ -25,12 +25,12 @@ type charge struct {
 
 // chargeFor counts the end of a command, and returns whether a pause is due.
 func (s *Supervisor) chargeFor(x *execution) (pauses bool) {
-	if x.cause != failed && x.cause != epochOver {
+	if x.state.cause != failed && x.state.cause != epochOver {
 		return false
 	}
 	symptom := x.report.symptom
 	fatal := symptom == agent.Killed || symptom == agent.Raised || symptom == agent.Exited
-	own := fatal && (x.report.burntFuse || x.burntByVictim)
+	own := fatal && (x.report.burntFuse || x.state.burntByVictim)
 	s.lastCharge = &charge{
 		epoch: s.world.Epoch, own: own, unsettled: x.report.burntFuse && !own, logged: x.report.burntFuse && own,
 	}

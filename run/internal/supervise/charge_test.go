@@ -68,7 +68,7 @@ func TestSupervisorLeavesAndExitsWith123WhenTheJobIsGivenUp(t *testing.T) {
 func TestOnlyTheCauseIsChargedARestart(t *testing.T) {
 	exits := func(code int) []run { return append(slices.Repeat([]run{{lasts: s, code: code}}, 3), run{lasts: s}) }
 	ended, burns := []run{{}, {}, {}, {lasts: s}}, burnAt(s, 2*s, 3*s)
-	byVictim := []epochEndAt{{s, agent.EpochEnd{Reason: "Signal b: rank 1 ended with exit code 1" + afterLostPeer}}}
+	byVictim := []epochEndAt{{s, agent.EpochEnd{Reason: "Signal b", ByVictim: true}}}
 	other, own := &agent.Blame{}, &agent.Blame{Charged: true}
 	spared := "0 start 1; 1 start 2; 2 start 3; 3 start 4; 4 leave; 4 close"
 	sparedAtBurns := "0 start 1; 1 SIGTERM; 1 start 2; 2 SIGTERM; 2 start 3; 3 SIGTERM; 3 start 4; 4 leave; 4 close"
@@ -111,7 +111,7 @@ func TestOnlyTheCauseIsChargedARestart(t *testing.T) {
 func TestVictimSaysInItsBurnThatItLostAPeer(t *testing.T) {
 	p := play(t, scene{runs: []run{{lasts: s, code: 1}, {lasts: s}}, lastLines: peerClosed})
 
-	if p.burnReason != "rank 0 ended with exit code 1 after it lost a peer" {
+	if p.burnReason != agent.CommandLostPeer {
 		t.Error(p.burnReason)
 	}
 }

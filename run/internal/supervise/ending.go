@@ -14,115 +14,78 @@ const (
 
 // ending is the progress of the end of a command's processes.
 type ending struct {
-	begunAt time.Time
-	// terminatedAt and killedAt are zero until the signal was sent, and killAt while no SIGKILL is planned.
-	terminatedAt, killAt, killedAt time.Time
-	epochIsOver                    bool
-	loggedSlowEnd                  bool
+	endBegunAt time.Time
+	// killAt is the deadline for SIGKILL, or the time at which it was sent. It is zero while none is planned.
+	killAt time.Time
 	// done is whether no process is left.
-	done bool
+	announced, terminated, killed, done bool
+	loggedSlowEnd                       bool
 }
 
-// untilKill returns the time until SIGKILL is due, if that is less than the limit.
-func (e *ending) untilKill(limit time.Duration) time.Duration {
-	if e.killAt.IsZero() || !e.killedAt.IsZero() || e.done {
-		return limit
+// signalProcesses chooses the signals that are due for that many processes.
+func (m *machine) signalProcesses(left int) {
+	mayTerminate := m.announced || m.now.Sub(m.endBegunAt) >= reportTimeout || m.lease.isLate()
+	fenceAt := m.lease.fenceAt()
+	option, limit := "--grace", m.grace
+	if m.saves && !m.deletedByForce {
+		option, limit = "--save-within", m.saveWithin
 	}
-	return min(max(time.Until(e.killAt), time.Millisecond), limit)
-}
-
-// signalProcesses sends the signals that are due. It returns an error if a process cannot be killed.
-func (x *execution) signalProcesses(status leaseStatus) error {
-	e, now := &x.ending, time.Now()
-	left := 0
-	if !e.done {
-		left = x.Command.Running()
-	}
-	if left == 0 {
-		e.done = x.exitCodes == nil
-		return nil
-	}
-	mayTerminate := x.report.restarting == nil || now.Sub(e.begunAt) >= reportTimeout || status.late
-	outside := (x.senderOwnsDeadline || status.terminating) && !x.deletedByForce
 	switch {
-	case !e.killedAt.IsZero():
-		x.Command.Kill()
-		return x.awaitTeardown(left, now)
-	case !e.killAt.IsZero() && !now.Before(e.killAt):
-		option, limit := x.timeToEnd()
-		x.kill(fmt.Sprintf("%s did not end within %s (%v): sending SIGKILL; raise %[2]s if a save needs longer",
-			processes(left), option, limit), now)
-	case x.isStale(status):
-		if e.epochIsOver || status.expired != "" {
-			x.kill(fmt.Sprintf("this pod was frozen, and its epoch is over: sending SIGKILL without --grace, "+
-				"so that %s cannot save stale state over a newer checkpoint", processes(left)), now)
+	case left == 0:
+		m.done = m.exited
+	case m.killed:
+		m.awaitTeardown(left)
+	case m.hasPassed(m.killAt):
+		m.kill("%s did not end within %s (%v): sending SIGKILL; raise %[2]s if a save needs longer",
+			processes(left), option, limit)
+	case m.isStale():
+		if m.epochIsOver || m.lease.whyExpired() != "" {
+			m.kill("this pod was frozen, and its epoch is over: sending SIGKILL without --grace, "+
+				"so that %s cannot save stale state over a newer checkpoint", processes(left))
 		}
-	case outside:
-		e.killAt = time.Time{}
-		if x.saves && mayTerminate {
-			// A save may need all ranks, so this one does not wait for the kubelet's SIGTERM.
-			x.terminate(now)
-		}
-		x.awaitOutsideDeadline(left, now)
-	case e.terminatedAt.IsZero() && !status.fenceAt.IsZero() && !now.Before(status.fenceAt):
-		x.kill(fmt.Sprintf("the fence time has passed, and with it --grace (%v): sending SIGKILL to %s",
-			x.Grace, processes(left)), now)
+	case (m.senderOwnsDeadline || m.lease.isTerminating()) && !m.deletedByForce:
+		// The first process is left to the sender, unless all ranks save: a save may need this one.
+		m.killAt, m.out.terminate = time.Time{}, m.exited || m.terminated || (m.saves && mayTerminate)
+		m.logIfSlow(m.endBegunAt, "waiting for %s; the order to end came from outside, "+
+			"so its sender sets the deadline, and --grace does not apply", processes(left))
+	case !m.terminated && m.hasPassed(fenceAt):
+		m.kill("the fence time has passed, and with it --grace (%v): sending SIGKILL to %s", m.grace, processes(left))
 	case mayTerminate:
-		x.terminate(now)
-		x.planKill(status, now)
-	}
-	return nil
-}
-
-func (x *execution) planKill(status leaseStatus, now time.Time) {
-	if e := &x.ending; e.killAt.IsZero() {
-		_, limit := x.timeToEnd()
-		e.killAt = now.Add(limit)
-		if !status.fenceAt.IsZero() && status.fenceAt.Before(e.killAt) {
-			e.killAt = status.fenceAt
+		if m.out.terminate = true; m.killAt.IsZero() {
+			m.killAt = m.now.Add(limit)
+			if !fenceAt.IsZero() && fenceAt.Before(m.killAt) {
+				m.killAt = fenceAt
+			}
 		}
 	}
+	m.terminated = m.terminated || m.out.terminate
 }
 
-// awaitOutsideDeadline leaves the command's first process to the sender, and ends those that it has left behind.
-func (x *execution) awaitOutsideDeadline(left int, now time.Time) {
-	e := &x.ending
-	if x.exitCodes == nil || !e.terminatedAt.IsZero() {
-		x.terminate(now)
-	}
-	if !e.loggedSlowEnd && now.Sub(e.begunAt) >= slowEndTime {
-		e.loggedSlowEnd = true
-		x.Log(fmt.Sprintf("waiting for %s; the order to end came from outside, so its sender sets the deadline, "+
-			"and --grace does not apply", processes(left)))
-	}
+func (m *machine) hasPassed(deadline time.Time) bool {
+	return !deadline.IsZero() && !m.now.Before(deadline)
 }
 
 // awaitTeardown waits for killed processes. The kernel may need a minute to release their pinned memory.
-func (x *execution) awaitTeardown(left int, now time.Time) error {
-	e := &x.ending
-	if now.Sub(e.killedAt) >= max(x.Wait, slowEndTime) {
-		return fmt.Errorf("%s did not end within --wait (%v) after SIGKILL, and may hang in the kernel: "+
-			"ending without a restart; check the node", processes(left), x.Wait)
+func (m *machine) awaitTeardown(left int) {
+	if m.out.kill = true; m.now.Sub(m.killAt) >= max(m.wait, slowEndTime) {
+		m.out.err = fmt.Errorf("%s did not end within --wait (%v) after SIGKILL, and may hang in the kernel: "+
+			"ending without a restart; check the node", processes(left), m.wait)
+		return
 	}
-	if !e.loggedSlowEnd && now.Sub(e.killedAt) >= slowEndTime {
-		e.loggedSlowEnd = true
-		x.Log(fmt.Sprintf("the kernel has not yet ended %s after SIGKILL: waiting up to --wait (%v)",
-			processes(left), x.Wait))
-	}
-	return nil
+	m.logIfSlow(m.killAt, "the kernel has not yet ended %s after SIGKILL: waiting up to --wait (%v)",
+		processes(left), m.wait)
 }
 
-func (x *execution) terminate(now time.Time) {
-	x.Command.Terminate()
-	if x.ending.terminatedAt.IsZero() {
-		x.ending.terminatedAt = now
+func (m *machine) logIfSlow(since time.Time, format string, values ...any) {
+	if !m.loggedSlowEnd && m.now.Sub(since) >= slowEndTime {
+		m.loggedSlowEnd = true
+		m.log(format, values...)
 	}
 }
 
-func (x *execution) kill(reason string, now time.Time) {
-	x.Command.Kill()
-	x.ending.killedAt, x.ending.loggedSlowEnd = now, false
-	x.Log(reason)
+func (m *machine) kill(format string, values ...any) {
+	m.out.kill, m.killed, m.killAt, m.loggedSlowEnd = true, true, m.now, false
+	m.log(format, values...)
 }
 
 func processes(count int) string {

@@ -16,7 +16,7 @@ type Group interface {
 	HoldLease(ctx context.Context, epoch int64, renewed func(agent.Answer))
 	Pause(ctx context.Context, epoch int64)
 	Watch(ctx context.Context, epoch int64) agent.EpochEnd
-	Burn(ctx context.Context, epoch int64, reason string) (first bool, err error)
+	Burn(ctx context.Context, epoch int64, why agent.Signal) (first bool, err error)
 	Report(agent.Failure)
 	FirstError() agent.FirstError
 	Blame() agent.Blame

@@ -8,15 +8,8 @@ import (
 	"fusebox.dev/run/internal/agent"
 )
 
-// afterLostPeer ends the reason of a burn by a victim. The other supervisors read it.
-const afterLostPeer = " after it lost a peer"
-
-// report is the progress of telling the agent why a command ends.
+// report is the result of telling the agent why a command ends.
 type report struct {
-	// restarting is closed when the command's processes may be ended, and nil after the execution has seen that.
-	restarting chan struct{}
-	// pending receives the result, and is nil when no report is under way.
-	pending chan report
 	diagnosis
 	// burntFuse is whether the command's exit has burnt the fuse.
 	burntFuse bool
@@ -25,26 +18,26 @@ type report struct {
 	err     error
 }
 
-func (x *execution) startReport() {
-	if x.cause == signalled {
+func (x *execution) startReport(why cause, code int) {
+	switch why {
+	case signalled:
 		return
+	case failed, leaseExpired:
+		// An absent agent cannot tell the other members.
+		x.closePort()
 	}
-	restarting, pending := make(chan struct{}), make(chan report, 1)
-	x.report = report{restarting: restarting, pending: pending}
-	why, code := x.cause, x.exitCode
 	x.background.Go(func() {
 		result := x.tellAgent(why, code)
-		close(restarting)
+		x.send(announced{})
 		switch {
 		case why == epochOver && result.symptom != "":
 			// The members that the command took down may have ended sooner. SIGTERM does not wait for this report.
 			x.sendFailure(result.diagnosis, 0, false)
 		case why == leaseExpired:
 			// The other members may have put up with the agent's silence, and must not wait for this command.
-			_, result.err = x.Group.Burn(x.ctx, x.world.Epoch,
-				fmt.Sprintf("rank %d has ended its command, because it lost its agent", x.world.Rank))
+			_, result.err = x.burn(x.ctx, agent.AgentLost, 0)
 		}
-		pending <- result
+		x.send(result)
 	})
 }
 
@@ -63,7 +56,10 @@ func (x *execution) tellAgent(why cause, code int) (result report) {
 			return result
 		}
 	case departing:
-		x.announceDeparture()
+		if _, err := x.burn(x.ctx, agent.Departs, 0); err != nil {
+			x.Log("the agent did not answer, so only the operator can tell the other members to save: " +
+				"check that the job goes on, and from which checkpoint")
+		}
 	case epochOver:
 		// What the command prints after SIGTERM is no symptom.
 		result.diagnosis = x.diagnose(0, time.Now())
@@ -82,11 +78,11 @@ func (x *execution) reportFailure(code int) (result report) {
 		ctx, cancel = context.WithTimeout(ctx, reportTimeout)
 		defer cancel()
 	}
-	reason := fmt.Sprintf("rank %d ended with exit code %d", x.world.Rank, code)
+	trigger := agent.CommandFailed
 	if x.diagnose(code, exitedAt).symptom == agent.LostPeer {
-		reason += afterLostPeer
+		trigger = agent.CommandLostPeer
 	}
-	first, err := x.Group.Burn(ctx, x.world.Epoch, reason)
+	first, err := x.burn(ctx, trigger, code)
 	if err != nil && !isLast {
 		return report{err: err}
 	}
@@ -98,7 +94,7 @@ func (x *execution) reportFailure(code int) (result report) {
 	ended := fmt.Sprintf("the command ended with exit code %d", code)
 	switch {
 	case found.symptom == agent.LostPeer:
-		x.Log(ended + afterLostPeer + ": it starts again with the group")
+		x.Log(ended + " after it lost a peer: it starts again with the group")
 	case !result.burntFuse:
 		x.Log(ended + " after the fuse had burnt: it starts again with the group")
 	case !isLast:
@@ -110,6 +106,10 @@ func (x *execution) reportFailure(code int) (result report) {
 		}
 	}
 	return result
+}
+
+func (x *execution) burn(ctx context.Context, trigger agent.Trigger, code int) (first bool, err error) {
+	return x.Group.Burn(ctx, x.world.Epoch, agent.Signal{Trigger: trigger, Rank: x.world.Rank, ExitCode: code})
 }
 
 func (x *execution) diagnose(code int, at time.Time) diagnosis {

@@ -10,7 +10,7 @@ import (
 
 func plannedEndAt(times ...time.Duration) (ends []epochEndAt) {
 	for _, at := range times {
-		ends = append(ends, epochEndAt{at, agent.EpochEnd{Reason: "Signal b: " + agent.ReasonDeparts, Planned: true}})
+		ends = append(ends, epochEndAt{at, agent.EpochEnd{Reason: "Signal b", Planned: true}})
 	}
 	return ends
 }
@@ -113,7 +113,7 @@ func TestDepartingPodSendsOneSIGTERMAndDoesNotSucceed(t *testing.T) {
 }
 
 func TestSIGTERMBurnsTheFuseOnlyWithSaveWithin(t *testing.T) {
-	for saveWithin, reason := range map[time.Duration]string{0: "", 90 * s: agent.ReasonDeparts} {
+	for saveWithin, reason := range map[time.Duration]agent.Trigger{0: "", 90 * s: agent.Departs} {
 		if p := play(t, scene{saveWithin: saveWithin, signals: sigtermAt(10 * s), code: 143}); p.burnReason != reason {
 			t.Errorf("with %v: %q", saveWithin, p.burnReason)
 		}

@@ -103,7 +103,7 @@ type stage struct {
 	told, log           []string
 	reports             []agent.Failure
 	burntEpoch, epoch   int64
-	burnReason          string
+	burnReason          agent.Trigger
 	frozenUntil         time.Duration
 	current             run
 	starts              int
@@ -217,11 +217,11 @@ func (p *stage) Watch(ctx context.Context, epoch int64) agent.EpochEnd {
 	return agent.EpochEnd{}
 }
 
-func (p *stage) Burn(ctx context.Context, epoch int64, reason string) (bool, error) {
+func (p *stage) Burn(ctx context.Context, epoch int64, why agent.Signal) (bool, error) {
 	if !p.sleepUntil(ctx, p.agentAwayUntil) {
 		return false, context.Cause(ctx)
 	}
-	p.burnReason = reason
+	p.burnReason = why.Trigger
 	if !p.fateNone {
 		p.burntEpoch = epoch
 	}

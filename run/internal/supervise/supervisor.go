@@ -1,8 +1,8 @@
 // Package supervise starts a command when its group is intact, ends it when the fuse burns, and starts it again in the
 // next epoch.
 //
-// Supervisor is the state machine across epochs. An execution is one run of the command, from its start until its last
-// process has ended. Its lease ends a command whose agent is lost, so that the group can go on without this pod.
+// Supervisor is the loop across epochs. An execution is one run of the command, until its last process has ended, and
+// a machine decides about its signals. The lease ends a command whose agent is lost, so that the group can go on.
 // Until then, the supervisor port tells the other members that the command outlives its agent.
 package supervise
 
@@ -131,11 +131,11 @@ func (s *Supervisor) runCommand() state {
 		s.code = ExitOwn
 		return s.exitOn(err)
 	}
-	s.code, s.lastCode, s.nextEpoch = ExitOwn, x.exitCode, s.world.Epoch+1
-	if x.endSignal != 0 {
+	s.code, s.lastCode, s.nextEpoch = ExitOwn, x.state.exitCode, s.world.Epoch+1
+	if x.state.endSignal != 0 {
 		return s.exitAfterSignal(x)
 	}
-	switch x.cause {
+	switch x.state.cause {
 	case succeeded:
 		s.code = 0
 		if s.WaitForAll {
@@ -144,11 +144,11 @@ func (s *Supervisor) runCommand() state {
 		return exited
 	case failed:
 		if x.report.givesUp {
-			s.code = x.exitCode
+			s.code = x.state.exitCode
 			return exited
 		}
 		// Under fate None no later epoch comes.
-		s.code, s.nextEpoch = x.exitCode, s.world.Epoch
+		s.code, s.nextEpoch = x.state.exitCode, s.world.Epoch
 	case leaseExpired:
 		s.nextEpoch = s.world.Epoch
 	case removed:
@@ -178,12 +178,12 @@ func (s *Supervisor) backOff() state {
 
 // exitAfterSignal ends a supervisor that was told to end while its command ran.
 func (s *Supervisor) exitAfterSignal(x *execution) state {
-	s.code = x.exitCode
-	if x.exitCode == 0 && x.cause != signalled && x.cause != succeeded {
+	s.code = x.state.exitCode
+	if x.state.exitCode == 0 && x.state.cause != signalled && x.state.cause != succeeded {
 		// The command was interrupted, so its work is not done.
-		s.code = ExitCode(signalError{x.endSignal})
+		s.code = ExitCode(signalError{x.state.endSignal})
 	}
-	if x.gotSIGTERM {
+	if x.state.gotSIGTERM {
 		ctx, cancel := context.WithTimeout(context.Background(), preStopTimeout)
 		defer cancel()
 		s.Group.AwaitPlan(ctx)
