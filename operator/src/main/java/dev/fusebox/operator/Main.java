@@ -1,8 +1,8 @@
 package dev.fusebox.operator;
 
 import dev.fusebox.operator.connection.WatchMonitor;
-import dev.fusebox.operator.health.AgentPush;
-import dev.fusebox.operator.health.Moment;
+import dev.fusebox.operator.health.model.AgentPush;
+import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.hub.Hub;
 import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.identity.LabelledNamespaces;

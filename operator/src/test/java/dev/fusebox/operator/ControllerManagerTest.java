@@ -3,7 +3,7 @@ package dev.fusebox.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.Moment;
+import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.kubernetes.DeniedPermissions;
 import dev.fusebox.operator.kubernetes.EventQueue;

@@ -1,7 +1,17 @@
 package dev.fusebox.operator.health;
 
-import static dev.fusebox.operator.health.PodUids.uids;
+import static dev.fusebox.operator.health.model.PodUids.uids;
 
+import dev.fusebox.operator.health.barrier.CommandDeadlines;
+import dev.fusebox.operator.health.epoch.CurrentEpoch;
+import dev.fusebox.operator.health.epoch.EpochReports;
+import dev.fusebox.operator.health.epoch.PodReplacements;
+import dev.fusebox.operator.health.incident.IncidentTracker;
+import dev.fusebox.operator.health.input.Evaluation;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.HealthEvent;
+import dev.fusebox.operator.health.suspicion.OpenFailureCases;
+import dev.fusebox.operator.health.suspicion.SuspicionAggregator;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.GroupReport;

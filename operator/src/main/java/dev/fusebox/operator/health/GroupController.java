@@ -1,5 +1,25 @@
 package dev.fusebox.operator.health;
 
+import dev.fusebox.operator.health.barrier.CommandBarrier;
+import dev.fusebox.operator.health.barrier.CommandDeadlines;
+import dev.fusebox.operator.health.epoch.AgentNotifier;
+import dev.fusebox.operator.health.epoch.CurrentEpoch;
+import dev.fusebox.operator.health.epoch.EpochFormation;
+import dev.fusebox.operator.health.epoch.EpochTakeover;
+import dev.fusebox.operator.health.epoch.RosterReviser;
+import dev.fusebox.operator.health.incident.IncidentTracker;
+import dev.fusebox.operator.health.incident.RecoveryRecorder;
+import dev.fusebox.operator.health.incident.TimeLostTracker;
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.input.Evaluation;
+import dev.fusebox.operator.health.input.GroupPods;
+import dev.fusebox.operator.health.model.AgentPush;
+import dev.fusebox.operator.health.model.EpochState;
+import dev.fusebox.operator.health.model.HealthEvent;
+import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.health.suspicion.MissingMember;
+import dev.fusebox.operator.health.suspicion.OpenFailureCases;
+import dev.fusebox.operator.health.suspicion.SuspicionAggregator;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.CommandFailure;

@@ -1,5 +1,13 @@
 package dev.fusebox.operator.health;
 
+import dev.fusebox.operator.health.incident.Incident;
+import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.model.Case;
+import dev.fusebox.operator.health.model.EpochState;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.health.suspicion.MissingMember;
+import dev.fusebox.operator.health.suspicion.Suspicion;
 import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.ProgressReport;

@@ -1,7 +1,21 @@
 package dev.fusebox.operator.health;
 
-import static dev.fusebox.operator.health.PodUids.uids;
+import static dev.fusebox.operator.health.model.PodUids.uids;
 
+import dev.fusebox.operator.health.epoch.CurrentEpoch;
+import dev.fusebox.operator.health.epoch.EpochMembers;
+import dev.fusebox.operator.health.epoch.EpochReports;
+import dev.fusebox.operator.health.epoch.GroupPhase;
+import dev.fusebox.operator.health.epoch.WaitReason;
+import dev.fusebox.operator.health.incident.IncidentTracker;
+import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.input.Evaluation;
+import dev.fusebox.operator.health.model.Case;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.health.suspicion.MissingMember;
+import dev.fusebox.operator.health.suspicion.OpenFailureCases;
+import dev.fusebox.operator.health.suspicion.SuspicionAggregator;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.ProgressReport;

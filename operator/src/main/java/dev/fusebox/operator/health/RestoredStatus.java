@@ -1,5 +1,9 @@
 package dev.fusebox.operator.health;
 
+import dev.fusebox.operator.health.incident.Incident;
+import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.model.Case;
+import dev.fusebox.operator.health.model.EpochState;
 import java.util.List;
 
 /**

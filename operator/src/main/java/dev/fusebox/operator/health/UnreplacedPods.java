@@ -1,5 +1,8 @@
 package dev.fusebox.operator.health;
 
+import dev.fusebox.operator.health.incident.IncidentRun;
+import dev.fusebox.operator.health.input.GroupPods;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.history;
 
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.Moment;
 import dev.fusebox.operator.health.RestoredStatus;
+import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import java.util.HashMap;

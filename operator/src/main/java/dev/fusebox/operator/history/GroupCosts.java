@@ -1,11 +1,11 @@
 package dev.fusebox.operator.history;
 
-import dev.fusebox.operator.health.BoundedMap;
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.Incident;
-import dev.fusebox.operator.health.Moment;
 import dev.fusebox.operator.health.RestoredStatus;
-import dev.fusebox.operator.health.TimeLost;
+import dev.fusebox.operator.health.incident.Incident;
+import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.model.BoundedMap;
+import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.roster.PodFact;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.fusebox.operator.hub;
 
-import dev.fusebox.operator.health.AgentStates;
-import dev.fusebox.operator.health.ClusterFacts;
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.ingest.DropReason;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.CommandFailure;

@@ -1,7 +1,7 @@
 package dev.fusebox.operator.hub;
 
-import dev.fusebox.operator.health.AgentPush;
-import dev.fusebox.operator.health.ClusterFacts;
+import dev.fusebox.operator.health.input.ClusterFacts;
+import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.ExitAnswerOffer;

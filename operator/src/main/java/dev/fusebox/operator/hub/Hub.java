@@ -1,13 +1,13 @@
 package dev.fusebox.operator.hub;
 
-import dev.fusebox.operator.health.AgentPush;
-import dev.fusebox.operator.health.AgentStates;
-import dev.fusebox.operator.health.ClusterFacts;
 import dev.fusebox.operator.health.GroupController;
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.HealthEvent;
-import dev.fusebox.operator.health.Moment;
-import dev.fusebox.operator.health.ProbeAssignments;
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.input.ClusterFacts;
+import dev.fusebox.operator.health.model.AgentPush;
+import dev.fusebox.operator.health.model.HealthEvent;
+import dev.fusebox.operator.health.model.Moment;
+import dev.fusebox.operator.health.suspicion.ProbeAssignments;
 import dev.fusebox.operator.history.FailureHistory;
 import dev.fusebox.operator.repair.Job;
 import dev.fusebox.operator.repair.RepairPlanner;

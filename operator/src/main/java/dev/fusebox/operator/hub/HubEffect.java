@@ -1,7 +1,7 @@
 package dev.fusebox.operator.hub;
 
-import dev.fusebox.operator.health.AgentPush;
-import dev.fusebox.operator.health.HealthEvent;
+import dev.fusebox.operator.health.model.AgentPush;
+import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.ingest.DropReason;
 import dev.fusebox.operator.repair.Job;
 import dev.fusebox.operator.roster.GroupSpec;

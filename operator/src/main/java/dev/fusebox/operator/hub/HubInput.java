@@ -1,7 +1,7 @@
 package dev.fusebox.operator.hub;
 
-import dev.fusebox.operator.health.EpochState;
 import dev.fusebox.operator.health.RestoredStatus;
+import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.repair.Job;
 import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.roster.GroupSpec;

@@ -1,13 +1,13 @@
 package dev.fusebox.operator.hub;
 
-import dev.fusebox.operator.health.AgentStates;
-import dev.fusebox.operator.health.Case;
-import dev.fusebox.operator.health.ClusterFacts;
 import dev.fusebox.operator.health.GroupController;
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.ProgressTracker;
-import dev.fusebox.operator.health.RemediationView;
 import dev.fusebox.operator.health.RestoredStatus;
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.input.ClusterFacts;
+import dev.fusebox.operator.health.input.ProgressTracker;
+import dev.fusebox.operator.health.model.Case;
+import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.repair.GroupPlanner;
 import dev.fusebox.operator.repair.RepairPlanner;
 import dev.fusebox.operator.roster.GroupSpec;

@@ -1,13 +1,13 @@
 package dev.fusebox.operator.hub;
 
-import dev.fusebox.operator.health.AgentPush;
-import dev.fusebox.operator.health.AgentStates;
-import dev.fusebox.operator.health.ClusterFacts;
-import dev.fusebox.operator.health.Dismissals;
-import dev.fusebox.operator.health.EpochState;
-import dev.fusebox.operator.health.Fuse;
-import dev.fusebox.operator.health.Index;
 import dev.fusebox.operator.health.RestoredStatus;
+import dev.fusebox.operator.health.epoch.Dismissals;
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.input.ClusterFacts;
+import dev.fusebox.operator.health.model.AgentPush;
+import dev.fusebox.operator.health.model.EpochState;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.Index;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.AgentHello;

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.hub;
 
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.NameList;
-import dev.fusebox.operator.health.RemediationView.Stall;
+import dev.fusebox.operator.health.model.NameList;
+import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package dev.fusebox.operator.hub;
 
-import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.status.StatusSummary;
 import java.util.Optional;
 import org.slf4j.Logger;

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.identity;
 
-import dev.fusebox.operator.health.BoundedMap;
+import dev.fusebox.operator.health.model.BoundedMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;

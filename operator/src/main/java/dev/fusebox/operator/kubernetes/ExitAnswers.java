@@ -1,6 +1,6 @@
 package dev.fusebox.operator.kubernetes;
 
-import dev.fusebox.operator.health.AgentPush;
+import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.hub.HubEffect;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.ExitAnswer;

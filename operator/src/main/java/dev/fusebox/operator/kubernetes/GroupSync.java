@@ -2,8 +2,8 @@ package dev.fusebox.operator.kubernetes;
 
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
-import dev.fusebox.operator.health.EpochState;
 import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.hub.Hub;
 import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.roster.GroupSpec;

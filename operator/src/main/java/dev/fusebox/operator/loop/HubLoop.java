@@ -1,8 +1,8 @@
 package dev.fusebox.operator.loop;
 
-import dev.fusebox.operator.health.AgentPush;
-import dev.fusebox.operator.health.HealthEvent;
-import dev.fusebox.operator.health.Moment;
+import dev.fusebox.operator.health.model.AgentPush;
+import dev.fusebox.operator.health.model.HealthEvent;
+import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.hub.Hub;
 import dev.fusebox.operator.hub.HubEffect;
 import dev.fusebox.operator.hub.HubInput;

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.loop;
 
-import dev.fusebox.operator.health.AgentPush;
+import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.repair.Orders;
 import dev.fusebox.proto.v1.OrderResult;
 import dev.fusebox.proto.v1.OrderResult.Outcome;

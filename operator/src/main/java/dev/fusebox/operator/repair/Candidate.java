@@ -1,6 +1,6 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.health.HealthEvent;
+import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.rules.Decision;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Situation;

@@ -1,9 +1,9 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.health.AgentStates;
-import dev.fusebox.operator.health.ClusterFacts;
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.Moment;
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.input.ClusterFacts;
+import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.Lease;

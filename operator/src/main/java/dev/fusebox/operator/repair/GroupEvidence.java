@@ -1,10 +1,10 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.health.AgentStates;
-import dev.fusebox.operator.health.AgentStates.Connection;
-import dev.fusebox.operator.health.Case;
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.Moment;
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.input.AgentStates.Connection;
+import dev.fusebox.operator.health.model.Case;
+import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.health.HealthEvent;
-import dev.fusebox.operator.health.Moment;
-import dev.fusebox.operator.health.RemediationView;
+import dev.fusebox.operator.health.model.HealthEvent;
+import dev.fusebox.operator.health.model.Moment;
+import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;

@@ -1,7 +1,7 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.health.BoundedMap;
-import dev.fusebox.operator.health.Moment;
+import dev.fusebox.operator.health.model.BoundedMap;
+import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.NodeMark;
 import dev.fusebox.operator.roster.PodFact;

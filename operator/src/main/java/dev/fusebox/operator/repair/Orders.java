@@ -1,6 +1,6 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.health.AgentPush;
+import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.OrderResult;
 import dev.fusebox.proto.v1.RestartOrder;

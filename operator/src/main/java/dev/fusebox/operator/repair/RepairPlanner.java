@@ -1,13 +1,13 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.health.AgentStates;
-import dev.fusebox.operator.health.Case;
-import dev.fusebox.operator.health.ClusterFacts;
-import dev.fusebox.operator.health.CommandDeadlines;
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.HealthEvent;
-import dev.fusebox.operator.health.Moment;
-import dev.fusebox.operator.health.RemediationView;
+import dev.fusebox.operator.health.barrier.CommandDeadlines;
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.input.ClusterFacts;
+import dev.fusebox.operator.health.model.Case;
+import dev.fusebox.operator.health.model.HealthEvent;
+import dev.fusebox.operator.health.model.Moment;
+import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodFact;

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.health.CommandDeadlines.Silence;
+import dev.fusebox.operator.health.barrier.CommandDeadlines.Silence;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.Evidence;

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.health.Fuse;
-import dev.fusebox.operator.health.RemediationView.Stall;
-import dev.fusebox.operator.health.RemediationView.Stall.Kind;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.RemediationView.Stall;
+import dev.fusebox.operator.health.model.RemediationView.Stall.Kind;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.rules.Decision;

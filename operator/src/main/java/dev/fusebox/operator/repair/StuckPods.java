@@ -1,6 +1,6 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.health.RemediationView.Stall;
+import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Decision;

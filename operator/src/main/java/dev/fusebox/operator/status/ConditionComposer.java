@@ -1,12 +1,12 @@
 package dev.fusebox.operator.status;
 
 import dev.fusebox.api.v1alpha1.FailureGroupSpec;
-import dev.fusebox.operator.health.Case;
-import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.MissingMember;
-import dev.fusebox.operator.health.NameList;
-import dev.fusebox.operator.health.RemediationView;
+import dev.fusebox.operator.health.model.Case;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.NameList;
+import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.health.suspicion.MissingMember;
 import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import dev.fusebox.operator.roster.PodFact;
 import io.fabric8.kubernetes.api.model.Condition;

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.status;
 
-import dev.fusebox.operator.health.RemediationView;
+import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.rules.Reason;
 
 /** Condition types and reasons, as docs/reference/status.md lists them. Stable: people and tools wait for them. */

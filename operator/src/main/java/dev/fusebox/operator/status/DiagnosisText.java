@@ -1,6 +1,6 @@
 package dev.fusebox.operator.status;
 
-import dev.fusebox.operator.health.NameList;
+import dev.fusebox.operator.health.model.NameList;
 import dev.fusebox.operator.roster.PodDiagnosis;
 import dev.fusebox.operator.roster.PodFact;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package dev.fusebox.operator.status;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.api.v1alpha1.FailureGroupStatus.FuseState;
-import dev.fusebox.operator.health.Case;
-import dev.fusebox.operator.health.HealthEvent;
+import dev.fusebox.operator.health.model.Case;
+import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Reason;
 import io.fabric8.kubernetes.api.model.Condition;

@@ -1,7 +1,7 @@
 package dev.fusebox.operator.status;
 
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.RemediationView;
+import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.roster.PodDiagnosis;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
 import dev.fusebox.operator.rules.Action;

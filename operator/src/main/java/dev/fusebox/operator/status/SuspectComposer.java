@@ -1,9 +1,9 @@
 package dev.fusebox.operator.status;
 
 import dev.fusebox.api.v1alpha1.SuspectStatus;
-import dev.fusebox.operator.health.Case;
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.Vote;
+import dev.fusebox.operator.health.model.Case;
+import dev.fusebox.operator.health.model.Vote;
 import dev.fusebox.operator.rules.Decision;
 import dev.fusebox.operator.rules.Reason;
 import java.time.temporal.ChronoUnit;

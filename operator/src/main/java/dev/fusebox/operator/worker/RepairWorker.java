@@ -1,6 +1,6 @@
 package dev.fusebox.operator.worker;
 
-import dev.fusebox.operator.health.Moment;
+import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.kubernetes.Answer;
 import dev.fusebox.operator.kubernetes.KubernetesApi;
 import dev.fusebox.operator.kubernetes.KubernetesApi.GroupNow;

@@ -3,6 +3,8 @@ package dev.fusebox.operator.health;
 import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.health.model.Case;
+import dev.fusebox.operator.health.suspicion.Suspicion;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.VerdictKind;
 import java.util.List;

@@ -4,6 +4,8 @@ import static dev.fusebox.operator.health.VirtualCluster.groupReport;
 import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.health.model.AgentPush;
+import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupRemoved;

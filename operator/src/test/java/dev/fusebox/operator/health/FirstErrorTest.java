@@ -2,6 +2,8 @@ package dev.fusebox.operator.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.health.model.EpochState;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.status.StatusComposer;
 import dev.fusebox.proto.v1.CommandError;
@@ -83,17 +85,6 @@ class FirstErrorTest {
             fail(0, failure(1, "error").setBurntFuse(true).setGiveUpAfter(1));
             assertThat(burnAndReform().orElseThrow().getGivenUp()).isFalse();
         }
-    }
-
-    @Test
-    void newLeaderContinuesTheRepeatCountOfTheStoredFirstError() {
-        FirstError stored = failAt(1, 7);
-        FirstErrorTracker tracker = new FirstErrorTracker(Optional.of(stored));
-        Finding finding =
-                CauseRule.find(List.of(CommandReport.of(pod(1), atStep(1, 7).build(), 0)), List.of(), List.of());
-
-        assertThat(tracker.update(1, finding)).contains(stored);
-        assertThat(tracker.update(2, finding).orElseThrow().getRepeats()).isEqualTo(2);
     }
 
     private PodFact pod(int member) {

@@ -4,6 +4,12 @@ import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.fusebox.operator.health.model.AgentPush;
+import dev.fusebox.operator.health.model.EpochState;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.HealthEvent;
+import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.health.suspicion.MissingMember;
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.PodFact;

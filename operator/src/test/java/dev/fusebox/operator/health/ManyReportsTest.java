@@ -2,6 +2,7 @@ package dev.fusebox.operator.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.health.suspicion.SuspicionAggregator;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.MemberReport;
 import java.util.AbstractSet;

@@ -4,6 +4,7 @@ import static dev.fusebox.operator.health.FailingEpoch.failure;
 import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.proto.v1.Cause;

@@ -2,6 +2,9 @@ package dev.fusebox.operator.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.health.incident.Incident;
+import dev.fusebox.operator.health.model.EpochState;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.TestingSpec;
 import dev.fusebox.proto.v1.ApplicationState;

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.health;
 
+import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.proto.ReleasedPhrases;
 import java.time.Instant;
 import java.util.List;

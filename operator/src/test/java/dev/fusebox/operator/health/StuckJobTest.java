@@ -4,7 +4,9 @@ import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
-import dev.fusebox.operator.health.RemediationView.Stall;
+import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.PodDiagnosis.Kind;

@@ -2,6 +2,8 @@ package dev.fusebox.operator.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupEpoch;

@@ -1,5 +1,9 @@
 package dev.fusebox.operator.health;
 
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.model.AgentPush;
+import dev.fusebox.operator.health.model.EpochState;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.TestingPod;
@@ -26,11 +30,11 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Pods, agents and an API server as one group controller sees them, on a clock that moves only when told. */
-final class VirtualCluster {
+public final class VirtualCluster {
     static final String KEY = "shop/cart";
     static final GroupSpec SPEC = new TestingSpec().spec();
 
-    final Map<String, PodFact> pods = new TreeMap<>();
+    public final Map<String, PodFact> pods = new TreeMap<>();
     final AgentStates agentStates = new AgentStates();
     final List<AgentPush> pushes = new ArrayList<>();
     Set<String> nodesGone = Set.of();
@@ -39,7 +43,7 @@ final class VirtualCluster {
     boolean agentsKnowReadinessAndRanks;
     long nowNanos = 1_000_000_000L;
 
-    VirtualCluster() {
+    public VirtualCluster() {
         this(new EpochState(0, Fuse.NONE));
     }
 
@@ -47,11 +51,11 @@ final class VirtualCluster {
         controller = new GroupController(SPEC, RestoredStatus.of(stored), agentStates, nowNanos);
     }
 
-    static String uid(int number) {
+    public static String uid(int number) {
         return "uid-" + number;
     }
 
-    VirtualCluster pods(int count) {
+    public VirtualCluster pods(int count) {
         for (int i = 0; i < count; i++) {
             pod(i, true, false);
         }

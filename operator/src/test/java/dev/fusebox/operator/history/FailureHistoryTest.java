@@ -2,13 +2,13 @@ package dev.fusebox.operator.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.Incident;
-import dev.fusebox.operator.health.Moment;
-import dev.fusebox.operator.health.RemediationView;
 import dev.fusebox.operator.health.RestoredStatus;
-import dev.fusebox.operator.health.TimeLost;
+import dev.fusebox.operator.health.incident.Incident;
+import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.Moment;
+import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.TestingPod;

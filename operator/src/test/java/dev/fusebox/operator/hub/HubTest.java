@@ -2,7 +2,7 @@ package dev.fusebox.operator.hub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.Moment;
+import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.proto.v1.AgentHello;
 import java.time.Instant;

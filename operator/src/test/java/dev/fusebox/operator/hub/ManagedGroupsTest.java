@@ -2,12 +2,12 @@ package dev.fusebox.operator.hub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.AgentPush;
-import dev.fusebox.operator.health.AgentStates;
-import dev.fusebox.operator.health.ClusterFacts;
-import dev.fusebox.operator.health.EpochState;
-import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.RestoredStatus;
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.input.ClusterFacts;
+import dev.fusebox.operator.health.model.AgentPush;
+import dev.fusebox.operator.health.model.EpochState;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.TestingSpec;
 import dev.fusebox.proto.v1.AgentHello;

@@ -2,13 +2,13 @@ package dev.fusebox.operator.hub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.Case;
-import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.Incident;
-import dev.fusebox.operator.health.RemediationView;
 import dev.fusebox.operator.health.StoredIncidents;
-import dev.fusebox.operator.health.TimeLost;
+import dev.fusebox.operator.health.incident.Incident;
+import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.model.Case;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.TestingPod;

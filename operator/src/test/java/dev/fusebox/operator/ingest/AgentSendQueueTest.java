@@ -2,7 +2,7 @@ package dev.fusebox.operator.ingest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.AgentPush;
+import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupRemoved;
 import dev.fusebox.proto.v1.OperatorMessage;

@@ -2,7 +2,7 @@ package dev.fusebox.operator.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.Moment;
+import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.repair.Job;
 import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.roster.NodeFact;

@@ -7,7 +7,7 @@ import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.api.v1alpha1.IncidentStatus;
 import dev.fusebox.api.v1alpha1.IntentStatus;
 import dev.fusebox.api.v1alpha1.SuspectStatus;
-import dev.fusebox.operator.health.Moment;
+import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.hub.Hub;
 import dev.fusebox.operator.hub.HubInput;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;

@@ -2,8 +2,8 @@ package dev.fusebox.operator.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.ClusterFacts;
-import dev.fusebox.operator.health.MissingMember;
+import dev.fusebox.operator.health.input.ClusterFacts;
+import dev.fusebox.operator.health.suspicion.MissingMember;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.TestingPod;
 import java.time.Instant;

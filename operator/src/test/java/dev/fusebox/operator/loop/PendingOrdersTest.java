@@ -2,7 +2,7 @@ package dev.fusebox.operator.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.AgentPush;
+import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.proto.v1.OrderResult;
 import java.util.ArrayList;
 import java.util.List;

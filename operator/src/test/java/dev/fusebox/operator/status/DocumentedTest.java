@@ -4,8 +4,8 @@ import static dev.fusebox.operator.status.Groups.CASE;
 import static dev.fusebox.operator.status.Groups.restart;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.HealthEvent;
-import dev.fusebox.operator.health.RemediationView;
+import dev.fusebox.operator.health.model.HealthEvent;
+import dev.fusebox.operator.health.model.RemediationView;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;

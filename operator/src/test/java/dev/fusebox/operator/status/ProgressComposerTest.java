@@ -3,9 +3,9 @@ package dev.fusebox.operator.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
-import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.RemediationView;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.proto.v1.HangDiagnosis;
 import dev.fusebox.proto.v1.HungProcess;
 import dev.fusebox.proto.v1.ProgressReport;

@@ -10,11 +10,11 @@ import static dev.fusebox.operator.status.Groups.first;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
-import dev.fusebox.operator.health.Case;
-import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.HealthEvent;
-import dev.fusebox.operator.health.RemediationView;
+import dev.fusebox.operator.health.model.Case;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.HealthEvent;
+import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;

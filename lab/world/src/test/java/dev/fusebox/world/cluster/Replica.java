@@ -1,7 +1,7 @@
 package dev.fusebox.world.cluster;
 
-import dev.fusebox.operator.health.AgentPush;
-import dev.fusebox.operator.health.Moment;
+import dev.fusebox.operator.health.model.AgentPush;
+import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.hub.Hub;
 import dev.fusebox.operator.hub.HubEffect;
 import dev.fusebox.operator.hub.HubInput;

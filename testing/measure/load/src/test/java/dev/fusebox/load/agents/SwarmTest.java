@@ -3,8 +3,8 @@ package dev.fusebox.load.agents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.roster.GroupEpoch;
-import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.model.Fuse;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

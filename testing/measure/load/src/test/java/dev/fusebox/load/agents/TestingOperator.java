@@ -1,10 +1,10 @@
 package dev.fusebox.load.agents;
 
-import dev.fusebox.operator.health.EpochState;
-import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.Moment;
 import dev.fusebox.operator.health.RestoredStatus;
+import dev.fusebox.operator.health.model.EpochState;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.ingest.AgentAttachGate;
 import dev.fusebox.operator.ingest.AgentGateway;

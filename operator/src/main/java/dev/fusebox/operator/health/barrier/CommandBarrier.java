@@ -1,0 +1,131 @@
+package dev.fusebox.operator.health.barrier;
+
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.input.Evaluation;
+import dev.fusebox.operator.health.input.GroupPods;
+import dev.fusebox.operator.health.input.Supervisor;
+import dev.fusebox.operator.health.model.PodUids;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.proto.v1.SupervisorReport;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Lets an epoch begin only when each member's {@code fusebox-run} waits for it, and no command of an earlier epoch can
+ * still run. It needs nothing but the agents' reports and the pods, so a new leader continues it. Pods without a
+ * supervisor pass at once. Not thread-safe; time is an argument.
+ */
+public final class CommandBarrier {
+    /**
+     * After this long, a pod whose supervisor does not wait no longer holds up the others: its image may never arrive,
+     * or its script may never call {@code fusebox-run}.
+     */
+    private static final long START_NANOS = 300_000_000_000L;
+
+    private final String group;
+    private final AgentStates agentStates;
+    private final CommandDeadlines deadlines;
+    private final Map<String, Long> expectedSinceNanos = new HashMap<>();
+    private long nowNanos;
+
+    public CommandBarrier(String group, long storedEpoch, AgentStates agentStates, long nowNanos) {
+        this.group = group;
+        this.agentStates = agentStates;
+        this.deadlines = new CommandDeadlines(group, storedEpoch, agentStates, nowNanos);
+    }
+
+    public CommandDeadlines deadlines() {
+        return deadlines;
+    }
+
+    /** Learns what the supervisors do. There are no members if the epoch is over. */
+    public void update(Evaluation now, long epoch, Set<String> members) {
+        nowNanos = now.nowNanos();
+        Set<String> expected =
+                PodUids.uids(now.pods().all().stream().filter(this::isExpected).toList());
+        expectedSinceNanos.keySet().retainAll(expected);
+        expected.forEach(uid -> expectedSinceNanos.putIfAbsent(uid, nowNanos));
+        deadlines.update(now, epoch, members);
+    }
+
+    /** Returns the longest grace that the supervisors of these pods report. */
+    public int longestGraceMilliseconds(Collection<PodFact> members) {
+        return members.stream()
+                .flatMap(pod -> agentStates.supervisors(pod.uid()).of(group))
+                .mapToInt(SupervisorReport::getGraceMilliseconds)
+                .max()
+                .orElse(0);
+    }
+
+    /** Returns whether the pod may be a member of the next epoch. */
+    public boolean admits(PodFact pod) {
+        if (isExpected(pod)) {
+            return isOverdue(pod) && pod.command().running() && supervisor(pod) != Supervisor.PAUSED;
+        }
+        return supervisor(pod) != Supervisor.RUNNING;
+    }
+
+    /** Returns whether any of these members may have started a command. */
+    public boolean tracksAnyOf(Set<String> members) {
+        return members.stream().anyMatch(deadlines::mayHaveStarted);
+    }
+
+    /** Returns whether any of these members has lost its supervisor since it was admitted, as in a restart. */
+    public boolean expectsAnyOf(List<String> members, GroupPods pods) {
+        return members.stream()
+                .flatMap(uid -> Stream.ofNullable(pods.byUid().get(uid)))
+                .anyMatch(pod -> isExpected(pod) && !admits(pod));
+    }
+
+    /** Returns whether the pod's supervisor waits for an epoch. */
+    public boolean isWaiting(PodFact pod) {
+        return supervisor(pod) == Supervisor.WAITING;
+    }
+
+    /**
+     * Returns the pods that the next epoch waits for.
+     *
+     * @param eligible the pods that could be members, as far as their agents are concerned
+     */
+    public List<AwaitedPod> awaited(List<PodFact> eligible, int minMembers) {
+        List<PodFact> admitted = eligible.stream().filter(this::admits).toList();
+        List<AwaitedPod> awaited = new ArrayList<>(deadlines.awaited(PodUids.uids(admitted)));
+        for (PodFact pod : eligible) {
+            boolean named = awaited.stream().anyMatch(other -> other.name().equals(pod.name()));
+            if (isExpected(pod) && !admits(pod) && !named && (!isOverdue(pod) || admitted.size() < minMembers)) {
+                awaited.add(new AwaitedPod(pod.name(), whyNotWaiting(pod)));
+            }
+        }
+
+        return awaited;
+    }
+
+    private AwaitedPod.Reason whyNotWaiting(PodFact pod) {
+        if (supervisor(pod) == Supervisor.PAUSED) {
+            return AwaitedPod.Reason.PAUSED;
+        }
+        return pod.command().running() ? AwaitedPod.Reason.NOT_REPORTED : AwaitedPod.Reason.NOT_STARTED;
+    }
+
+    /** Returns whether a supervisor of the pod will ask for an epoch, although none does now and no command runs. */
+    private boolean isExpected(PodFact pod) {
+        return switch (supervisor(pod)) {
+            case EXPECTED, PAUSED -> true;
+            case ENDED -> pod.command().supervised();
+            case RUNNING, WAITING, NONE -> false;
+        };
+    }
+
+    private boolean isOverdue(PodFact pod) {
+        return nowNanos - expectedSinceNanos.getOrDefault(pod.uid(), nowNanos) >= START_NANOS;
+    }
+
+    private Supervisor supervisor(PodFact pod) {
+        return agentStates.supervisors(pod.uid()).state(pod, group);
+    }
+}

@@ -1,0 +1,5 @@
+/** Keeps the commands of two epochs apart. Start at {@code CommandDeadlines}. */
+@NullMarked
+package dev.fusebox.operator.health.barrier;
+
+import org.jspecify.annotations.NullMarked;

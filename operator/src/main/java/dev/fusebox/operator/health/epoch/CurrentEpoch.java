@@ -1,0 +1,174 @@
+package dev.fusebox.operator.health.epoch;
+
+import static dev.fusebox.operator.health.model.PodUids.uids;
+
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.model.EpochState;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.suspicion.OpenFailureCases;
+import dev.fusebox.operator.health.suspicion.SuspicionAggregator;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.proto.v1.GroupEpoch;
+import java.util.List;
+
+/**
+ * A group's current epoch: its number, fuse and members, and the transitions between their values. The phases of an
+ * evaluation decide when a transition happens. Not thread-safe; time is an argument.
+ */
+public final class CurrentEpoch {
+    private final AgentStates agentStates;
+    private final OpenFailureCases cases;
+
+    private final Takeover takeover;
+    private final PersistedEpoch persisted;
+    private final PodReplacements replacements = new PodReplacements();
+    private GroupSpec spec;
+    private long number;
+    private Fuse fuse;
+    private EpochMembers members;
+    private long burntNanos;
+    private String resumeAtBurn;
+
+    public CurrentEpoch(
+            GroupSpec spec, EpochState stored, AgentStates agentStates, OpenFailureCases cases, long nowNanos) {
+        this.agentStates = agentStates;
+        this.cases = cases;
+        this.takeover = new Takeover(agentStates, nowNanos);
+        this.persisted = new PersistedEpoch(stored, nowNanos);
+        this.spec = spec;
+        this.number = stored.epoch();
+        this.fuse = stored.fuse();
+        this.members = new EpochMembers(number, spec);
+        this.burntNanos = nowNanos - NextEpoch.REFORM_DELAY_NANOS;
+        this.resumeAtBurn = spec.resume();
+    }
+
+    // ---- transitions ----
+
+    public void spec(GroupSpec newer) {
+        spec = newer;
+    }
+
+    /** Moves on to an epoch that another leader began, and takes it over. */
+    void adopt(long later) {
+        number = later;
+        fuse = Fuse.FORMING;
+        takeover.repeat();
+    }
+
+    /** Sets the members of an epoch that another leader began. */
+    void restore(EpochMembers restored) {
+        members = restored;
+        members.chooseRanks(agentStates::knowsReadinessAndRanks);
+    }
+
+    /** Begins the next epoch with these members in its first revision. */
+    void begin(List<PodFact> first) {
+        number++;
+        fuse = Fuse.FORMING;
+        members = EpochMembers.first(number, spec, first);
+        members.chooseRanks(agentStates::knowsReadinessAndRanks);
+    }
+
+    void becomeIntact() {
+        fuse = Fuse.INTACT;
+    }
+
+    public void burn(long nowNanos) {
+        fuse = Fuse.BURNT;
+        burntNanos = nowNanos;
+        replacements.begin(nowNanos);
+        resumeAtBurn = spec.resume();
+    }
+
+    /** Leaves the group without a fuse until its next epoch begins. */
+    void giveUp() {
+        fuse = Fuse.NONE;
+    }
+
+    // ---- queries ----
+
+    public GroupSpec spec() {
+        return spec;
+    }
+
+    /** Returns the epoch's number, 0 before the first. */
+    public long number() {
+        return number;
+    }
+
+    public Fuse fuse() {
+        return fuse;
+    }
+
+    Takeover takeover() {
+        return takeover;
+    }
+
+    public PersistedEpoch persisted() {
+        return persisted;
+    }
+
+    public PodReplacements replacements() {
+        return replacements;
+    }
+
+    public EpochMembers members() {
+        return members;
+    }
+
+    /** Returns when the operator learnt of the last burn. */
+    public long burntNanos() {
+        return burntNanos;
+    }
+
+    public EpochState life() {
+        return new EpochState(number, fuse);
+    }
+
+    public GroupEpoch groupEpoch() {
+        return GroupEpoch.newBuilder()
+                .setGroup(spec.key())
+                .setEpoch(Math.max(1, number))
+                .build();
+    }
+
+    public GroupPhase phase() {
+        return takeover.isDone() ? GroupPhase.of(fuse, awaitsResume(), replacements) : GroupPhase.TAKING_OVER;
+    }
+
+    public EpochReports reports() {
+        return new EpochReports(spec.key(), number, agentStates);
+    }
+
+    MemberEligibility eligibility(long nowNanos) {
+        return new MemberEligibility(spec.key(), number, fuse, burntNanos, cases.open(), agentStates, nowNanos);
+    }
+
+    /** Returns whether the epoch burnt before this leader could restore its roster. */
+    public boolean isBurntWithoutRoster() {
+        return fuse == Fuse.BURNT && members.isEmpty();
+    }
+
+    /** Aggregates the members' suspicions. Without a roster, all candidates count as members. */
+    public SuspicionAggregator suspicions(List<PodFact> candidates) {
+        return new SuspicionAggregator(
+                groupEpoch(), isBurntWithoutRoster() ? uids(candidates) : members.uids(), agentStates);
+    }
+
+    /** Returns the number of members, or of these pods if either is 0. */
+    public int size(List<PodFact> pods) {
+        return (pods.isEmpty() || members.isEmpty() ? pods : members.uids()).size();
+    }
+
+    /**
+     * Returns whether a burn under reform Manual still waits for a new resume annotation. A restarted operator cannot
+     * know whether the annotation is newer than the burn, so it waits.
+     */
+    private boolean awaitsResume() {
+        return fuse == Fuse.BURNT
+                && !spec.reformsAutomatically()
+                && (spec.resume().isEmpty() || spec.resume().equals(resumeAtBurn));
+    }
+}

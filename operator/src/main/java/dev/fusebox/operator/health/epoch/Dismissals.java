@@ -1,0 +1,131 @@
+package dev.fusebox.operator.health.epoch;
+
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.model.AgentPush;
+import dev.fusebox.operator.health.model.BoundedMap;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.proto.v1.GroupEpoch;
+import dev.fusebox.proto.v1.GroupRemoved.Reason;
+import dev.fusebox.proto.v1.OperatorMessage;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells agents that they are no longer in a group. Tracks every agent that may hold the group, in any epoch, and repeats
+ * a dismissal if the agent names the group on a new stream. A selected, live pod is never dismissed, even if an epoch
+ * leaves it out. Not thread-safe; time is an argument.
+ */
+public final class Dismissals {
+    /** Maximum number of deleted pods remembered; the oldest is dropped, and then counts as unknown. */
+    private static final int MAX_DELETED = 128;
+
+    private final AgentStates agentStates;
+
+    /** The agents that may hold the group, and the state of their pods at the last update. */
+    private final Map<String, PodState> holders = new TreeMap<>();
+
+    /** Since when each agent has named the group although its pod is unknown to the group. */
+    private final Map<String, Long> unknownSinceNanos = new TreeMap<>();
+
+    private final Set<String> deleted = Collections.newSetFromMap(new BoundedMap<>(MAX_DELETED));
+
+    private enum PodState {
+        SELECTED,
+        NOT_SELECTED,
+        ENDING,
+        DELETED
+    }
+
+    Dismissals(AgentStates agentStates) {
+        this.agentStates = agentStates;
+    }
+
+    /** Records that the agent named the group on a new stream, so it has got no dismissal. */
+    private void attached(String uid, boolean podKnown, long nowNanos) {
+        if (podKnown || holders.containsKey(uid) || deleted.contains(uid)) {
+            holders.put(uid, PodState.SELECTED);
+        } else {
+            unknownSinceNanos.putIfAbsent(uid, nowNanos);
+        }
+    }
+
+    /**
+     * Returns the messages that are due. The end of a pod precedes its dismissal, so that the agent knows whether the
+     * removal is planned.
+     *
+     * @param members the members of the current epoch; a terminating one keeps the group, and may still learn of a burn
+     * @param late whether the pods may be out of date because of an outage of the API server
+     */
+    List<AgentPush> update(
+            GroupSpec spec,
+            GroupEpoch groupEpoch,
+            Set<String> members,
+            Map<String, PodFact> pods,
+            boolean late,
+            long nowNanos) {
+        List<AgentPush> pushes = new ArrayList<>();
+        agentStates.drainArrivals(spec.key()).forEach(uid -> attached(uid, pods.containsKey(uid), nowNanos));
+        members.stream().filter(pods::containsKey).forEach(uid -> holders.putIfAbsent(uid, PodState.SELECTED));
+        for (String uid : Set.copyOf(unknownSinceNanos.keySet())) {
+            if (pods.containsKey(uid)) {
+                unknownSinceNanos.remove(uid);
+                holders.put(uid, PodState.SELECTED);
+            } else if (!late
+                    && nowNanos - unknownSinceNanos.getOrDefault(uid, nowNanos) >= PersistedEpoch.WATCH_NANOS) {
+                unknownSinceNanos.remove(uid);
+                pushes.add(AgentPush.dismissal(uid, spec.key(), Reason.REASON_UNSPECIFIED));
+            }
+        }
+        for (String uid : List.copyOf(holders.keySet())) {
+            PodFact pod = pods.get(uid);
+            PodState now = state(spec, pod, members.contains(uid));
+            if (holders.put(uid, now) == now || now == PodState.SELECTED) {
+                continue;
+            }
+            if (now != PodState.NOT_SELECTED) {
+                PodFactReporter.end(uid, pod)
+                        .facts()
+                        .forEach(fact -> pushes.add(new AgentPush(uid, fact.message(groupEpoch))));
+            }
+            Reason reason = now == PodState.NOT_SELECTED ? Reason.NOT_SELECTED : Reason.REASON_UNSPECIFIED;
+            pushes.add(AgentPush.dismissal(uid, spec.key(), reason));
+            if (now == PodState.DELETED) {
+                holders.remove(uid);
+                deleted.add(uid);
+            }
+        }
+        return pushes;
+    }
+
+    /** Returns the dismissals for a deleted group. */
+    List<AgentPush> all(String group) {
+        return Stream.concat(holders.keySet().stream(), unknownSinceNanos.keySet().stream())
+                .map(uid -> AgentPush.dismissal(uid, group, Reason.GROUP_DELETED))
+                .toList();
+    }
+
+    private static PodState state(GroupSpec spec, @Nullable PodFact pod, boolean member) {
+        if (pod == null) {
+            return PodState.DELETED;
+        }
+        if (!pod.live() && !member) {
+            return PodState.ENDING;
+        }
+        return spec.selects(pod) ? PodState.SELECTED : PodState.NOT_SELECTED;
+    }
+
+    /** Returns the messages that tell a former member of the group that its pod is gone. */
+    public static List<AgentPush> podGone(String uid, String group) {
+        // The agent is in no epoch of the group any more, so any number does.
+        GroupEpoch any = GroupEpoch.newBuilder().setGroup(group).setEpoch(1).build();
+        OperatorMessage fact = PodFactReporter.end(uid, null).facts().getFirst().message(any);
+        return List.of(new AgentPush(uid, fact), AgentPush.dismissal(uid, group, Reason.REASON_UNSPECIFIED));
+    }
+}

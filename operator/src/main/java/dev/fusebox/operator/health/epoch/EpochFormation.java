@@ -1,0 +1,114 @@
+package dev.fusebox.operator.health.epoch;
+
+import static dev.fusebox.operator.health.model.PodUids.uids;
+
+import dev.fusebox.operator.health.barrier.BarrierMessages;
+import dev.fusebox.operator.health.barrier.CommandBarrier;
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.input.Evaluation;
+import dev.fusebox.operator.health.input.GroupPods;
+import dev.fusebox.operator.roster.PodFact;
+import java.util.List;
+import java.util.Set;
+
+/** Begins a group's next epoch when its members are ready, and records when it is intact. Not thread-safe. */
+public final class EpochFormation {
+    private final CurrentEpoch epoch;
+    private final CommandBarrier barrier;
+
+    private final BarrierMessages barrierMessages;
+    private final WaitReason waiting;
+    private Set<String> lastReady = Set.of();
+    private long lastChangeNanos;
+
+    public EpochFormation(CurrentEpoch epoch, AgentStates agentStates, CommandBarrier barrier, long nowNanos) {
+        this.epoch = epoch;
+        this.barrier = barrier;
+        this.barrierMessages = new BarrierMessages(agentStates);
+        this.waiting = new WaitReason(new PodAbsence(agentStates, epoch.number() > 0), nowNanos);
+        this.lastChangeNanos = nowNanos;
+    }
+
+    public WaitReason waiting() {
+        return waiting;
+    }
+
+    public void reattached(String uid) {
+        barrierMessages.reattached(uid);
+    }
+
+    /** Restarts the time in which pods may become ready for the next epoch. */
+    public void burnt(long nowNanos) {
+        lastChangeNanos = nowNanos;
+    }
+
+    /** Moves the group on to its next phase if it is time, or records what it waits for. */
+    public void advance(Evaluation now) {
+        barrier.update(
+                now, epoch.number(), epoch.phase().hasEpoch() ? epoch.members().uids() : Set.of());
+        switch (epoch.phase()) {
+            case TAKING_OVER -> waiting.on("the agents to connect to the operator's new leader");
+            case GATHERING -> gather(now);
+            case FORMING -> becomeIntact();
+            case INTACT -> {}
+            case AWAITING_RESUME -> waiting.onResume();
+            case REPLACING_PODS -> waiting.on("the surviving pods to be replaced, because fate is RestartPods");
+        }
+        if (epoch.phase().hasEpoch()) {
+            barrierMessages.members(epoch.members().uids(), now.pods());
+        }
+    }
+
+    private void gather(Evaluation now) {
+        GroupPods pods = now.pods();
+        long nowNanos = now.nowNanos();
+        if (pods.isIdle()) {
+            // The job has completed or is suspended, so the group no longer counts as burnt.
+            epoch.giveUp();
+        }
+        int minMembers = epoch.spec().minMembers();
+        NextEpoch next = NextEpoch.of(epoch.spec(), pods, epoch.eligibility(nowNanos), barrier);
+        boolean settled = settle(next, pods, nowNanos);
+        boolean tooFewOut = epoch.members().leavesTooFewOut(uids(pods.candidates()), uids(next.members()), minMembers);
+        boolean mayBegin = epoch.persisted().mayBegin(epoch.life(), epoch.burntNanos(), tooFewOut, nowNanos);
+        if (!next.awaited().isEmpty() || next.ready().size() < minMembers) {
+            waiting.onPods(pods.selected(), next);
+        } else if (!mayBegin && epoch.persisted().isOverdue(nowNanos)) {
+            waiting.on("the API server to store the group's status, which the next epoch needs");
+        } else if (!mayBegin || !settled || next.isTooSoon()) {
+            waiting.on("the next epoch to begin");
+        } else {
+            begin(next.members(), tooFewOut, nowNanos);
+            return;
+        }
+        now.pushes().addAll(barrierMessages.update(epoch.spec(), epoch.number(), waiting.what(), next.awaited(), now));
+    }
+
+    /** Records which pods are ready, and returns whether the next epoch need not wait for the others. */
+    private boolean settle(NextEpoch next, GroupPods pods, long nowNanos) {
+        Set<String> ready = next.readyUids();
+        if (!ready.equals(lastReady)) {
+            lastReady = ready;
+            lastChangeNanos = nowNanos;
+        }
+        return next.eligibility().isSettled(pods.selected(), lastReady, lastChangeNanos);
+    }
+
+    private void begin(List<PodFact> first, boolean tooFewOut, long nowNanos) {
+        epoch.begin(first);
+        lastReady = Set.of();
+        epoch.persisted().epochBegins(tooFewOut);
+
+        barrierMessages.epochBegins();
+        waiting.forms(nowNanos);
+        barrier.deadlines().epochBegins();
+        epoch.members().longestGrace(barrier.longestGraceMilliseconds(first));
+    }
+
+    private void becomeIntact() {
+        if (epoch.members().firstMembers().stream().allMatch(epoch.reports()::isIntact)) {
+            epoch.becomeIntact();
+            waiting.on("");
+        }
+    }
+}

@@ -1,0 +1,362 @@
+package dev.fusebox.operator.health.epoch;
+
+import dev.fusebox.operator.health.model.AgentPush;
+import dev.fusebox.operator.health.model.PodUids;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RankOrder;
+import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.rules.TimingRule;
+import dev.fusebox.proto.v1.Blame;
+import dev.fusebox.proto.v1.Detection;
+import dev.fusebox.proto.v1.FirstError;
+import dev.fusebox.proto.v1.GroupEpoch;
+import dev.fusebox.proto.v1.GroupReport;
+import dev.fusebox.proto.v1.OperatorMessage;
+import dev.fusebox.proto.v1.RestartRule;
+import dev.fusebox.proto.v1.Roster;
+import dev.fusebox.proto.v1.RosterMember;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The members of one epoch, and the roster revision last sent to each agent. All members of the first revision must
+ * acknowledge before the fuse is intact; others join in later revisions. Not thread-safe.
+ */
+public final class EpochMembers {
+    static final int PROTOCOL_VERSION = 1;
+
+    /** A higher revision comes from a broken agent, and would leave no room for later ones. */
+    private static final long MAX_ADOPTED_REVISION = 1L << 52;
+
+    private final long epoch;
+    private final GroupSpec spec;
+    private final Map<String, PodFact> pods = new TreeMap<>();
+
+    /** The roster's entries by UID. Revisions share them, which saves memory and makes their comparison cheap. */
+    private final Map<String, RosterMember> entries = new TreeMap<>();
+
+    private final Map<String, Long> sentRevision = new HashMap<>();
+
+    /** Members whose agents have a new stream, on which they have got no roster yet. */
+    private final Set<String> reattached = new HashSet<>();
+
+    /** Pods that did not report the epoch when it was restored, and have got no roster since. */
+    private final Set<String> unreported = new HashSet<>();
+
+    private Detection detection;
+    private GroupSpec wanted;
+    private Set<String> withoutRestart = Set.of();
+    private Optional<FirstError> firstError = Optional.empty();
+    private Optional<Blame> blame = Optional.empty();
+    private int longestGraceMilliseconds;
+    private boolean spared;
+    private boolean controllerRanks;
+    private long revision;
+
+    /**
+     * Creates an epoch without members.
+     *
+     * @param spec its detection settings hold for the whole epoch; changes take effect with the next one
+     */
+    EpochMembers(long epoch, GroupSpec spec) {
+        this.epoch = epoch;
+        this.spec = spec;
+        this.wanted = spec;
+        this.detection = spec.detection();
+    }
+
+    /** Creates an epoch with these members in its first revision. */
+    static EpochMembers first(long epoch, GroupSpec spec, Collection<PodFact> members) {
+        EpochMembers first = new EpochMembers(epoch, spec);
+        first.revision = 1;
+        members.forEach(first::put);
+        return first;
+    }
+
+    /**
+     * Restores an epoch that an earlier leader formed, from its agents' reports. Raises the revision, because the spec
+     * may have changed since and agents accept only newer rosters.
+     */
+    static EpochMembers restored(long epoch, GroupSpec spec, Collection<PodFact> members, long revision) {
+        EpochMembers restored = first(epoch, spec, members);
+        restored.revision = Math.max(1, revision) + 1;
+        return restored;
+    }
+
+    /**
+     * Restores an epoch with those candidates whose agents report it. Keeps the detection settings that most of these
+     * report, because the spec may have changed since the epoch began.
+     */
+    static EpochMembers reported(
+            long epoch, GroupSpec spec, List<PodFact> candidates, Function<String, Optional<GroupReport>> report) {
+        List<PodFact> inEpoch = candidates.stream()
+                .filter(p -> report.apply(p.uid()).isPresent())
+                .toList();
+        long revision = inEpoch.stream()
+                .flatMap(p -> report.apply(p.uid()).stream())
+                .mapToLong(GroupReport::getRevision)
+                .filter(reported -> reported <= MAX_ADOPTED_REVISION)
+                .max()
+                .orElse(1);
+        EpochMembers restored = restored(epoch, spec, inEpoch, revision);
+        restored.unreported.addAll(PodUids.uids(candidates));
+        restored.unreported.removeAll(restored.uids());
+        inEpoch.stream()
+                .flatMap(p -> report.apply(p.uid()).stream())
+                .filter(GroupReport::hasDetection)
+                .collect(Collectors.groupingBy(GroupReport::getDetection, Collectors.counting()))
+                .forEach((settings, reporters) -> {
+                    if (2 * reporters > inEpoch.size()) {
+                        restored.detection = settings;
+                    }
+                });
+        return restored;
+    }
+
+    /** Returns whether too few pods are left out of the next epoch for another leader to begin an epoch of its own. */
+    boolean leavesTooFewOut(Set<String> candidates, Set<String> ready, int minMembers) {
+        Set<String> leftOut = new HashSet<>(candidates);
+        leftOut.addAll(uids());
+        leftOut.removeAll(ready);
+        return !isEmpty() && leftOut.size() < minMembers;
+    }
+
+    /**
+     * Raises the revision above every roster that a member has from another leader, because its agent would ignore any
+     * other. A member that missed the takeover becomes a first member, like those that were on time.
+     */
+    void supersedeOtherLeaders(Function<String, Optional<GroupReport>> report) {
+        long next = revision;
+        for (String uid : pods.keySet()) {
+            long held = report.apply(uid).map(GroupReport::getRevision).orElse(0L);
+            if (held <= sentRevision.getOrDefault(uid, 0L) || held > MAX_ADOPTED_REVISION) {
+                continue;
+            }
+            next = Math.max(next, held + 1);
+            if (unreported.remove(uid)) {
+                entries.computeIfPresent(
+                        uid,
+                        (same, entry) -> entry.toBuilder().setJoinedRevision(1).build());
+                next = Math.max(next, revision + 1);
+            }
+        }
+        revision = next;
+    }
+
+    /** Returns the newest revision for each attached agent that lacks it, and marks it as sent. */
+    List<AgentPush> rostersDue(Predicate<String> attached) {
+        List<String> due =
+                uids().stream().filter(attached).filter(this::markSent).toList();
+        // Each of the two variants is built once and shared, because a roster of 1000 members is large.
+        Map<Boolean, OperatorMessage> variants = new HashMap<>();
+        return due.stream()
+                .map(uid -> new AgentPush(uid, variants.computeIfAbsent(!mayRestart(uid), this::roster)))
+                .toList();
+    }
+
+    /** Adds, updates and removes members. Raises the revision if the roster changes. */
+    void revise(Collection<PodFact> joining, Set<String> leaving) {
+        boolean changes = joining.stream().anyMatch(p -> hasRoomFor(p) && changesRoster(p))
+                || leaving.stream().anyMatch(pods::containsKey);
+        if (!changes) {
+            return;
+        }
+        revision++;
+        leaving.forEach(uid -> {
+            pods.remove(uid);
+            entries.remove(uid);
+            sentRevision.remove(uid);
+            reattached.remove(uid);
+        });
+        joining.forEach(this::put);
+    }
+
+    /**
+     * Gives the members their controller's ranks if the spec asks for that, before a roster is sent. With an older
+     * agent among them, all keep the order of the names, or two members could take the same rank.
+     */
+    void chooseRanks(Predicate<String> knowsRanks) {
+        controllerRanks = spec.controllerRanks() && uids().stream().allMatch(knowsRanks);
+        if (controllerRanks) {
+            List.copyOf(pods.values()).forEach(this::put);
+        }
+    }
+
+    /** Sets what ended the previous epoch, before a roster is sent. */
+    public void announce(Optional<FirstError> error, Optional<Blame> latestBlame) {
+        blame = latestBlame;
+        firstError = error;
+    }
+
+    void longestGrace(int milliseconds) {
+        longestGraceMilliseconds = milliseconds;
+    }
+
+    public Set<String> uids() {
+        return pods.keySet();
+    }
+
+    public List<String> firstMembers() {
+        return entries.values().stream()
+                .filter(entry -> entry.getJoinedRevision() == 1)
+                .map(RosterMember::getId)
+                .toList();
+    }
+
+    boolean contains(String uid) {
+        return pods.containsKey(uid);
+    }
+
+    boolean isEmpty() {
+        return pods.isEmpty();
+    }
+
+    long epoch() {
+        return epoch;
+    }
+
+    /** Makes the agent's roster due again, because it may have been lost with the old stream. */
+    void reattached(String uid) {
+        if (contains(uid)) {
+            reattached.add(uid);
+        }
+    }
+
+    /** Marks the newest revision as sent to the agent. Returns true if it had not been sent on this stream. */
+    boolean markSent(String uid) {
+        Long sent = sentRevision.put(uid, revision);
+        unreported.remove(uid);
+        return reattached.remove(uid) || sent == null || sent < revision;
+    }
+
+    /**
+     * Applies the spec's fate, leave, hang and restart settings. Unlike other settings they take effect at once, through
+     * a new revision.
+     *
+     * @param excluded members that Fusebox must not restart
+     * @return whether anything changed
+     */
+    boolean allow(GroupSpec newer, Set<String> excluded) {
+        Set<String> excludedMembers = new HashSet<>(excluded);
+        excludedMembers.retainAll(pods.keySet());
+        boolean changes = newer.fate() != wanted.fate()
+                || newer.burnOnLeave() != wanted.burnOnLeave()
+                || !newer.withHangSettings(detection).equals(wanted.withHangSettings(detection))
+                || !restartRule(newer.remediation(), false).equals(restartRule(wanted.remediation(), false))
+                || !excludedMembers.equals(withoutRestart);
+        wanted = newer;
+        withoutRestart = excludedMembers;
+        if (changes && !sentRevision.isEmpty()) {
+            revision++;
+        }
+        return changes;
+    }
+
+    /** Forbids all restarts, because the fuse burnt only since a member completed its work. */
+    public void spare() {
+        if (!spared) {
+            spared = true;
+            revision++;
+        }
+    }
+
+    boolean spared() {
+        return spared;
+    }
+
+    /** Returns whether the member's pod may be restarted. */
+    boolean mayRestart(String uid) {
+        return !spared && !withoutRestart.contains(uid);
+    }
+
+    /**
+     * Builds the roster message for the newest revision.
+     *
+     * @param receiverExcluded whether the receiver's pod must not be restarted, for example because it opted out or
+     *     another controller restarts it
+     */
+    OperatorMessage roster(boolean receiverExcluded) {
+        Roster.Builder roster = Roster.newBuilder()
+                .setGroupEpoch(GroupEpoch.newBuilder().setGroup(spec.key()).setEpoch(epoch))
+                .setRevision(revision)
+                .setProtocolVersion(PROTOCOL_VERSION)
+                .setDetection(wanted.withHangSettings(detection))
+                .setFate(wanted.fate())
+                .setBurnOnLeave(wanted.burnOnLeave())
+                .setLongestGraceMilliseconds(longestGraceMilliseconds)
+                .setRestartRule(restartRule(wanted.remediation(), receiverExcluded));
+        spec.application().ifPresent(roster::setApplication);
+        firstError.ifPresent(roster::setFirstError);
+        blame.ifPresent(roster::setBlame);
+        roster.addAllMembers(entries.values());
+        return OperatorMessage.newBuilder().setRoster(roster).build();
+    }
+
+    private RestartRule restartRule(RemediationPolicy policy, boolean receiverExcluded) {
+        boolean allowed = policy.mode() == RemediationPolicy.Mode.ENFORCE
+                && policy.pauseRequests().isEmpty()
+                && policy.maxActions() > 0
+                && !receiverExcluded;
+        return RestartRule.newBuilder()
+                .setAllowed(allowed)
+                .setDelayMilliseconds(Math.max(policy.restartDelayMilliseconds(), untilEndIsKnownMilliseconds()))
+                .setMaxActions(Math.max(1, policy.maxActions()))
+                .setWindowSeconds(policy.windowSeconds())
+                .build();
+    }
+
+    /**
+     * Returns the minimum restart delay. A lifeline closes on completion as well as on failure. Only the kubelet knows
+     * which it was, and a restart cannot be undone.
+     */
+    private int untilEndIsKnownMilliseconds() {
+        boolean mayFinish =
+                pods.values().stream().anyMatch(pod -> pod.containers().mayFinish());
+        return mayFinish ? TimingRule.FATE_SECONDS * 1_000 : 0;
+    }
+
+    private boolean changesRoster(PodFact pod) {
+        PodFact before = pods.get(pod.uid());
+        return before == null
+                || !before.peerAddress().equals(pod.peerAddress())
+                || before.peerTls() != pod.peerTls()
+                || !before.node().equals(pod.node());
+    }
+
+    /** Agents refuse a roster above the limit, so further pods stay outside until members leave. */
+    private boolean hasRoomFor(PodFact pod) {
+        return pods.size() < GroupSpec.MAX_MEMBERS || contains(pod.uid());
+    }
+
+    /** Updates a member, or adds it in the current revision if there is room. */
+    private void put(PodFact pod) {
+        if (!hasRoomFor(pod)) {
+            return;
+        }
+        RosterMember before = entries.get(pod.uid());
+        RosterMember entry = RosterMember.newBuilder()
+                .setId(pod.uid())
+                .setName(pod.name())
+                .setAddress(pod.peerAddress())
+                .setTls(pod.peerTls())
+                .setNode(pod.node())
+                .setZone(pod.zone())
+                .setRankOrder(controllerRanks ? RankOrder.of(pod) : 0)
+                .setJoinedRevision(before == null ? revision : before.getJoinedRevision())
+                .build();
+        pods.put(pod.uid(), pod);
+        if (!entry.equals(before)) {
+            entries.put(pod.uid(), entry);
+        }
+    }
+}

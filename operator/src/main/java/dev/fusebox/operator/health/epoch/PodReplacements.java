@@ -1,0 +1,103 @@
+package dev.fusebox.operator.health.epoch;
+
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.model.Case;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.proto.v1.Fate;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Tracks the pods to replace after a burn under fate RestartPods: those with an agent that reported the burn. The next
+ * epoch waits for them as long as replacement makes progress and is not abandoned; after that the fate acts like
+ * Notify. Not thread-safe; time is an argument.
+ */
+public final class PodReplacements {
+    /** Timeout without progress. Longer than the period in which a new leader only observes. */
+    static final long PATIENCE_NANOS = 90_000_000_000L;
+
+    /** Maximum number of replacements judged at a time; the others follow later. */
+    static final int MAX_DUE = 32;
+
+    private List<Case> due = List.of();
+    private Set<String> waiting = Set.of();
+    private boolean begun;
+    private long openedNanos;
+    private long lastProgressNanos;
+
+    /** Returns one case for each pod to replace now. */
+    public List<Case> due() {
+        return due;
+    }
+
+    public boolean isUnderWay() {
+        return begun;
+    }
+
+    /** Starts replacing. Called when the fuse burns, or when a new leader finds the replacements unfinished. */
+    public void begin(long nowNanos) {
+        begun = true;
+        openedNanos = nowNanos;
+        lastProgressNanos = nowNanos;
+    }
+
+    /** Stops replacing, for example because the fuse is not burnt or was never intact. */
+    public void end() {
+        begun = false;
+        waiting = Set.of();
+        due = List.of();
+    }
+
+    /**
+     * Recomputes the pods to replace.
+     *
+     * @param epoch the epoch that burnt
+     * @param survivors selected live pods that have an agent and did not fail
+     * @param abandoned pods that will not be replaced, because of a dry run or an exhausted budget
+     */
+    public void update(
+            GroupSpec spec,
+            long epoch,
+            Collection<PodFact> survivors,
+            Set<String> abandoned,
+            AgentStates agentStates,
+            long nowNanos,
+            Instant since) {
+        if (!begun || !wanted(spec)) {
+            end();
+            return;
+        }
+        List<PodFact> burnt = survivors.stream()
+                .filter(p -> !p.excluded() && !p.owner().restartsItsOwnGroup())
+                .filter(p -> agentStates.isAttached(p.uid()) && agentStates.burnt(p.uid(), spec.key(), epoch))
+                .toList();
+        Set<String> gone = new HashSet<>(waiting);
+        survivors.forEach(p -> gone.remove(p.uid()));
+        if (!gone.isEmpty()) {
+            lastProgressNanos = nowNanos;
+        }
+        waiting = burnt.stream().map(PodFact::uid).collect(Collectors.toSet());
+        boolean allAbandoned = !waiting.isEmpty() && abandoned.containsAll(waiting);
+        if (allAbandoned || nowNanos - lastProgressNanos >= PATIENCE_NANOS) {
+            end();
+            return;
+        }
+        due = burnt.stream()
+                .limit(MAX_DUE)
+                .map(p -> Case.ofFate(p.uid(), p.name(), p.node(), epoch, openedNanos, since))
+                .toList();
+    }
+
+    /** Returns whether the spec asks for replacements. Like every action, they need Enforce or DryRun, and no pause. */
+    private static boolean wanted(GroupSpec spec) {
+        return spec.fate() == Fate.RESTART_PODS
+                && spec.remediation().mode() != RemediationPolicy.Mode.OBSERVE
+                && spec.remediation().pauseRequests().isEmpty();
+    }
+}

@@ -1,0 +1,212 @@
+package dev.fusebox.operator.health.epoch;
+
+import dev.fusebox.operator.health.barrier.AwaitedPod;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.HealthEvent;
+import dev.fusebox.operator.health.model.NameList;
+import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.health.suspicion.MissingMember;
+import dev.fusebox.operator.roster.ConditionStatus;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.PodFact;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Describes what a group that is not intact waits for, with the reason for each pod. Waiting is no failure; if it takes
+ * long, an event names the awaited members. Not thread-safe; time is an argument.
+ */
+public final class WaitReason {
+    /** A group normally forms within this time, so no members are named earlier. */
+    private static final long QUIET_NANOS = 2_000_000_000L;
+
+    /** Time for the first pod of a workload to become Ready before the group counts as stalled. */
+    private static final long HELD_UP_NANOS = 300_000_000_000L;
+
+    private final PodAbsence absence;
+    private String what = "";
+    /** The reasons of the members that {@link #what} names. */
+    private Set<String> reasons = Set.of();
+
+    private Set<String> lastingReasons = Set.of();
+    private long lastingSinceNanos;
+    private final Set<String> announcedReasons = new HashSet<>();
+    private Optional<Long> namedSinceNanos = Optional.empty();
+    private Optional<RemediationView.Stall> heldUp = Optional.empty();
+    private Optional<RemediationView.Stall> stall = Optional.empty();
+    private long formingSinceNanos;
+
+    WaitReason(PodAbsence absence, long nowNanos) {
+        this.absence = absence;
+        formingSinceNanos = nowNanos;
+    }
+
+    public String what() {
+        return what;
+    }
+
+    /** Sets a reason that names no members. An empty text means that the group is not waiting. */
+    void on(String something) {
+        what = something;
+        reasons = Set.of();
+    }
+
+    /** Records that the group waits after a burn under reform Manual. */
+    void onResume() {
+        on("a person, because reform is Manual. To begin the next epoch, give the annotation " + GroupSpec.RESUME
+                + " a new value");
+    }
+
+    /** Returns the pods, with the reason for each that takes no part in the epoch, if that is intact. */
+    public List<PodFact> diagnosed(List<PodFact> selected, Fuse fuse, EpochReports reports) {
+        return fuse == Fuse.INTACT ? absence.diagnosed(selected, reports) : selected;
+    }
+
+    /** Records that an epoch begins to form. */
+    void forms(long nowNanos) {
+        formingSinceNanos = nowNanos;
+    }
+
+    /**
+     * Records that the barrier waits for pods, or that too few pods are ready to begin an epoch.
+     *
+     * @param selected the existing pods
+     */
+    void onPods(List<PodFact> selected, NextEpoch next) {
+        int minMembers = next.spec().minMembers();
+        Set<String> ready = next.readyUids();
+        Set<String> atBarrier = next.awaited().stream().map(AwaitedPod::name).collect(Collectors.toSet());
+        List<PodFact> absent = selected.stream()
+                .filter(pod -> !ready.contains(pod.uid()) && !atBarrier.contains(pod.name()))
+                .toList();
+        Map<String, List<String>> names = new LinkedHashMap<>(AwaitedPod.byReason(next.awaited()));
+        // A pod that the barrier waits for will be ready, or be replaced.
+        int uncreated = Math.max(0, minMembers - ready.size() - atBarrier.size() - absent.size());
+        if (ready.size() + atBarrier.size() < minMembers) {
+            names.putAll(byReason(absent, pod -> absence.fromNextEpoch(pod, next.eligibility())));
+        }
+        if (uncreated > 0) {
+            names.put("not created yet", List.of(uncreated + (uncreated == 1 ? " more pod" : " more pods")));
+        }
+        if (!atBarrier.isEmpty()) {
+            on("", names);
+            return;
+        }
+        on(count(absent.size() + uncreated, selected.size() + uncreated), names);
+        heldUp = selected.stream()
+                .filter(pod -> uncreated > 0 && pod.owner().present())
+                .filter(pod -> pod.running() && pod.ready() == ConditionStatus.FALSE)
+                .findFirst()
+                .map(WaitReason::oneByOne);
+    }
+
+    private static RemediationView.Stall oneByOne(PodFact first) {
+        String remedy =
+                switch (first.owner().kind()) {
+                    case "StatefulSet" -> "recreate the StatefulSet with podManagementPolicy Parallel";
+                    case "LeaderWorkerSet" -> "set startupPolicy to LeaderCreated instead of LeaderReady";
+                    case "JobSet" -> "remove dependsOn and the startupPolicy InOrder between the group's jobs";
+                    default -> "let it create all pods at once";
+                };
+        return new RemediationView.Stall(
+                RemediationView.Stall.Kind.MEMBERS_CANNOT_START,
+                first.owner().kind() + " " + first.owner().name() + " seems to start its pods one by one, and "
+                        + first.name()
+                        + " is not Ready. If that pod waits for the group, this is a deadlock: " + remedy
+                        + ". Otherwise check its events, and that it has as many pods as minMembers.");
+    }
+
+    /**
+     * Records that the epoch waits for members of its first revision.
+     *
+     * @param silent UIDs of the members that have not reported the epoch
+     * @param missing members that others report as missing
+     * @param members the size of the roster
+     */
+    public void onFirstMembers(
+            EpochReports reports,
+            List<PodFact> selected,
+            Collection<String> silent,
+            List<MissingMember> missing,
+            int members,
+            long nowNanos) {
+        Set<String> absent = new HashSet<>(silent);
+        missing.forEach(one -> absent.add(one.uid()));
+        if (absent.isEmpty() || nowNanos - formingSinceNanos < QUIET_NANOS) {
+            on("members to acknowledge epoch " + reports.epoch());
+            return;
+        }
+        List<PodFact> pods =
+                selected.stream().filter(pod -> absent.contains(pod.uid())).toList();
+        Set<String> unconnected = missing.stream()
+                .filter(MissingMember::unconnected)
+                .map(MissingMember::uid)
+                .collect(Collectors.toSet());
+        on(count(pods.size(), members), byReason(pods, pod -> {
+            if (silent.contains(pod.uid())) {
+                return absence.fromEpoch(pod, reports.group());
+            }
+            return unconnected.contains(pod.uid())
+                    ? "its agent has the epoch, but its peers cannot connect to it"
+                    : "its agent has the epoch, but has not answered its peers";
+        }));
+        if (missing.stream().anyMatch(one -> one.unconnected() || one.refused())) {
+            what += ": " + MissingMember.text(missing, selected);
+        }
+    }
+
+    private static String count(int absent, int of) {
+        return absent + " of " + of + " members: ";
+    }
+
+    private static Map<String, List<String>> byReason(List<PodFact> pods, Function<PodFact, String> reason) {
+        return pods.stream()
+                .collect(Collectors.groupingBy(
+                        reason, LinkedHashMap::new, Collectors.mapping(PodFact::name, Collectors.toList())));
+    }
+
+    private void on(String prefix, Map<String, List<String>> namesByReason) {
+        what = namesByReason.entrySet().stream()
+                .map(same -> NameList.of(same.getValue()) + " (" + same.getKey() + ")")
+                .collect(Collectors.joining(" and ", prefix, ""));
+        reasons = Set.copyOf(namesByReason.keySet());
+        heldUp = Optional.empty();
+    }
+
+    /** Returns the stall, if only a person can end the wait. */
+    public Optional<RemediationView.Stall> stall() {
+        return stall;
+    }
+
+    /**
+     * Returns an event when the group has waited {@code graceNanos} for named members. A further event of the same wait
+     * needs a new reason that has lasted as long.
+     */
+    public Optional<HealthEvent> event(long graceNanos, long nowNanos) {
+        if (reasons.isEmpty()) {
+            namedSinceNanos = Optional.empty();
+            stall = Optional.empty();
+            announcedReasons.clear();
+            return Optional.empty();
+        }
+        long since = namedSinceNanos.orElse(nowNanos);
+        namedSinceNanos = Optional.of(since);
+        stall = heldUp.filter(held -> nowNanos - since >= HELD_UP_NANOS);
+        if (!reasons.equals(lastingReasons)) {
+            lastingReasons = reasons;
+            lastingSinceNanos = nowNanos;
+        }
+        long waitedNanos = nowNanos - (announcedReasons.isEmpty() ? since : lastingSinceNanos);
+        if (waitedNanos < graceNanos || !announcedReasons.addAll(reasons)) {
+            return Optional.empty();
+        }
+        return Optional.of(new HealthEvent.Waits(what));
+    }
+}

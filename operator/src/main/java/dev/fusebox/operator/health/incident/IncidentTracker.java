@@ -1,0 +1,229 @@
+package dev.fusebox.operator.health.incident;
+
+import dev.fusebox.operator.health.epoch.CurrentEpoch;
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.input.Evaluation;
+import dev.fusebox.operator.health.input.GroupPods;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.PodUids;
+import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.proto.v1.Blame;
+import dev.fusebox.proto.v1.CommandFailure;
+import dev.fusebox.proto.v1.FirstError;
+import dev.fusebox.proto.v1.GroupEpoch;
+import dev.fusebox.proto.v1.GroupReport;
+import dev.fusebox.proto.v1.ProgressReport;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Tracks the newest incident of one group; earlier ones are kept only in its status. Not thread-safe. */
+public final class IncidentTracker {
+    /** A controller that suspends a job deletes its pods within this time of the burn that the first one causes. */
+    private static final long STOP_NANOS = 10_000_000_000L;
+
+    private final CurrentEpoch epoch;
+    private final AgentStates agentStates;
+    private final TimeLostTracker timeLost;
+    private final long storedEpoch;
+    private FirstErrorTracker errors;
+    private Optional<OpenIncident> newest;
+
+    /** The evidence of the current epoch, and of the newest incident's. */
+    private final Map<Long, EpochEvidence> evidence = new TreeMap<>();
+
+    /** The run of the newest incident; empty for a stored one, until the first evaluation. */
+    private Optional<IncidentRun> run = Optional.empty();
+
+    /** Whether another run has begun since the newest incident. Its commands are told nothing of that incident. */
+    private boolean runIsOver;
+
+    /** Restores the newest incident from a stored status. */
+    public IncidentTracker(
+            CurrentEpoch epoch, AgentStates agentStates, List<Incident> stored, TimeLostTracker timeLost) {
+        this.epoch = epoch;
+        this.agentStates = agentStates;
+        this.timeLost = timeLost;
+        this.storedEpoch = epoch.number();
+        this.newest = stored.stream().findFirst().map(last -> OpenIncident.restored(last, evidenceOf(last.epoch())));
+        this.errors = new FirstErrorTracker(newest.flatMap(incident -> incident.firstError));
+    }
+
+    public void commandFailed(PodFact pod, CommandFailure failure, long nowNanos) {
+        EpochEvidence known = evidenceOf(failure.getGroupEpoch().getEpoch());
+        known.add(pod, false);
+        known.add(CommandReport.of(pod, failure, nowNanos));
+    }
+
+    public void progressReported(ProgressReport report, long nowNanos) {
+        timeLost.record(report, nowNanos);
+        evidenceOf(report.getGroupEpoch().getEpoch()).add(report, nowNanos);
+    }
+
+    /**
+     * Opens an incident at the first report of a burn, also of one in the previous epoch that the last leader could not
+     * store. Returns the reports of the current epoch's burn.
+     */
+    public List<GroupReport> recordBurns(Evaluation now) {
+        Set<String> reporters = PodUids.uids(now.candidates());
+        reporters.addAll(epoch.members().uids());
+        long last = epoch.number() - 1;
+        if (last >= Math.max(1, storedEpoch)
+                && newest.filter(known -> known.epoch >= last).isEmpty()) {
+            open(last, burns(last, reporters), now);
+        }
+        List<GroupReport> burns = burns(epoch.number(), reporters);
+        if (!burns.isEmpty() && epoch.fuse() != Fuse.BURNT) {
+            timeLost.burnt(epoch.number(), epoch.size(now.candidates()), now.nowNanos(), now.wall());
+            open(epoch.number(), burns, now);
+        }
+        // A member that was cut off reports when it is back, possibly in a later epoch.
+        newest.ifPresent(incident -> incident.count(burns(incident.epoch, reporters)));
+        return burns;
+    }
+
+    private List<GroupReport> burns(long number, Set<String> uids) {
+        GroupEpoch ended = epoch.groupEpoch().toBuilder().setEpoch(number).build();
+        return uids.stream()
+                .flatMap(uid -> agentStates.burn(uid, ended).stream())
+                .toList();
+    }
+
+    private void open(long number, List<GroupReport> burns, Evaluation now) {
+        if (burns.isEmpty()) {
+            return;
+        }
+        OpenIncident incident = OpenIncident.of(number, burns, evidenceOf(number), now);
+        newest = Optional.of(incident);
+        errors = runIsOver ? new FirstErrorTracker(Optional.empty()) : errors;
+        run = Optional.of(IncidentRun.of(now.pods().all()));
+        runIsOver = false;
+        addBurns(incident, now);
+        Map<TimelineEvent, Long> times =
+                Explanation.of(incident.burn, incident.evidence).times();
+        Stream.of(TimelineEvent.LAST_PROGRESS, TimelineEvent.LAST_HEARD)
+                .flatMap(event -> Stream.ofNullable(times.get(event)))
+                .forEach(nanos -> timeLost.beganBy(number, now.wall().plusNanos(nanos - now.nowNanos())));
+    }
+
+    private void addBurns(OpenIncident incident, Evaluation now) {
+        GroupEpoch ended =
+                epoch.groupEpoch().toBuilder().setEpoch(incident.epoch).build();
+        now.byUid().forEach((uid, pod) -> {
+            agentStates.receivedBurn(uid, ended).ifPresent(burn -> incident.add(uid, burn));
+            if (incident.burn.getSubjectsList().contains(uid)) {
+                incident.evidence.add(pod, false);
+            }
+        });
+    }
+
+    /** Collects evidence, and explains the newest incident again, also after the next epoch has begun. */
+    public void weigh(Evaluation now) {
+        evidence.keySet().removeIf(known -> known != epoch.number() && of(known).isEmpty());
+        EpochEvidence current = evidenceOf(epoch.number());
+        Set<String> members = epoch.members().uids();
+        now.pods().all().stream().filter(pod -> members.contains(pod.uid())).forEach(pod -> current.add(pod, true));
+        evidence.values().forEach(known -> known.addEndedPods(now.byUid(), now.nowNanos()));
+        if (of(epoch.number()).isPresent() && !members.isEmpty()) {
+            current.addVerdicts(epoch.suspicions(now.candidates()), now.nowNanos());
+            GroupEpoch burnt = epoch.groupEpoch();
+            members.forEach(uid -> agentStates.members(uid, burnt).forEach(report -> current.add(uid, report)));
+        }
+        newest.ifPresent(incident -> addBurns(incident, now));
+        newest.filter(incident -> incident.evidence.changed).ifPresent(incident -> {
+            incident.explain();
+            incident.explanation
+                    .finding()
+                    .ifPresent(found -> incident.firstError = errors.update(incident.epoch, found));
+        });
+        // The whole job was stopped. Under reform Manual the group waits for a person, who needs the incident.
+        if (epoch.spec().reformsAutomatically() && now.nowNanos() - epoch.burntNanos() <= STOP_NANOS) {
+            of(epoch.number())
+                    .filter(incident -> FailureKind.isDeletion(incident.explanation.cause()))
+                    .ifPresent(incident -> incident.withdrawn |= current.allWereDeleted());
+        }
+    }
+
+    /** Notices when the pods belong to another run than the newest incident. */
+    public void observeRun(GroupPods pods) {
+        if (run.isEmpty()) {
+            // A group loses its fuse with its last pod, so the present pods may be those of any run.
+            run = Optional.of(IncidentRun.of(epoch.fuse() == Fuse.NONE ? List.of() : pods.all()));
+        }
+        runIsOver = runIsOver || run.orElseThrow().isSucceededBy(pods.selected());
+    }
+
+    public TimeLostTracker timeLost() {
+        return timeLost;
+    }
+
+    public boolean isWithdrawn(long number) {
+        return of(number).filter(incident -> incident.withdrawn).isPresent();
+    }
+
+    public Optional<Instant> recordedAt(long number) {
+        return of(number).map(incident -> incident.at);
+    }
+
+    public Optional<FirstError> firstError(long number) {
+        return ofThisRun().filter(incident -> incident.epoch == number).flatMap(incident -> incident.firstError);
+    }
+
+    /** Returns what the supervisors need to know of the newest incident, if commands caused it. */
+    public Optional<Blame> blame() {
+        return ofThisRun().flatMap(incident -> incident.explanation.finding().map(found -> Blame.newBuilder()
+                .setEpoch(incident.epoch)
+                .setCause(incident.text())
+                .addAllCharged(found.charged())
+                .setUnsettled(!found.settled())
+                .setUnclear(found.kind() == Finding.Kind.UNCLEAR)
+                .build()));
+    }
+
+    /** Returns a stall if the job was given up, until the epoch after that has ended or another run begins. */
+    public Optional<RemediationView.Stall> givenUp() {
+        return ofThisRun()
+                .flatMap(incident -> incident.firstError)
+                .filter(first -> first.getGivenUp() && epoch.number() <= first.getEpoch() + 1)
+                .map(first -> new RemediationView.Stall(
+                        RemediationView.Stall.Kind.REPEATED_FAILURE,
+                        "The command has failed " + first.getRepeats() + " times at step "
+                                + first.getError().getStep()
+                                + ", last in " + first.getPodName() + ", so fusebox-run ends the job."
+                                + " Fix the error that kubectl fusebox why shows, and start the job again."));
+    }
+
+    public List<Incident> describe() {
+        boolean replacing = epoch.replacements().isUnderWay();
+        return newest.stream().map(incident -> incident.describe(replacing)).toList();
+    }
+
+    /** Returns whether all subjects of the burn completed successfully. Completion closes a lifeline too. */
+    public boolean causedByCompletion(long number, Map<String, PodFact> pods) {
+        return of(number)
+                .map(incident -> incident.burn.getSubjectsList())
+                .filter(uids -> !uids.isEmpty())
+                .filter(uids -> uids.stream()
+                        .map(pods::get)
+                        .allMatch(pod ->
+                                pod != null && pod.finished() && pod.failure().isEmpty()))
+                .isPresent();
+    }
+
+    Optional<OpenIncident> ofThisRun() {
+        return newest.filter(incident -> !runIsOver && !incident.withdrawn);
+    }
+
+    private Optional<OpenIncident> of(long number) {
+        return newest.filter(incident -> incident.epoch == number);
+    }
+
+    private EpochEvidence evidenceOf(long number) {
+        return evidence.computeIfAbsent(number, unused -> new EpochEvidence());
+    }
+}

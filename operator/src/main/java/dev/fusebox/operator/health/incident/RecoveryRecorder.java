@@ -1,0 +1,86 @@
+package dev.fusebox.operator.health.incident;
+
+import dev.fusebox.operator.health.epoch.CurrentEpoch;
+import dev.fusebox.operator.health.epoch.GroupPhase;
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.input.Evaluation;
+import dev.fusebox.operator.health.input.ReportedValues;
+import dev.fusebox.operator.health.input.Supervisor;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.health.suspicion.OpenFailureCases;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.proto.v1.FirstStep;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Adds the stages of the recovery to a group's newest incident, until its job works again. */
+public record RecoveryRecorder(
+        CurrentEpoch epoch, AgentStates agentStates, OpenFailureCases cases, IncidentTracker incidents) {
+    /** Records a member's first step in the current epoch. Returns whether it ends the newest incident. */
+    public boolean firstStepReported(FirstStep first, long nowNanos) {
+        Optional<Long> step = ReportedValues.number(first.getStep());
+        Optional<OpenIncident> ended = incidents
+                .ofThisRun()
+                .filter(open -> open.epoch < epoch.number() && open.resumedStep.isEmpty() && step.isPresent());
+        ended.ifPresent(incident -> {
+            incident.resumedStep = step;
+            ReportedValues.before(nowNanos, first.getStep().getAgeMilliseconds())
+                    .ifPresent(nanos -> incident.timeline.set(TimelineEvent.FIRST_STEP, nanos));
+            incidents.timeLost().stepped(epoch.number(), step.orElseThrow(), nowNanos);
+        });
+        return ended.isPresent();
+    }
+
+    /** Adds the stages that were reached since the last call. */
+    public void observe(Evaluation now, RemediationView remediation) {
+        if (epoch.phase() != GroupPhase.TAKING_OVER) {
+            incidents.ofThisRun().ifPresent(incident -> observe(incident.timeline, incident.epoch, now, remediation));
+        }
+    }
+
+    private void observe(Timeline timeline, long newestEpoch, Evaluation now, RemediationView remediation) {
+        long nowNanos = now.nowNanos();
+        boolean later = epoch.number() > newestEpoch;
+        boolean intact = later && epoch.fuse() == Fuse.INTACT;
+        if (!later) {
+            timeline.watch(TimelineEvent.COMMANDS_ENDED, () -> haveCommandsEnded(now), nowNanos);
+        }
+        if (!timeline.has(TimelineEvent.INTACT)) {
+            timeline.watch(TimelineEvent.REPAIRED, () -> isRepaired(newestEpoch, remediation), nowNanos);
+        }
+        timeline.watch(TimelineEvent.NEXT_EPOCH, () -> later, nowNanos);
+        timeline.watch(TimelineEvent.INTACT, () -> intact, nowNanos);
+        // An agent counts a first step only in an intact epoch, of which the operator may hear later.
+        timeline.noLaterThan(TimelineEvent.INTACT, TimelineEvent.FIRST_STEP);
+        timeline.watch(TimelineEvent.COMMANDS_STARTED, () -> intact && haveCommandsStarted(now), nowNanos);
+    }
+
+    private static boolean isRepaired(long newestEpoch, RemediationView remediation) {
+        return remediation.done().stream()
+                .anyMatch(done -> done.epoch() == newestEpoch && done.result().equals("Done"));
+    }
+
+    /** A lost member cannot report the end of its command, so only those count that have not been declared failed. */
+    private boolean haveCommandsEnded(Evaluation now) {
+        List<Supervisor> states = supervisors(
+                now.candidates().stream().filter(pod -> agentStates.isAttached(pod.uid()) && !cases.isOpen(pod.uid())));
+        return !states.contains(Supervisor.RUNNING) && states.stream().anyMatch(state -> state != Supervisor.EXPECTED);
+    }
+
+    private boolean haveCommandsStarted(Evaluation now) {
+        List<Supervisor> states = supervisors(now.candidates().stream());
+        return !states.isEmpty() && states.stream().allMatch(Supervisor.RUNNING::equals);
+    }
+
+    private List<Supervisor> supervisors(Stream<PodFact> pods) {
+        Set<String> members = epoch.members().uids();
+        String group = epoch.spec().key();
+        return pods.filter(pod -> epoch.isBurntWithoutRoster() || members.contains(pod.uid()))
+                .map(pod -> agentStates.supervisors(pod.uid()).state(pod, group))
+                .filter(state -> state != Supervisor.NONE)
+                .toList();
+    }
+}

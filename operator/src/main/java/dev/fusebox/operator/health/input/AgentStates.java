@@ -1,0 +1,412 @@
+package dev.fusebox.operator.health.input;
+
+import dev.fusebox.operator.health.model.BoundedMap;
+import dev.fusebox.operator.health.model.Case;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.proto.v1.AgentHello;
+import dev.fusebox.proto.v1.ApplicationState;
+import dev.fusebox.proto.v1.CaseReport;
+import dev.fusebox.proto.v1.Evidence;
+import dev.fusebox.proto.v1.FuseState;
+import dev.fusebox.proto.v1.GroupEpoch;
+import dev.fusebox.proto.v1.GroupReport;
+import dev.fusebox.proto.v1.MemberReport;
+import dev.fusebox.proto.v1.SupervisorReports;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The latest state that each agent reported, by pod UID. Newer reports replace older ones. The state outlives the
+ * agent's stream and is kept until its pod is forgotten. Bounded per agent. Not thread-safe.
+ */
+public final class AgentStates {
+    /** Maximum number of groups kept per agent. */
+    static final int MAX_GROUPS = 64;
+
+    /** Maximum number of member reports kept per agent, over all its groups. */
+    static final int MAX_MEMBERS = 4_096;
+
+    /** A higher epoch comes from a broken agent, and would leave no room below the CRD's bound. */
+    private static final long MAX_ADOPTED_EPOCH = 1L << 52;
+
+    private static final int MAX_SHARED_BYTES = 512;
+    private static final long MAX_AGE_MILLISECONDS = 86_400_000;
+
+    /** Maximum number of burn reports kept per agent; the oldest are dropped. */
+    static final int MAX_BURNS = 128;
+
+    private final Map<String, AgentState> agents = new HashMap<>();
+
+    /** By group, the attached agents whose hello named the group and that {@link #drainArrivals} has not returned yet. */
+    private final Map<String, Set<String>> arrivals = new HashMap<>();
+
+    /** Recent member reports. Most agents report a failure in the same words, which are then stored once. */
+    private final Map<MemberReport, MemberReport> shared = new BoundedMap<>(MAX_MEMBERS);
+
+    private int attachedCount;
+
+    /** The state of one agent. */
+    static final class AgentState {
+        boolean attached;
+        long changedAtNanos;
+        long lastMessageNanos;
+        ApplicationState application = ApplicationState.APPLICATION_UNKNOWN;
+        ReportedSupervisors supervisors = ReportedSupervisors.UNSUPPORTED;
+        String peerAddress = "";
+        int peerPort;
+        boolean peerTls;
+        boolean readinessAndRanks;
+        Set<String> refusedGroups = Set.of();
+        /**
+         * The pod's IP on the API server when the agent attached. If it changes, it overrides the agent's own address.
+         */
+        Optional<String> addressAtHello = Optional.empty();
+
+        final Map<String, GroupReport> groups = new BoundedMap<>(MAX_GROUPS);
+        final Map<GroupEpoch, ReceivedBurn> burns = new BoundedMap<>(MAX_BURNS);
+        final Map<SubjectKey, MemberReport> members = new BoundedMap<>(MAX_MEMBERS);
+        final Map<SubjectKey, Evidence> votes = new BoundedMap<>(MAX_MEMBERS);
+        final Map<String, ProbeResult> probed = new BoundedMap<>(Case.MAX_OPEN);
+
+        String address(PodFact pod) {
+            addressAtHello = addressAtHello.or(() -> Optional.of(pod.address()));
+            return peerAddress.isEmpty() || !addressAtHello.get().equals(pod.address()) ? pod.address() : peerAddress;
+        }
+
+        /** Returns whether the agent's latest report is about that epoch. */
+        boolean isIn(GroupEpoch groupEpoch) {
+            GroupReport latest = groups.get(groupEpoch.getGroup());
+            return latest != null && latest.getGroupEpoch().equals(groupEpoch);
+        }
+
+        /** Returns the agent's epoch in the group; 0 if it reported none. */
+        long epochOf(String group) {
+            GroupReport latest = groups.get(group);
+            return latest == null ? 0 : epoch(latest);
+        }
+
+        /**
+         * Stores a report. An agent reports both its current epoch and epochs that have ended. The newest epoch is its
+         * state, and invalidates the evidence of earlier ones.
+         */
+        void put(GroupReport report, boolean inHello) {
+            String group = report.getGroupEpoch().getGroup();
+            long before = epochOf(group);
+            if (report.getFuse() == FuseState.BURNT) {
+                burns.putIfAbsent(report.getGroupEpoch(), ReceivedBurn.of(report, inHello, lastMessageNanos));
+            }
+            if (epoch(report) >= before) {
+                groups.put(group, report);
+            }
+            if (epoch(report) > before) {
+                forgetEvidence(group);
+            }
+        }
+
+        void forgetEvidence(String group) {
+            members.keySet().removeIf(k -> k.group.equals(group));
+            votes.keySet().removeIf(k -> k.group.equals(group));
+        }
+    }
+
+    /**
+     * An agent's stream to this operator.
+     *
+     * @param attached whether the stream is open
+     * @param sinceNanos when {@code attached} last changed
+     * @param lastMessageNanos when the last message arrived
+     * @param applicationFailed whether the agent last reported its application as failed
+     */
+    public record Connection(boolean attached, long sinceNanos, long lastMessageNanos, boolean applicationFailed) {}
+
+    /**
+     * The result of an agent's own probes of the subject of an open case.
+     *
+     * @param sinceNanos when {@code reachable} last changed
+     * @param atNanos when the report arrived
+     */
+    public record ProbeResult(boolean reachable, long sinceNanos, long atNanos) {}
+
+    private record SubjectKey(String group, String subject) {}
+
+    /** Records that an agent attached, and replaces its state with that of the hello. */
+    public void attached(AgentHello hello, long nowNanos) {
+        AgentState agent = agents.computeIfAbsent(hello.getMember(), uid -> new AgentState());
+        attachedCount += agent.attached ? 0 : 1;
+        agent.attached = true;
+        agent.changedAtNanos = nowNanos;
+        agent.lastMessageNanos = nowNanos;
+        agent.application = hello.getApplication();
+        agent.supervisors = hello.hasSupervisors()
+                ? agent.supervisors.with(hello.getSupervisors())
+                : ReportedSupervisors.UNSUPPORTED;
+        agent.peerAddress = hello.getPeerAddress();
+        agent.addressAtHello = Optional.empty();
+        agent.peerPort = hello.getPeerPort();
+        agent.peerTls = hello.getPeerTls();
+        agent.readinessAndRanks = hello.getReadinessAndRanks();
+        forgetArrival(hello.getMember());
+        agent.groups.clear();
+        agent.members.clear();
+        agent.votes.clear();
+        agent.probed.clear();
+        agent.refusedGroups = Set.of();
+        String own = hello.getNamespace() + "/";
+        hello.getGroupsList().stream()
+                .filter(report -> report.getGroupEpoch().getGroup().startsWith(own))
+                .forEach(report -> agent.put(report, true));
+        // A report without a revision is a tombstone.
+        agent.groups.forEach((group, report) -> {
+            if (report.getRevision() > 0) {
+                arrivals.computeIfAbsent(group, g -> new HashSet<>()).add(hello.getMember());
+            }
+        });
+    }
+
+    /** Returns the agents that have attached with a roster of the group since the last call. */
+    public Set<String> drainArrivals(String group) {
+        return Objects.requireNonNullElse(arrivals.remove(group), Set.of());
+    }
+
+    private void forgetArrival(String uid) {
+        arrivals.values().removeIf(uids -> uids.remove(uid) && uids.isEmpty());
+    }
+
+    /** Returns whether the agent understands readiness rules and the controller's ranks, unlike older ones. */
+    public boolean knowsReadinessAndRanks(String uid) {
+        return agent(uid).filter(agent -> agent.readinessAndRanks).isPresent();
+    }
+
+    /** Returns the pod with the peer endpoint that its agent reported, if any. */
+    public PodFact addressed(PodFact pod) {
+        return agent(pod.uid())
+                .filter(agent -> agent.peerPort > 0)
+                .map(agent -> pod.listening(agent.address(pod), agent.peerPort, agent.peerTls))
+                .orElse(pod);
+    }
+
+    /** Records that the agent's stream closed. */
+    public void detached(String uid, long nowNanos) {
+        forgetArrival(uid);
+        agent(uid).filter(agent -> agent.attached).ifPresent(agent -> {
+            attachedCount--;
+            agent.attached = false;
+            agent.changedAtNanos = nowNanos;
+        });
+    }
+
+    /** Records that a message arrived from the agent. */
+    public void onContact(String uid, long nowNanos) {
+        agent(uid).ifPresent(agent -> agent.lastMessageNanos = nowNanos);
+    }
+
+    /** Returns the agent's connection; empty if it never attached to this operator. */
+    public Optional<Connection> connection(String uid) {
+        return agent(uid)
+                .map(agent -> new Connection(
+                        agent.attached,
+                        agent.changedAtNanos,
+                        agent.lastMessageNanos,
+                        agent.application == ApplicationState.APPLICATION_FAILED_STATE));
+    }
+
+    /** Stores the agent's own state in a group. Returns false for an epoch older than the last one reported. */
+    public boolean report(String uid, GroupReport report) {
+        Optional<AgentState> agent =
+                agent(uid).filter(a -> a.epochOf(report.getGroupEpoch().getGroup()) <= epoch(report));
+        agent.ifPresent(a -> a.put(report, false));
+        return agent.isPresent();
+    }
+
+    /** Stores the agent's view of a member. Returns false unless the report is about the agent's current epoch. */
+    public boolean report(String uid, MemberReport received) {
+        MemberReport report = received.getSerializedSize() <= MAX_SHARED_BYTES
+                ? shared.computeIfAbsent(received, first -> first)
+                : received;
+        Optional<AgentState> agent = agent(uid).filter(a -> a.isIn(report.getGroupEpoch()));
+        SubjectKey about = new SubjectKey(report.getGroupEpoch().getGroup(), report.getSubject());
+        boolean well =
+                report.getState() == MemberReport.State.HEALTHY || report.getState() == MemberReport.State.HAS_LEFT;
+        if (well && report.getBlindObserversCount() == 0) {
+            // Older agents report every healthy member: a million reports in a group of 1000.
+            agent.ifPresent(a -> a.members.remove(about));
+        } else {
+            agent.ifPresent(a -> a.members.put(about, report));
+        }
+        return agent.isPresent();
+    }
+
+    /**
+     * Stores the agent's own statement about a subject: a vote replaces the previous one, and a vouch or withdrawal
+     * removes it. Returns false for a statement about another epoch, about the agent itself, or in the name of another
+     * observer, because only the stream identifies the reporter.
+     */
+    public boolean report(String uid, Evidence evidence) {
+        Optional<AgentState> agent = agent(uid)
+                .filter(a -> a.isIn(evidence.getGroupEpoch())
+                        && evidence.getObserver().equals(uid)
+                        && !evidence.getSubject().equals(uid));
+        SubjectKey about = new SubjectKey(evidence.getGroupEpoch().getGroup(), evidence.getSubject());
+        switch (evidence.getStatementCase()) {
+            case VOTE -> agent.ifPresent(a -> a.votes.put(about, evidence));
+            case VOUCH, WITHDRAWAL -> agent.ifPresent(a -> a.votes.remove(about));
+            case LOSS_VOTE, LOSS_WITHDRAWAL, STATEMENT_NOT_SET -> {}
+        }
+        return agent.isPresent();
+    }
+
+    /** Stores the result of the agent's probes of the subject of a case. */
+    public void report(String uid, CaseReport report, long nowNanos) {
+        long age = Math.clamp(report.getForMilliseconds(), 0, MAX_AGE_MILLISECONDS) * 1_000_000L;
+        ProbeResult result = new ProbeResult(report.getReachable(), nowNanos - age, nowNanos);
+        agent(uid).ifPresent(a -> a.probed.put(report.getSubject(), result));
+    }
+
+    /** Stores the groups that exceed the agent's limits. The next evaluation of each group shows them. */
+    public void refusedGroups(String uid, List<String> groups) {
+        agent(uid).ifPresent(a -> a.refusedGroups = Set.copyOf(groups));
+    }
+
+    /** Returns whether the group exceeds the agent's limits. */
+    public boolean refuses(String uid, String group) {
+        return agent(uid).filter(a -> a.refusedGroups.contains(group)).isPresent();
+    }
+
+    /** Stores the state of the agent's application. Returns whether it changed. */
+    public boolean application(String uid, ApplicationState state) {
+        Optional<AgentState> agent = agent(uid).filter(a -> a.application != state);
+        agent.ifPresent(a -> a.application = state);
+        return agent.isPresent();
+    }
+
+    /** Stores the states of the supervisors in the agent's pod. Returns whether they changed. */
+    public boolean supervisors(String uid, SupervisorReports reports) {
+        ReportedSupervisors before = supervisors(uid);
+        agent(uid).ifPresent(a -> a.supervisors = before.with(reports));
+        return !supervisors(uid).equals(before);
+    }
+
+    public ReportedSupervisors supervisors(String uid) {
+        AgentState agent = agents.get(uid);
+        return agent == null ? ReportedSupervisors.UNSUPPORTED : agent.supervisors;
+    }
+
+    /** Removes the state of a deleted pod. */
+    public void forget(String uid) {
+        attachedCount -= isAttached(uid) ? 1 : 0;
+        agents.remove(uid);
+    }
+
+    /** Returns the number of attached agents. */
+    public int attachedCount() {
+        return attachedCount;
+    }
+
+    /** Returns whether the agent is attached. */
+    public boolean isAttached(String uid) {
+        return agent(uid).filter(a -> a.attached).isPresent();
+    }
+
+    public boolean applicationFailed(String uid) {
+        return agent(uid)
+                .filter(a -> a.application == ApplicationState.APPLICATION_FAILED_STATE)
+                .isPresent();
+    }
+
+    public boolean applicationFinished(String uid) {
+        return agent(uid)
+                .filter(a -> a.application == ApplicationState.APPLICATION_FINISHED)
+                .isPresent();
+    }
+
+    /** Returns the agent's latest report about the group. */
+    public Optional<GroupReport> report(String uid, String group) {
+        return agent(uid).map(a -> a.groups.get(group));
+    }
+
+    /** Returns the agent's latest report about the group, if it is about that epoch. */
+    public Optional<GroupReport> report(String uid, String group, long epoch) {
+        return report(uid, group).filter(report -> epoch(report) == epoch);
+    }
+
+    /** Returns the agent's burn report for that epoch, even if the agent is in a later epoch now. */
+    public Optional<GroupReport> burn(String uid, GroupEpoch groupEpoch) {
+        return receivedBurn(uid, groupEpoch).map(ReceivedBurn::report);
+    }
+
+    /** Returns that report with its time. */
+    public Optional<ReceivedBurn> receivedBurn(String uid, GroupEpoch groupEpoch) {
+        return agent(uid).map(a -> a.burns.get(groupEpoch));
+    }
+
+    /** Returns whether the agent's latest report about the group says that this epoch burnt. */
+    public boolean burnt(String uid, String group, long epoch) {
+        return report(uid, group, epoch)
+                .filter(r -> r.getFuse() == FuseState.BURNT)
+                .isPresent();
+    }
+
+    /** Returns the agent's epoch in the group; 0 if it reported none. */
+    public long epochOf(String uid, String group) {
+        return agent(uid).map(a -> a.epochOf(group)).orElse(0L);
+    }
+
+    /** Returns the highest epoch that these agents report in the group; 0 if they report none. */
+    public long newestEpoch(Set<String> uids, String group) {
+        return uids.stream()
+                .mapToLong(uid -> epochOf(uid, group))
+                .filter(epoch -> epoch <= MAX_ADOPTED_EPOCH)
+                .max()
+                .orElse(0);
+    }
+
+    /** Removes all reports about a deleted group. Returns the highest epoch reported, or 0 if there was none. */
+    public long forgetGroup(String group) {
+        long highest = 0;
+        for (AgentState agent : agents.values()) {
+            highest = Math.max(highest, agent.epochOf(group));
+            agent.groups.remove(group);
+            agent.burns.keySet().removeIf(e -> e.getGroup().equals(group));
+            agent.forgetEvidence(group);
+        }
+        return highest;
+    }
+
+    /** Returns the agent's current votes in that epoch. */
+    public List<Evidence> votes(String uid, GroupEpoch groupEpoch) {
+        AgentState agent = agents.get(uid);
+        return agent == null || agent.votes.isEmpty()
+                ? List.of()
+                : agent.votes.values().stream()
+                        .filter(vote -> vote.getGroupEpoch().equals(groupEpoch))
+                        .toList();
+    }
+
+    /** Returns the latest result of the agent's probes of the subject of a case. */
+    public Optional<ProbeResult> probed(String uid, String subject) {
+        return agent(uid).map(a -> a.probed.get(subject));
+    }
+
+    /** Returns the agent's reports about members of that epoch. */
+    public List<MemberReport> members(String uid, GroupEpoch groupEpoch) {
+        AgentState agent = agents.get(uid);
+        return agent == null || agent.members.isEmpty()
+                ? List.of()
+                : agent.members.values().stream()
+                        .filter(report -> report.getGroupEpoch().equals(groupEpoch))
+                        .toList();
+    }
+
+    private static long epoch(GroupReport report) {
+        return report.getGroupEpoch().getEpoch();
+    }
+
+    private Optional<AgentState> agent(String uid) {
+        return Optional.ofNullable(agents.get(uid));
+    }
+}

@@ -1,0 +1,140 @@
+package dev.fusebox.operator.health.input;
+
+import dev.fusebox.operator.health.model.Index;
+import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.PodDiagnosis.Kind;
+import dev.fusebox.operator.roster.PodFact;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The latest state of pods, nodes and node Leases from the watches: evidence that is independent of the agents. A pod's
+ * zone is filled in from its node. Not thread-safe.
+ */
+public final class ClusterFacts {
+    private final Map<String, PodFact> pods = new HashMap<>();
+    private final Index<String> byNamespace = new Index<>();
+    private final Index<String> byNode = new Index<>();
+    private final Map<String, NodeFact> nodes = new HashMap<>();
+    private final Set<String> gone = new HashSet<>();
+    private final Map<String, String> wrongClocks = new HashMap<>();
+    private final NodeLeaseTracker leases = new NodeLeaseTracker();
+
+    /** Adds or updates a pod. Returns whether anything changed. */
+    public boolean pod(PodFact pod) {
+        PodFact placed = placed(pod);
+        PodFact before = pods.put(pod.uid(), placed);
+        if (before != null && !before.node().equals(pod.node())) {
+            byNode.remove(before.node(), pod.uid());
+        }
+        byNode.add(pod.node(), pod.uid());
+        byNamespace.add(pod.namespace(), pod.uid());
+        return !placed.equals(before);
+    }
+
+    /** Removes a deleted pod and returns its last state. */
+    public Optional<PodFact> podGone(String uid) {
+        Optional<PodFact> was = Optional.ofNullable(pods.remove(uid));
+        was.ifPresent(pod -> {
+            byNamespace.remove(pod.namespace(), uid);
+            byNode.remove(pod.node(), uid);
+        });
+        was.map(PodFact::node)
+                .filter(gone::contains)
+                .filter(node -> podsOn(node).isEmpty())
+                .ifPresent(gone::remove);
+        return was;
+    }
+
+    /** Returns the pod with that UID. */
+    public Optional<PodFact> pod(String uid) {
+        return Optional.ofNullable(pods.get(uid));
+    }
+
+    /** Returns all pods of a namespace. */
+    public List<PodFact> podsIn(String namespace) {
+        return byNamespace.get(namespace).stream().map(pods::get).toList();
+    }
+
+    /**
+     * Adds or updates a node.
+     *
+     * @return the UIDs of the pods on the node; empty if the node did not change
+     */
+    public Set<String> node(NodeFact node) {
+        gone.remove(node.name());
+        NodeFact before = nodes.put(node.name(), node);
+        if (node.equals(before)) {
+            return Set.of();
+        }
+        List<PodFact> on = podsOn(node.name());
+        on.stream().filter(p -> !p.zone().equals(node.zone())).forEach(this::pod);
+        return on.stream().map(PodFact::uid).collect(Collectors.toSet());
+    }
+
+    /**
+     * Removes a deleted node.
+     *
+     * @return the UIDs of the pods on the node
+     */
+    public Set<String> nodeGone(String name) {
+        nodes.remove(name);
+        wrongClocks.remove(name);
+        leases.onDelete(name);
+        List<PodFact> on = podsOn(name);
+        if (!on.isEmpty()) {
+            gone.add(name);
+        }
+        return on.stream().map(PodFact::uid).collect(Collectors.toSet());
+    }
+
+    /** Sets or clears the diagnosis of a node's clock, and returns the UIDs of the pods that changed. */
+    public Set<String> wrongClock(String node, Optional<String> diagnosis) {
+        if (diagnosis.equals(Optional.ofNullable(wrongClocks.get(node)))) {
+            return Set.of();
+        }
+        diagnosis.ifPresentOrElse(text -> wrongClocks.put(node, text), () -> wrongClocks.remove(node));
+        return podsOn(node).stream().filter(this::pod).map(PodFact::uid).collect(Collectors.toSet());
+    }
+
+    /** Returns the node of that name. */
+    public Optional<NodeFact> node(String name) {
+        return Optional.ofNullable(nodes.get(name));
+    }
+
+    /** Returns a live view of all nodes; do not keep it. */
+    public Collection<NodeFact> nodes() {
+        return nodes.values();
+    }
+
+    /** Returns a live view of the deleted nodes that were not recreated and still have pods; do not keep it. */
+    public Set<String> nodesGone() {
+        return Collections.unmodifiableSet(gone);
+    }
+
+    /** Returns the tracker of node Leases. */
+    public NodeLeaseTracker leases() {
+        return leases;
+    }
+
+    private PodFact placed(PodFact pod) {
+        return node(pod.node())
+                .map(n -> pod.withZone(n.zone()))
+                .orElse(pod)
+                .withDiagnosis(
+                        Kind.WRONG_CLOCK,
+                        Optional.ofNullable(wrongClocks.get(pod.node())).filter(text -> pod.peerTls()));
+    }
+
+    /** Returns all pods on a node. */
+    public List<PodFact> podsOn(String node) {
+        return byNode.get(node).stream().map(pods::get).toList();
+    }
+}

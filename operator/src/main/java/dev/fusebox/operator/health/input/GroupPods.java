@@ -1,0 +1,61 @@
+package dev.fusebox.operator.health.input;
+
+import dev.fusebox.operator.health.model.PodUids;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.PodDiagnosis.Kind;
+import dev.fusebox.operator.roster.PodFact;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The pods of one evaluation of a group.
+ *
+ * @param all the pods that concern the group, including terminating ones
+ * @param byUid the same pods
+ * @param selected the live pods that the spec selects, sorted by name
+ * @param candidates the selected pods that have an agent and an address
+ */
+public record GroupPods(
+        Collection<PodFact> all, Map<String, PodFact> byUid, List<PodFact> selected, List<PodFact> candidates) {
+    public static GroupPods of(Collection<PodFact> all, GroupSpec spec, AgentStates agentStates) {
+        List<PodFact> selected = all.stream()
+                .filter(pod -> stays(pod, spec))
+                .map(agentStates::addressed)
+                .sorted(Comparator.comparing(PodFact::name))
+                .toList();
+        List<PodFact> candidates = selected.stream()
+                .filter(pod -> pod.injected() && !pod.address().isEmpty())
+                .toList();
+        return new GroupPods(
+                all, all.stream().collect(Collectors.toMap(PodFact::uid, pod -> pod)), selected, candidates);
+    }
+
+    /** Returns whether the pod exists, is live and is selected by the spec. */
+    public static boolean stays(@Nullable PodFact pod, GroupSpec spec) {
+        return pod != null && pod.live() && spec.selects(pod);
+    }
+
+    /** Returns whether no pod is meant to run: there is none, or all wait in a queue such as Kueue's. */
+    public boolean isIdle() {
+        return selected.stream().allMatch(pod -> pod.diagnosis(Kind.GATED).isPresent());
+    }
+
+    /** Returns the UIDs of the candidates that have opted out, or that another controller restarts. */
+    public Set<String> withoutRestart() {
+        return PodUids.uids(candidates.stream()
+                .filter(pod -> pod.excluded() || pod.owner().restartsItsOwnGroup())
+                .toList());
+    }
+
+    /** Returns the spec's pods that ended because their command needs an agent that they lack. */
+    public List<PodFact> failedToStart(GroupSpec spec) {
+        return all.stream()
+                .filter(pod -> pod.failedToStart() && spec.selects(pod))
+                .toList();
+    }
+}

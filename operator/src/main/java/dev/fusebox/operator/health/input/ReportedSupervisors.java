@@ -1,0 +1,62 @@
+package dev.fusebox.operator.health.input;
+
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.proto.v1.SupervisorReport;
+import dev.fusebox.proto.v1.SupervisorReports;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What one agent has reported about the supervisors in its pod.
+ *
+ * @param supported whether agent and supervisors are of a release that reports
+ * @param current whether the reports are from the agent's current session; a restarted agent knows of no supervisor
+ */
+public record ReportedSupervisors(boolean supported, boolean current, List<SupervisorReport> reports) {
+    static final ReportedSupervisors UNSUPPORTED = new ReportedSupervisors(false, false, List.of());
+
+    /** Returns the state after a further message of the agent. */
+    ReportedSupervisors with(SupervisorReports latest) {
+        if (latest.getReportsCount() > 0) {
+            return new ReportedSupervisors(true, true, latest.getReportsList());
+        }
+        return latest.getEarlierRelease() ? UNSUPPORTED : new ReportedSupervisors(true, false, reports);
+    }
+
+    public Supervisor state(PodFact pod, String group) {
+        if (!supported) {
+            return Supervisor.NONE;
+        }
+        if (reports.isEmpty()) {
+            return pod.command().supervised() ? Supervisor.EXPECTED : Supervisor.NONE;
+        }
+        Supervisor reported = of(group)
+                .map(ReportedSupervisors::state)
+                .min(Comparator.naturalOrder())
+                .orElse(Supervisor.NONE);
+        return current || reported == Supervisor.NONE ? reported : Supervisor.EXPECTED;
+    }
+
+    /** Returns whether the agent's current session says that a command of the group runs. */
+    public boolean isRunning(String group) {
+        return current && of(group).anyMatch(report -> state(report) == Supervisor.RUNNING);
+    }
+
+    /** Returns the reports of the supervisors of the group with that key. */
+    public Stream<SupervisorReport> of(String group) {
+        return reports.stream()
+                .filter(report -> report.getGroup().isEmpty()
+                        || group.equals(report.getGroup())
+                        || group.endsWith("/" + report.getGroup()));
+    }
+
+    private static Supervisor state(SupervisorReport report) {
+        return switch (report.getState()) {
+            case RUNNING, UNRECOGNIZED -> Supervisor.RUNNING;
+            case PAUSED -> Supervisor.PAUSED;
+            case WAITING -> Supervisor.WAITING;
+            case ENDED -> Supervisor.ENDED;
+        };
+    }
+}

@@ -1,0 +1,20 @@
+package dev.fusebox.operator.health.model;
+
+import dev.fusebox.operator.roster.PodFact;
+import java.util.Collection;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Builds sets of pod UIDs. */
+public final class PodUids {
+    private PodUids() {}
+
+    public static Set<String> uids(Collection<PodFact> pods) {
+        return pods.stream().map(PodFact::uid).collect(Collectors.toSet());
+    }
+
+    public static Set<String> uids(Collection<String> of, Predicate<String> which) {
+        return of.stream().filter(which).collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,90 @@
+package dev.fusebox.operator.health.model;
+
+import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.rules.Action;
+import dev.fusebox.operator.rules.Decision;
+import dev.fusebox.operator.rules.Reason;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * What is decided and done about one group's failures, as status, conditions and events show it.
+ *
+ * @param policy what the owner allows
+ * @param decisions the newest decisions about each open case
+ * @param abandoned UIDs of the pods that get no repair, because of a dry run or an exhausted budget
+ * @param stall why the group waits for a person, if it does
+ * @param against reasons that block every action, regardless of the member
+ * @param done actions that ended, newest first
+ * @param actionDue whether the rules allow an action now that is neither done nor known to be refused. The decisions
+ *     cannot tell, because they show a change only once it has lasted
+ */
+public record RemediationView(
+        RemediationPolicy policy,
+        List<Decision> decisions,
+        Set<String> abandoned,
+        Optional<Stall> stall,
+        List<Reason> against,
+        List<Done> done,
+        boolean actionDue) {
+    /** The view of a group with no decisions and no actions. */
+    public static final RemediationView EMPTY = new RemediationView(
+            RemediationPolicy.DEFAULT, List.of(), Set.of(), Optional.empty(), List.of(), List.of(), false);
+
+    /** Returns the decisions, those about pods first: users ask about the pod, unless it has no action. */
+    public Stream<Decision> podsFirst() {
+        return decisions.stream()
+                .sorted(Comparator.comparing((Decision d) -> d.action().kind() == Action.Kind.NONE)
+                        .thenComparing(d -> d.action().isOnNode()));
+    }
+
+    /** Returns a copy with the given policy, and with {@code waiting} as its stall if it has none. */
+    public RemediationView under(RemediationPolicy newer, Optional<Stall> waiting) {
+        return new RemediationView(newer, decisions, abandoned, stall.or(() -> waiting), against, done, actionDue);
+    }
+
+    /**
+     * Why a group waits.
+     *
+     * @param message what the user should do. Must not change while the reason stays, because each change costs a
+     *     status write
+     */
+    public record Stall(Kind kind, String message) {
+        /** Reasons of the condition Stalled. */
+        public enum Kind {
+            /** spec.remediation.maxActions are spent. */
+            BUDGET_EXHAUSTED,
+
+            /** A PodDisruptionBudget refuses the eviction. */
+            PDB_BLOCKED,
+            /** The fuse burnt, and spec.reform is Manual. */
+            REFORM_MANUAL,
+            /** The pods that the group waits for fit no node, or are created only after the group has formed. */
+            MEMBERS_CANNOT_START,
+            /** The pods that should take the place of failed ones do not come up. */
+            REPLACEMENTS_CANNOT_START,
+            /** The command failed the same way as often as {@code --give-up-after} allows. */
+            REPEATED_FAILURE,
+            /** The selector matches more pods than a group can have. */
+            TOO_MANY_MEMBERS,
+            /** The operator refuses agents of the group, because it has as many as it can serve. */
+            AGENT_LIMIT_REACHED,
+            /** The operator lacks a right that it needs. */
+            RIGHTS_MISSING
+        }
+    }
+
+    /**
+     * An action that ended.
+     *
+     * @param caseUid pod UID of the case it was about
+     * @param epoch of the case, which is the epoch of its incident
+     * @param action its name
+     * @param result how it ended, one CamelCase word
+     */
+    public record Done(String caseUid, long epoch, String action, String result, Instant at) {}
+}

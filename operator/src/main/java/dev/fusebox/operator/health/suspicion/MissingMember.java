@@ -1,0 +1,58 @@
+package dev.fusebox.operator.health.suspicion;
+
+import dev.fusebox.operator.health.model.NameList;
+import dev.fusebox.operator.roster.PodDiagnosis.Kind;
+import dev.fusebox.operator.roster.PodFact;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * A roster member that never answered within the startup grace period, or whose agent refused the roster.
+ *
+ * @param unconnected whether other members tried to connect to its agent and never succeeded
+ * @param refused whether the roster exceeds the limits of its agent
+ */
+public record MissingMember(String uid, boolean unconnected, boolean refused) {
+    /** Creates a member that others report as missing. */
+    public MissingMember(String uid, boolean unconnected) {
+        this(uid, unconnected, false);
+    }
+
+    /** Returns a message that names the missing members and the reasons. */
+    public static String text(Collection<MissingMember> missing, Collection<PodFact> pods) {
+        Map<String, PodFact> byUid = pods.stream().collect(Collectors.toMap(PodFact::uid, Function.identity()));
+        Map<String, List<String>> byCause = new TreeMap<>();
+        List<String> silent = new ArrayList<>();
+        List<String> refusing = new ArrayList<>();
+        for (MissingMember one : missing) {
+            PodFact pod = byUid.get(one.uid);
+            if (pod == null) {
+                silent.add(one.uid);
+            } else if (one.refused) {
+                refusing.add(pod.name());
+            } else if (one.unconnected) {
+                String cause = pod.diagnosis(Kind.WRONG_CLOCK).isPresent()
+                        ? "on a node with a wrong clock"
+                        : "TCP " + pod.peerPort();
+                byCause.computeIfAbsent(cause, key -> new ArrayList<>()).add(pod.name());
+            } else {
+                silent.add(pod.name());
+            }
+        }
+        List<String> sentences = new ArrayList<>();
+        if (!refusing.isEmpty()) {
+            sentences.add("no room for this group in the agent of " + NameList.of(refusing)
+                    + ", whose log names the limit: select the pod in fewer or smaller groups");
+        }
+        byCause.forEach((cause, names) -> sentences.add("no connection to " + NameList.of(names) + ", " + cause));
+        if (!silent.isEmpty()) {
+            sentences.add("never answered within startupGraceSeconds: " + NameList.of(silent));
+        }
+        return String.join("; ", sentences);
+    }
+}

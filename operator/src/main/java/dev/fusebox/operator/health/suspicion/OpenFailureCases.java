@@ -1,0 +1,142 @@
+package dev.fusebox.operator.health.suspicion;
+
+import dev.fusebox.operator.health.model.Case;
+import dev.fusebox.operator.health.model.HealthEvent;
+import dev.fusebox.operator.health.model.Vote;
+import dev.fusebox.operator.roster.PodFact;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The open cases of one group. A verdict opens one case; it is closed when the member is back or its pod is gone
+ * or ending. Not thread-safe; time is an argument.
+ */
+public final class OpenFailureCases {
+
+    /** The limit on the observers of one member, and on the voters listed in a status. */
+    static final int MAX_VOTERS = 16;
+
+    private final Map<String, Case> open = new TreeMap<>();
+
+    private Set<String> suspected = Set.of();
+    private long epoch;
+
+    public OpenFailureCases(Collection<Case> stored) {
+        stored.stream().limit(Case.MAX_OPEN).forEach(c -> open.put(c.uid(), c));
+    }
+
+    public List<Case> open() {
+        return List.copyOf(open.values());
+    }
+
+    public boolean isOpen(String uid) {
+        return open.containsKey(uid);
+    }
+
+    /**
+     * Removes cases that rest on reports of members that turned out to be cut off. The two sides of a partition report
+     * each other as failed, and the reports of the smaller side may arrive first.
+     */
+    public void discredit(long currentEpoch, Set<String> subjects) {
+        open.values().removeIf(c -> c.epoch() == currentEpoch && subjects.contains(c.uid()));
+    }
+
+    /**
+     * Opens and closes cases, and returns the resulting events.
+     *
+     * @param suspicions those of the current epoch; older evidence does not count
+     * @param back members that take part in the current epoch, if it is intact
+     */
+    public List<HealthEvent> update(
+            long currentEpoch,
+            List<Suspicion> suspicions,
+            Set<String> back,
+            Map<String, PodFact> pods,
+            long nowNanos,
+            Instant now) {
+        epoch = currentEpoch;
+        List<HealthEvent> events = new ArrayList<>();
+        Set<String> failed = new HashSet<>();
+        Set<String> nowSuspected = new HashSet<>();
+        Set<String> accused = suspicions.stream().map(Suspicion::uid).collect(Collectors.toSet());
+        for (Suspicion suspicion : suspicions) {
+            PodFact pod = pods.get(suspicion.uid());
+            if (pod == null || !pod.live()) {
+                continue;
+            }
+            if (suspicion.hasVerdict()) {
+                failed.add(suspicion.uid());
+                open(suspicion, pod, accused, pods, nowNanos, now).ifPresent(events::add);
+            } else if (nowSuspected.add(suspicion.uid()) && !suspected.contains(suspicion.uid())) {
+                events.add(new HealthEvent.Suspected(pod.name()));
+            }
+        }
+        suspected = nowSuspected;
+        for (Case existing : open()) {
+            PodFact pod = pods.get(existing.uid());
+            boolean gone = pod == null || !pod.live();
+            boolean returned = back.contains(existing.uid()) && !failed.contains(existing.uid());
+            if (gone || returned) {
+                open.remove(existing.uid());
+            }
+            if (returned && !gone) {
+                events.add(new HealthEvent.Recovered(existing));
+            }
+        }
+        return events;
+    }
+
+    private Optional<HealthEvent> open(
+            Suspicion suspicion,
+            PodFact pod,
+            Set<String> accused,
+            Map<String, PodFact> pods,
+            long nowNanos,
+            Instant now) {
+        Case existing = open.get(suspicion.uid());
+        List<Vote> voters = voters(suspicion, pods, accused);
+        if (existing != null && existing.epoch() == epoch) {
+            // Reports of one verdict come one after the other; the case is frozen when its epoch ends.
+            boolean uncorroborated = existing.uncorroborated() && suspicion.uncorroborated();
+            open.put(suspicion.uid(), existing.with(uncorroborated, voters));
+        }
+        if (existing != null || open.size() >= Case.MAX_OPEN) {
+            return Optional.empty();
+        }
+        Case opened = new Case(
+                suspicion.uid(),
+                pod.name(),
+                pod.node(),
+                suspicion.word(),
+                suspicion.votes(),
+                suspicion.observers(),
+                suspicion.levelMilli(),
+                epoch,
+                nowNanos,
+                now,
+                suspicion.uncorroborated(),
+                voters);
+        open.put(suspicion.uid(), opened);
+        return Optional.of(new HealthEvent.Failed(opened));
+    }
+
+    private static List<Vote> voters(Suspicion suspicion, Map<String, PodFact> pods, Set<String> accused) {
+        return suspicion.standing().stream()
+                .flatMap(evidence -> Optional.ofNullable(pods.get(evidence.getObserver())).stream()
+                        .map(observer -> new Vote(
+                                observer.uid(),
+                                observer.node(),
+                                observer.zone(),
+                                evidence.getVote().getWeight() > 0 && !accused.contains(observer.uid()))))
+                .limit(MAX_VOTERS)
+                .toList();
+    }
+}
