@@ -131,6 +131,7 @@ nav:
     - develop/agent.md
     - repository/operator/DESIGN.md
     - develop/acting.md
+    - develop/fence.md
   - Tests:
     - develop/simulator.md
     - develop/fuse-model.md

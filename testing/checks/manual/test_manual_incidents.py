@@ -4,7 +4,7 @@ from repository_text import AGENT, find_all, read, section
 
 INCIDENTS = "docs/reference/incidents.md"
 VIEW = "docs/reference/view.md"
-HEALTH = "operator/src/main/java/dev/fusebox/operator/health/"
+HEALTH = "operator/src/main/java/dev/fusebox/operator/health/incident/"
 WORD_IN_TABLE = r"^\| `([A-Z]\w+)`"
 
 
@@ -18,9 +18,14 @@ def test_incidents_page_lists_exactly_the_events_of_a_timeline() -> None:
 
 
 def test_incidents_page_lists_exactly_the_kinds_of_failure_of_operator_and_agent() -> None:
-    code = read(HEALTH + "FailureKind.java") + read(AGENT + "health/ObservedBurn.java")
-    words = find_all(r'(?<!case )(?<!startsWith\()"([A-Z]\w+)"', code)
+    words = constants(HEALTH + "FailureKind.java")
+    assert find_all(r'"([A-Z]\w+)"', read(AGENT + "health/ObservedBurn.java")) <= words
     assert find_all(WORD_IN_TABLE, section(INCIDENTS, "How a member failed")) == words
+
+
+def test_api_page_lists_exactly_the_triggers() -> None:
+    triggers = constants("core/src/main/java/dev/fusebox/core/fuse/Trigger.java") - {"None"}
+    assert find_all(WORD_IN_TABLE, section("docs/reference/agent-api.md", "Triggers")) == triggers
 
 
 def test_view_page_lists_exactly_the_fields_of_the_view() -> None:
