@@ -16,6 +16,18 @@ class ArchitectureTest {
             slices().matching("dev.fusebox.operator.(*)..").should().beFreeOfCycles();
 
     @ArchTest
+    static final ArchRule PACKAGES_OF_HEALTH_HAVE_NO_CYCLES =
+            slices().matching("dev.fusebox.operator.health.(*)").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule PACKAGES_OF_HEALTH_DO_NOT_KNOW_THEIR_CONTROLLER = noClasses()
+            .that()
+            .resideInAPackage("dev.fusebox.operator.health.*")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("dev.fusebox.operator.health");
+
+    @ArchTest
     static final ArchRule NOBODY_DEPENDS_ON_THE_WIRING = noClasses()
             .that()
             .resideInAPackage("dev.fusebox.operator.*..")

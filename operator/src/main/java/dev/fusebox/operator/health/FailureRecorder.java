@@ -40,15 +40,6 @@ record FailureRecorder(
         return burnsNow;
     }
 
-    /** Collects the evidence on the cause of the newest incident. */
-    void weighEvidence(Evaluation now) {
-        if (epoch.isBurntWithoutRoster()) {
-            // The next epoch may begin in this evaluation, and the verdicts of this one end with it.
-            updateCases(now);
-        }
-        incidents.weigh(now);
-    }
-
     /** Opens and closes cases, and returns the suspicions that they rest on. */
     SuspicionAggregator updateCases(Evaluation now) {
         SuspicionAggregator suspicions = epoch.suspicions(now.candidates());

@@ -116,8 +116,12 @@ public final class GroupController {
         if (failures.recordBurns(now)) {
             formation.burnt(now.nowNanos());
         }
+        if (epoch.isBurntWithoutRoster()) {
+            // The next epoch may begin in this evaluation, and the verdicts of this one end with it.
+            failures.updateCases(now);
+        }
         // After the burn, which creates the incident.
-        failures.weighEvidence(now);
+        incidents.weigh(now);
 
         // Before the next epoch begins, which may happen in the evaluation in which the last command has ended.
         recovery.observe(now, remediation);

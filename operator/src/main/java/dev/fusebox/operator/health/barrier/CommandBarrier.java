@@ -70,11 +70,6 @@ public final class CommandBarrier {
         return supervisor(pod) != Supervisor.RUNNING;
     }
 
-    /** Returns whether any of these members may have started a command. */
-    public boolean tracksAnyOf(Set<String> members) {
-        return members.stream().anyMatch(deadlines::mayHaveStarted);
-    }
-
     /** Returns whether any of these members has lost its supervisor since it was admitted, as in a restart. */
     public boolean expectsAnyOf(List<String> members, GroupPods pods) {
         return members.stream()

@@ -138,7 +138,7 @@ public final class CommandDeadlines {
         return AwaitedPod.Reason.SLOW_TO_END;
     }
 
-    boolean mayHaveStarted(String uid) {
+    public boolean mayHaveStarted(String uid) {
         return commands.containsKey(uid);
     }
 

@@ -28,7 +28,8 @@ public record RosterReviser(CurrentEpoch epoch, CommandBarrier barrier) {
         List<String> first = members.firstMembers();
         Set<String> gone = uids(first, leaving(now, missing)::contains);
         boolean tooFew = first.size() - gone.size() < epoch.spec().minMembers();
-        if (tooFew || barrier.tracksAnyOf(gone) || barrier.expectsAnyOf(first, now.pods())) {
+        boolean started = gone.stream().anyMatch(barrier.deadlines()::mayHaveStarted);
+        if (tooFew || started || barrier.expectsAnyOf(first, now.pods())) {
             epoch.giveUp();
         }
     }
@@ -61,7 +62,13 @@ public record RosterReviser(CurrentEpoch epoch, CommandBarrier barrier) {
                 uids(members.uids(), uid -> !GroupPods.stays(now.byUid().get(uid), spec));
         if (epoch.fuse() == Fuse.FORMING) {
             MemberEligibility eligibility = epoch.eligibility(now.nowNanos());
-            leaving.addAll(LostMembers.of(members, leaving, missing, eligibility, spec.minMembers()));
+            List<String> missed = missing.stream().map(MissingMember::uid).toList();
+            Set<String> lost = uids(members.uids(), uid -> eligibility.isLost(uid, missed.contains(uid)));
+            Set<String> there = uids(members.uids(), uid -> !leaving.contains(uid) && !lost.contains(uid));
+            // The epoch stops waiting for lost members if enough remain. They join a later revision when they are back.
+            if (there.size() >= spec.minMembers()) {
+                leaving.addAll(uids(members.firstMembers(), lost::contains));
+            }
         }
         return leaving;
     }
