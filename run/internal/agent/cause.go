@@ -38,7 +38,8 @@ type Cause struct {
 func (c Cause) epochEnd() EpochEnd {
 	byLeave, trigger := c.Verdict == "Left", c.trigger()
 	return EpochEnd{
-		Reason: c.String(), ByLeave: byLeave, ByVictim: trigger == CommandLostPeer, Unexplained: c.Kind == "Tombstone",
+		Reason: c.String(), Unexplained: c.Kind == "Tombstone",
+		ByLeave: byLeave, ByVictim: trigger == CommandLostPeer, ByIsolation: c.Verdict == "Isolated",
 		Planned: byLeave || trigger == Joined || trigger == Departs || trigger == OtherDeparts,
 	}
 }

@@ -27,6 +27,8 @@ type EpochEnd struct {
 	Removed bool
 	// ByLeave is whether a leave burnt the fuse, as under onLeave: Burn.
 	ByLeave bool
+	// ByIsolation is whether a member, usually this one, has found itself cut off.
+	ByIsolation bool
 	// ByVictim is whether the fuse was burnt by a command that had only lost a peer.
 	ByVictim bool
 	// Planned is whether the fuse burnt because a member leaves or joins.

@@ -27,7 +27,7 @@ func (m *machine) signalProcesses(left int) {
 	mayTerminate := m.announced || m.now.Sub(m.endBegunAt) >= reportTimeout || m.lease.isLate()
 	fenceAt := m.lease.fenceAt()
 	option, limit := "--grace", m.grace
-	if m.saves && !m.deletedByForce {
+	if m.saves && !m.fenced {
 		option, limit = "--save-within", m.saveWithin
 	}
 	switch {
@@ -43,7 +43,7 @@ func (m *machine) signalProcesses(left int) {
 			m.kill("this pod was frozen, and its epoch is over: sending SIGKILL without --grace, "+
 				"so that %s cannot save stale state over a newer checkpoint", processes(left))
 		}
-	case (m.senderOwnsDeadline || m.lease.isTerminating()) && !m.deletedByForce:
+	case (m.senderOwnsDeadline || m.lease.isTerminating()) && !m.fenced:
 		// The first process is left to the sender, unless all ranks save: a save may need this one.
 		m.killAt, m.out.terminate = time.Time{}, m.exited || m.terminated || (m.saves && mayTerminate)
 		m.logIfSlow(m.endBegunAt, "waiting for %s; the order to end came from outside, "+

@@ -87,6 +87,14 @@ func TestSenderOfSIGTERMOwnsTheDeadline(t *testing.T) {
 		epochEnds: append(removal("GroupDeleted"), epochEndAt{13 * s, removal(agent.PodDeleted)[0].end}),
 		story:     "0 start 1; 11 SIGTERM; 18 SIGKILL; 19 close",
 	}
+	scenes["unless the pod was cut off before, and so may have missed a forced deletion"] = scene{
+		runs: saves, signals: sigtermAt(12 * s), code: 137, story: "0 start 1; 10 SIGTERM; 15 SIGKILL; 16 close",
+		epochEnds: []epochEndAt{{10 * s, agent.EpochEnd{Reason: "Isolated a", ByIsolation: true}}},
+	}
+	scenes["unless the lease had expired before"] = scene{
+		runs: saves, agent: silentFrom(10 * s), signals: sigtermAt(14 * s), code: 137,
+		story: "0 start 1; 12.5 SIGTERM; 17 SIGKILL; 18 close",
+	}
 	playAll(t, scenes)
 }
 

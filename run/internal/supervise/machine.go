@@ -68,8 +68,9 @@ type machine struct {
 	exitCode int
 	// saves is whether the command has saveWithin to end, in place of grace.
 	saves bool
-	// deletedByForce is whether the pod has no grace period any more, whatever its kubelet does.
-	epochIsOver, deletedByForce, burntByVictim bool
+	// fenced is whether no SIGTERM from outside lifts the deadline: the pod was deleted by force, or may be, unheard.
+	fenced                     bool
+	epochIsOver, burntByVictim bool
 
 	// endSignal is the latest signal from outside that asked for the end; 0 for none.
 	endSignal                                    syscall.Signal
@@ -146,6 +147,7 @@ func (m *machine) checkLease() {
 	}
 	if why := m.lease.whyExpired(); why != "" && m.cause == none && !m.senderOwnsDeadline {
 		m.log("%s: ending the command, so that no rank runs twice", why)
+		m.fenced = !m.lease.latest.Over && !m.lease.isTerminating()
 		m.end(leaseExpired)
 	}
 }
@@ -176,7 +178,8 @@ func (m *machine) onExit(code int) {
 
 func (m *machine) onEpochEnd(end agent.EpochEnd) {
 	m.epochIsOver, m.burntByVictim = true, m.burntByVictim || end.ByVictim
-	m.deletedByForce = m.deletedByForce || (end.Removed && end.Reason == agent.PodDeleted)
+	cutOff := end.ByIsolation && m.cause == none && !m.senderOwnsDeadline && !m.lease.isTerminating()
+	m.fenced = m.fenced || cutOff || (end.Removed && end.Reason == agent.PodDeleted)
 	// The processes that are left of a command that has just exited may save too.
 	ranUntilNow := m.cause == none || m.cause == succeeded || m.cause == failed
 	if m.saveWithin > 0 && (end.Planned || end.Unexplained) && ranUntilNow {
@@ -184,7 +187,7 @@ func (m *machine) onEpochEnd(end agent.EpochEnd) {
 	}
 	switch {
 	case m.cause != none:
-	case m.senderOwnsDeadline && !m.deletedByForce:
+	case m.senderOwnsDeadline && !m.fenced:
 		m.log("epoch %d is over (%s); the command was told to end, and keeps the time that it was given",
 			m.world.Epoch, end.Reason)
 	case end.Removed:

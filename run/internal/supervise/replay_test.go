@@ -21,6 +21,7 @@ var traceFiles = flag.String("traces", "../../../lab/world/target/traces/*.curre
 
 var tracedEnds = map[string]agent.EpochEnd{
 	"BURNT":            {Reason: "Unreachable b"},
+	"ISOLATED":         {Reason: "Isolated a", ByIsolation: true},
 	"PLANNED":          {Reason: "Signal b", Planned: true},
 	"BY_LEAVE":         {Reason: "Left b", Planned: true, ByLeave: true},
 	"UNEXPLAINED":      {Reason: "Tombstone", Unexplained: true},
@@ -31,7 +32,7 @@ var tracedEnds = map[string]agent.EpochEnd{
 func TestSupervisorSendsTheSignalsOfTheSimulatorsTracesAtTheSameTimes(t *testing.T) {
 	files, _ := filepath.Glob(*traceFiles)
 	if len(files) == 0 && os.Getenv("CI") == "" {
-		t.Skip("there are no traces: ./fusebox test modules writes them, and so does lab/world/run pairs 0-195")
+		t.Skip("there are no traces: ./fusebox test simulated-cluster writes them")
 	}
 	traces, withSignals := 0, 0
 	for _, file := range files {

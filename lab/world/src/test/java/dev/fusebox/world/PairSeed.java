@@ -8,6 +8,7 @@ import dev.fusebox.world.cluster.World;
 import dev.fusebox.world.fault.Fault;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One run of a job in which two faults hit the same pod. Consecutive seeds go through all ordered pairs, and draw the
@@ -22,7 +23,9 @@ record PairSeed(int seed, List<Fault> faults, List<String> violations, SimJob jo
             SimJob job = job(world, group);
             List<String> violations = new ArrayList<>();
             if (JobSeed.awaitSteadyJob(world, job)) {
-                inject(world, world.pick(group.pods()), faults);
+                SimPod victim = world.pick(group.pods());
+                job.slowestPod = Optional.of(victim).filter(pod -> world.random.nextInt(4) > 0);
+                inject(world, victim, faults, job.fenceSeconds());
             }
             if (!JobSeed.awaitSteadyJob(world, job)) {
                 violations.add("the job does not go on: it waits for "
@@ -57,11 +60,15 @@ record PairSeed(int seed, List<Fault> faults, List<String> violations, SimJob jo
         return job;
     }
 
-    private static void inject(World world, SimPod victim, List<Fault> faults) {
+    /** In half of the seeds both faults outlast the fence time. In the others they end at any time before that. */
+    private static void inject(World world, SimPod victim, List<Fault> faults, double fenceSeconds) {
+        boolean lasting = world.random.nextBoolean();
         double end = 0;
         for (Fault fault : faults) {
-            world.run(world.random.nextDouble(world.pick(List.of(0.05, 2.0, 12.0, 12.0))));
-            double seconds = world.pick(List.of(2, 12, 100, 100)) * world.random.nextDouble(0.5, 1.2);
+            // Most second faults come while the first is being detected.
+            world.run(world.random.nextDouble(world.random.nextInt(6) == 0 ? 0.1 : Math.min(12, fenceSeconds)));
+            double seconds =
+                    lasting ? fenceSeconds + 20 : world.random.nextDouble(world.pick(List.of(3.0, fenceSeconds)));
             world.log(
                     "%s at %s for %d ms".formatted(fault.getClass().getSimpleName(), victim, (int) (1_000 * seconds)));
             fault.inject(world, victim, seconds);

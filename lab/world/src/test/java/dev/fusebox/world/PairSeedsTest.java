@@ -57,4 +57,23 @@ class PairSeedsTest {
             throw new AssertionError("seed " + seed + " threw", thrown);
         }
     }
+
+    @Test
+    void noRankRunsTwiceWhenThePodCollectorRemovesAPodThatStillRuns() {
+        PairSeed run = PairSeed.run(8017);
+
+        assertThat(run.timeline())
+                .containsSubsequence("the pod collector removes", "gets SIGKILL", "in epoch 2 starts");
+        assertThat(run.violations()).isEmpty();
+    }
+
+    @Test
+    void noRankRunsTwiceWhenTheAgentOfACutOffPodStalls() {
+        PairSeed run = PairSeed.run(1395);
+
+        assertThat(run.timeline())
+                .containsSubsequence(
+                        "NodeCutOff", "AgentStopped", "LEASE_EXPIRED", "gets SIGKILL", "in epoch 2 starts");
+        assertThat(run.violations()).isEmpty();
+    }
 }

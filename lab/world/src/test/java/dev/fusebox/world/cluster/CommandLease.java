@@ -62,6 +62,10 @@ final class CommandLease {
         }
     }
 
+    boolean isOver() {
+        return over;
+    }
+
     boolean isExpired() {
         return over || isAgentLost() || (timeout() > 0 && silence() >= timeout());
     }

@@ -63,7 +63,9 @@ final class KnownLimits {
      * word, the supervisor leaves the deadline to the kubelet, while the group waits only for the fence time.
      */
     private boolean takesForcedDeletionForGraceful(SimCommand command) {
-        return deletedUnheard.contains(command) && command.pod.isTerminating();
+        boolean outlastsFence =
+                command.pod.released || job.settings.terminationGraceSeconds() > job.settings.longestGraceSeconds();
+        return deletedUnheard.contains(command) && command.pod.isTerminating() && outlastsFence;
     }
 
     private void followForcedDeletion(SimCommand command) {

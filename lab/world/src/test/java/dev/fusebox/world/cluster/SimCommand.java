@@ -82,8 +82,9 @@ final class SimCommand {
         trace.add("SIGTERM");
         job.referee.onSigterm(this);
         int grace = job.settings.longestGraceSeconds();
+        int kind = job.slowestPod.map(slowest -> slowest == pod ? 5 : 0).orElseGet(() -> job.random.nextInt(6));
         double seconds =
-                switch (job.random.nextInt(6)) {
+                switch (kind) {
                     case 0 -> 0.01;
                     case 1, 2, 3 -> job.random.nextDouble(grace);
                     case 4 -> grace + job.random.nextDouble(job.settings.terminationGraceSeconds());

@@ -20,6 +20,9 @@ public final class SimJob {
     /** Chooses, by their numbers, the pods that behave as those of 0.3.0. */
     public IntPredicate releasedPods = number -> false;
 
+    /** Its commands ignore SIGTERM, and all others end at once, so that no slow peer hides an overlap. */
+    public Optional<SimPod> slowestPod = Optional.empty();
+
     final JobSettings settings;
 
     /** The longest detection timeout of the group, or more. */
@@ -76,6 +79,11 @@ public final class SimJob {
     /** Lets the pod's command exit with 0, if it runs one. */
     public void finishCommand(SimPod pod) {
         commands.stream().filter(command -> command.pod == pod).forEach(command -> command.exitAfter(0, 0));
+    }
+
+    /** Returns the fence time, without what agents of 0.3.0 add. */
+    public double fenceSeconds() {
+        return timeoutSeconds + settings.longestGraceSeconds();
     }
 
     /** Gives the group the timeouts of the profile {@code training}. */

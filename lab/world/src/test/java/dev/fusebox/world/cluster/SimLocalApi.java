@@ -7,7 +7,6 @@ import dev.fusebox.agent.loop.NoticeListener;
 import dev.fusebox.agent.loop.ProtocolLoop;
 import dev.fusebox.agent.supervisor.SupervisorAnswer;
 import dev.fusebox.agent.supervisor.SupervisorState;
-import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.fuse.Trigger;
@@ -47,6 +46,7 @@ final class SimLocalApi implements NoticeListener {
     /** Why an epoch is over for this member. */
     enum EpochEnd {
         BURNT,
+        ISOLATED,
         PLANNED,
         BY_LEAVE,
         UNEXPLAINED,
@@ -58,7 +58,7 @@ final class SimLocalApi implements NoticeListener {
         }
 
         boolean mayBePlanned() {
-            return this != BURNT && !isRemoval();
+            return this == PLANNED || this == BY_LEAVE || this == UNEXPLAINED;
         }
     }
 
@@ -184,15 +184,24 @@ final class SimLocalApi implements NoticeListener {
     }
 
     private EpochEnd endOf(long epoch) {
-        return causeOf(epoch)
-                .map(cause -> switch (cause.trigger()) {
+        return causeOf(epoch).map(SimLocalApi::endOf).orElse(EpochEnd.BURNT);
+    }
+
+    private static EpochEnd endOf(BurnCause cause) {
+        return switch (cause.kind()) {
+            case TOMBSTONE -> EpochEnd.UNEXPLAINED;
+            case VERDICT ->
+                switch (cause.verdict().orElseThrow()) {
+                    case LEFT -> EpochEnd.BY_LEAVE;
+                    case ISOLATED -> EpochEnd.ISOLATED;
+                    default -> EpochEnd.BURNT;
+                };
+            default ->
+                switch (cause.trigger()) {
                     case JOINED, DEPARTS, OTHER_DEPARTS -> EpochEnd.PLANNED;
-                    default ->
-                        cause.verdict().equals(Optional.of(VerdictKind.LEFT))
-                                ? EpochEnd.BY_LEAVE
-                                : cause.kind() == BurnCause.Kind.TOMBSTONE ? EpochEnd.UNEXPLAINED : EpochEnd.BURNT;
-                })
-                .orElse(EpochEnd.BURNT);
+                    default -> EpochEnd.BURNT;
+                };
+        };
     }
 
     private Optional<BurnCause> causeOf(long epoch) {

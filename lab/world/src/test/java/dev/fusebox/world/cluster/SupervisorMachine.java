@@ -23,7 +23,7 @@ final class SupervisorMachine {
     private boolean saves;
     private boolean senderOwnsDeadline;
     private boolean heldSigterm;
-    private boolean deletedByForce;
+    private boolean fenced;
     private boolean epochIsOver;
     private long endBegunAt;
     private long killAt = Nanos.NEVER;
@@ -66,6 +66,7 @@ final class SupervisorMachine {
             depart();
         }
         if (lease.isExpired() && cause == Cause.NONE && !senderOwnsDeadline) {
+            fenced = !lease.isOver() && keepsDeadline();
             end(Cause.LEASE_EXPIRED);
         }
         if (cause != Cause.NONE && !command.hasEnded() && !killed) {
@@ -75,6 +76,11 @@ final class SupervisorMachine {
             return Nanos.NEVER;
         }
         return killed || command.hasEnded() ? now + TICK : Math.clamp(killAt, now + Nanos.ofMillis(1), now + TICK);
+    }
+
+    /** A supervisor of 0.3.0 lets any SIGTERM lift its deadline. */
+    private boolean keepsDeadline() {
+        return !command.pod.released && cause == Cause.NONE && !senderOwnsDeadline && !lease.isTerminating();
     }
 
     void onSigterm() {
@@ -115,14 +121,15 @@ final class SupervisorMachine {
     }
 
     void onEpochEnd(SimLocalApi.EpochEnd end) {
-        deletedByForce |= end == SimLocalApi.EpochEnd.DELETED_BY_FORCE;
+        fenced |= end == SimLocalApi.EpochEnd.DELETED_BY_FORCE;
+        fenced |= end == SimLocalApi.EpochEnd.ISOLATED && keepsDeadline();
         epochIsOver = true;
         boolean ranUntilNow = cause == Cause.NONE || cause == Cause.SUCCEEDED || cause == Cause.FAILED;
         if (saveWithin > 0 && end.mayBePlanned() && ranUntilNow) {
             saves = true;
             killAt = Nanos.NEVER;
         }
-        if (cause == Cause.NONE && (!senderOwnsDeadline || deletedByForce)) {
+        if (cause == Cause.NONE && (!senderOwnsDeadline || fenced)) {
             end(end.isRemoval() ? Cause.REMOVED : Cause.EPOCH_OVER);
         }
     }
@@ -135,7 +142,7 @@ final class SupervisorMachine {
             if (epochIsOver || lease.isExpired()) {
                 kill();
             }
-        } else if ((senderOwnsDeadline || lease.isTerminating()) && !deletedByForce) {
+        } else if ((senderOwnsDeadline || lease.isTerminating()) && !fenced) {
             killAt = Nanos.NEVER;
             if (command.hasExited() || (saves && mayTerminate)) {
                 terminate();
@@ -145,7 +152,7 @@ final class SupervisorMachine {
         } else if (mayTerminate) {
             terminate();
             if (killAt == Nanos.NEVER) {
-                killAt = Math.min(now + (saves && !deletedByForce ? saveWithin : grace), lease.fenceAt());
+                killAt = Math.min(now + (saves && !fenced ? saveWithin : grace), lease.fenceAt());
             }
         }
     }
