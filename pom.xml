@@ -70,6 +70,8 @@
     <palantir.version>2.83.0</palantir.version>
 
     <fusebox.test.jvm>-XX:+UseSerialGC</fusebox.test.jvm>
+    <!-- ./fusebox test runs the tests below lab as suites of their own. -->
+    <fusebox.simulations.skip>false</fusebox.simulations.skip>
     <fusebox.errorprone.options>-XepDisableWarningsInGeneratedCode</fusebox.errorprone.options>
     <skipPitest>true</skipPitest>
     <!-- Run the tests with this tag by -Dgroups=long -DexcludedGroups=none. -->

@@ -29,8 +29,8 @@ def maven(name: str, options: str, needs: set[str], stamps: str = "") -> Suite:
     return Suite(name, command, frozenset(JAVA | needs), _maven_classes)
 
 
-def junit(name: str, module: str, needs: set[str], set_up: str = "", tags: str = "!long") -> Suite:
-    """Runs the module's classes *IT. JUnit's own launcher saves a second Maven build."""
+def junit(name: str, module: str, needs: set[str], set_up: str = "", tags: str = "!long", suffix: str = "IT") -> Suite:
+    """Runs the module's classes with that suffix. JUnit's own launcher saves a second Maven build."""
     command = f"""
         tools/test/build
         {set_up}
@@ -40,7 +40,7 @@ def junit(name: str, module: str, needs: set[str], set_up: str = "", tags: str =
         "$JAVA_HOME/bin/java" -ea -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "-Dfusebox.root=$root" \
             -cp "$PWD/target/test-classes:$PWD/target/classes:$(cat target/test-classpath)" \
             org.junit.platform.console.ConsoleLauncher execute --disable-banner --disable-ansi-colors \
-            --details=testfeed --include-engine=junit-jupiter --include-classname='.*IT' \
+            --details=testfeed --include-engine=junit-jupiter --include-classname='.*{suffix}' \
             '--include-tag={tags}' "--reports-dir=$REPORTS" "$@"
     """
     return Suite(name, command, frozenset(JAVA | needs), _junit_classes)

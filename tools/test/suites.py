@@ -19,7 +19,16 @@ LONG_BEHAVIOUR = "long & !measurement"
 def modules(with_images: bool) -> Suite:
     """Builds, lints and tests all Maven modules. Making the images on the way saves a second build."""
     stamps = "target/tests-built agent/target/built testing/demo/target/built" + " target/images-built" * with_images
-    return maven("modules", f"-Pall-tests{',images' * with_images} verify", set(), stamps)
+    return maven("modules", f"-Pall-tests{',images' * with_images} -Dfusebox.simulations.skip verify", set(), stamps)
+
+
+def simulation(name: str, module: str) -> Suite:
+    """Runs in virtual time, so it can do with the processor time that other suites leave.
+
+    Linux may share that time among sessions first, and each suite has a session of its own.
+    """
+    last_in_line = "renice -n 19 -p $$; echo 19 >/proc/self/autogroup || true"
+    return junit(name, module, set(), last_in_line, suffix="Test")
 
 
 def on_new_cluster(name: str, needs: set[str], options: str = "") -> Suite:
@@ -34,8 +43,11 @@ SHORT = [
     go("plugin", "plugin", set()),
     pytest("kubectl", NODE | {"Linux", "go"}),
     pytest("browser", BROWSER),
-    go("fusebox-run", "run", AGENT),
+    go("fusebox-run", "run", AGENT, "-skip=SimulatorsTraces ./..."),
     pytest("clients", AGENT | BROWSER | {"curl", "wget"}),
+    simulation("simulator", "lab"),
+    simulation("simulated-cluster", "lab/world"),
+    go("traces", "run", {"Linux"}, "-run=SimulatorsTraces ./internal/supervise"),
     junit("six-agents", "agent", NETWORKS),
     pytest("images", AGENT | NODE | {"root", "namespaces", "docker-registry", "skopeo"}),
     Suite("build-kubernetes", "./fusebox cluster build --controllers jobset,lws", frozenset(CLUSTER), has_tests=False),
@@ -63,15 +75,16 @@ BY_NAME = {suite.name: suite for suite in SHORT + LONG}
 
 # A stage is a list of lanes that run side by side, and a lane names suites that run in turn.
 LINTERS_AND_UNIT_TESTS = ["modules", "lint sources plugin kubectl browser"]
-ON_LOOPBACK = ["fusebox-run six-agents", "clients"]
-# A machine has one cluster, and any work beside it would starve its agents.
-ON_CLUSTER = ["embedded-cluster operator control-plane end-to-end installed"]
+# A machine has one cluster. These of its suites mostly wait, and watch no pod with tight timeouts.
+BESIDE_LOOPBACK = ["fusebox-run clients", "embedded-cluster operator control-plane six-agents"]
+# Any work of normal priority would starve the agents of these suites.
+WITH_AGENTS_IN_PODS = ["end-to-end installed", "simulated-cluster simulator"]
 
 
 def run_in_stages(runner: Runner, chosen: dict[str, Suite]) -> None:
     """Cheap suites run first, and a failure before the cluster has started ends the run."""
-    gates = [LINTERS_AND_UNIT_TESTS, ON_LOOPBACK, ["images"], ["build-kubernetes"]]
-    for stage in [*gates, ON_CLUSTER]:
+    gates = [LINTERS_AND_UNIT_TESTS, ["images", "build-kubernetes"]]
+    for stage in [*gates, BESIDE_LOOPBACK, WITH_AGENTS_IN_PODS, ["traces"]]:
         runner.run(*([chosen[name] for name in lane.split() if name in chosen] for lane in stage))
         if stage in gates and runner.total.failed:
             later = [name for name in chosen if name not in runner.outcomes]

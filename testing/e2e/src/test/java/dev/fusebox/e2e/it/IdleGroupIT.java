@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** A healthy group causes no suspicions and no status writes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(ClusterExtension.class)
+@Order(ClusterExtension.DURING_WARM_UP)
 class IdleGroupIT {
     private static final int MEMBERS = 6;
     private static final List<String> WRITES = List.of("PATCH", "PUT", "POST", "APPLY", "UPDATE", "CREATE");
