@@ -26,8 +26,10 @@ type execution struct {
 	// background holds the goroutines that talk to the agent and send to fromAgent, until ctx ends.
 	background sync.WaitGroup
 	fromAgent  chan any
-	ctx        context.Context
-	cancel     context.CancelFunc
+	// renewals are steps with their times of arrival, so that a slow call in the loop does not look like a freeze.
+	renewals chan func()
+	ctx      context.Context
+	cancel   context.CancelFunc
 }
 
 func (s *Supervisor) start() (*execution, error) {
@@ -38,14 +40,21 @@ func (s *Supervisor) start() (*execution, error) {
 	x := &execution{Supervisor: s, begunAt: time.Now(), exitCodes: exitCodes, fromAgent: make(chan any)}
 	x.state = machine{grace: s.Grace, saveWithin: s.SaveWithin, wait: s.Wait, world: s.world}
 	x.state.lease.grace = max(s.Grace, s.SaveWithin)
+	x.renewals = make(chan func(), 256)
 	x.ctx, x.cancel = context.WithCancel(context.Background())
-	x.background.Go(func() { s.Group.HoldLease(x.ctx, s.world.Epoch, func(renewal agent.Answer) { x.send(renewal) }) })
+	x.background.Go(func() { s.Group.HoldLease(x.ctx, s.world.Epoch, x.renew) })
 	x.background.Go(func() {
 		x.send(s.Group.Watch(x.ctx, s.world.Epoch))
 		// A forced deletion may follow while the command ends.
 		x.send(s.Group.Watch(x.ctx, agent.UntilPodDeleted))
 	})
 	return x, nil
+}
+
+func (x *execution) renew(answer agent.Answer) {
+	if at := time.Now(); len(x.renewals) < cap(x.renewals) {
+		x.renewals <- func() { x.stepAt(answer, at) }
+	}
 }
 
 func (x *execution) send(event any) {
@@ -88,6 +97,8 @@ func (x *execution) awaitEvent() {
 		}
 	case code := <-x.exitCodes:
 		x.onExit(code)
+	case renew := <-x.renewals:
+		renew()
 	case <-x.Command.Reaped():
 	case <-timer:
 	}
@@ -110,7 +121,14 @@ func (x *execution) onExit(code int) {
 }
 
 func (x *execution) step(event any) error {
-	next, out := x.state.step(event, time.Now())
+	for len(x.renewals) > 0 {
+		(<-x.renewals)()
+	}
+	return x.stepAt(event, time.Now())
+}
+
+func (x *execution) stepAt(event any, now time.Time) error {
+	next, out := x.state.step(event, now)
 	if out.forward != 0 {
 		x.Command.Signal(out.forward)
 	}

@@ -115,3 +115,7 @@ func TestSupervisorThatWakesFromAFreeze(t *testing.T) {
 		},
 	})
 }
+
+func TestSlowCallIsNoFreezeWhileRenewalsArrive(t *testing.T) {
+	play(t, scene{slowCount: 3 * s, epochEnds: burnAt(10 * s), code: 143, story: "0 start 1; 13 SIGTERM; 13 start 2"})
+}

@@ -37,6 +37,8 @@ type scene struct {
 	agentAwayUntil time.Duration
 	// freeze stops the supervisor and its agent, in the call that forwards SIGUSR1.
 	freeze time.Duration
+	// slowCount is how long the first count of processes takes, as when one of them is stuck in a driver.
+	slowCount time.Duration
 	// meetError is the result of every wait for an epoch after the first; neverIntact makes each wait last.
 	meetError   error
 	neverIntact bool
@@ -355,6 +357,10 @@ func (p *stage) Kill() {
 }
 
 func (p *stage) Running() (count int) {
+	if p.slowCount > 0 {
+		time.Sleep(p.slowCount)
+		p.slowCount = 0
+	}
 	p.locked(func() {
 		for _, runs := range []bool{p.firstRuns, p.lastRuns} {
 			if runs {
