@@ -45,21 +45,4 @@ public interface OperatorCommandListener {
 
     /** Replaces the list of case subjects to probe. */
     void watch(List<CaseSubject> subjects);
-
-    /** Returns an instance that ignores all commands. */
-    static OperatorCommandListener noOp() {
-        return new OperatorCommandListener() {
-            @Override
-            public void rules(PodRules rules) {}
-
-            @Override
-            public void removed(String group) {}
-
-            @Override
-            public void order(RestartOrder order) {}
-
-            @Override
-            public void watch(List<CaseSubject> subjects) {}
-        };
-    }
 }

@@ -3,7 +3,7 @@ package dev.fusebox.world.cluster;
 import dev.fusebox.agent.supervisor.SupervisorAnswer;
 
 /**
- * What one execution of the modelled supervisor saw and did, for {@code replay_test.go} in {@code run/internal/supervise}.
+ * What one execution of the modelled supervisor saw and did, for {@code replay_test.go}.
  * Each line has the nanoseconds since the command's start, an event or a signal, and its arguments.
  */
 final class SupervisorTrace {

@@ -4,6 +4,7 @@ import dev.fusebox.operator.health.epoch.CurrentEpoch;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.GroupPods;
+import dev.fusebox.operator.health.input.ReceivedBurn;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.health.model.RemediationView;
@@ -90,7 +91,7 @@ public final class IncidentTracker {
     private List<GroupReport> burns(long number, Set<String> uids) {
         GroupEpoch ended = epoch.groupEpoch().toBuilder().setEpoch(number).build();
         return uids.stream()
-                .flatMap(uid -> agentStates.burn(uid, ended).stream())
+                .flatMap(uid -> agentStates.burn(uid, ended).map(ReceivedBurn::report).stream())
                 .toList();
     }
 
@@ -115,7 +116,7 @@ public final class IncidentTracker {
         GroupEpoch ended =
                 epoch.groupEpoch().toBuilder().setEpoch(incident.epoch).build();
         now.byUid().forEach((uid, pod) -> {
-            agentStates.receivedBurn(uid, ended).ifPresent(burn -> incident.add(uid, burn));
+            agentStates.burn(uid, ended).ifPresent(burn -> incident.add(uid, burn));
             if (incident.burn.getSubjectsList().contains(uid)) {
                 incident.evidence.add(pod, false);
             }

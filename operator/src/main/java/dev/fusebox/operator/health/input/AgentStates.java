@@ -335,12 +335,7 @@ public final class AgentStates {
     }
 
     /** Returns the agent's burn report for that epoch, even if the agent is in a later epoch now. */
-    public Optional<GroupReport> burn(String uid, GroupEpoch groupEpoch) {
-        return receivedBurn(uid, groupEpoch).map(ReceivedBurn::report);
-    }
-
-    /** Returns that report with its time. */
-    public Optional<ReceivedBurn> receivedBurn(String uid, GroupEpoch groupEpoch) {
+    public Optional<ReceivedBurn> burn(String uid, GroupEpoch groupEpoch) {
         return agent(uid).map(a -> a.burns.get(groupEpoch));
     }
 
