@@ -120,8 +120,11 @@ class Cluster:
             until("the API server to inject the agent", lambda: self._injected_tag() == tag)
         return sources
 
-    def uninstall(self) -> None:
+    def uninstall(self, with_manifest: bool = False) -> None:
+        """The manifest names the definitions, which helm keeps, and the objects of an installation without helm."""
         self.output("helm", "uninstall", "fusebox", SYSTEM, "--ignore-not-found", "--wait", TIMEOUT)
+        if with_manifest:
+            self.kubectl("delete", "--ignore-not-found", "-f", "deploy/fusebox.yaml")
         until("the operator and the injection to end", lambda: not self.operators() and not self._injected_tag())
 
     def _injected_tag(self) -> str:

@@ -44,17 +44,11 @@ def cluster() -> Iterator[Cluster]:
             Cluster().control("down")
 
 
-def _remove_fusebox(cluster: Cluster) -> None:
-    cluster.uninstall()
-    # The manifest names the definitions, which helm keeps, and the objects of an installation without helm.
-    cluster.kubectl("delete", "--ignore-not-found", "-f", "deploy/fusebox.yaml")
-
-
 @pytest.fixture(scope="class")
 def empty_cluster(cluster: Cluster, pytestconfig: pytest.Config) -> Iterator[None]:
     """For a class or function that installs Fusebox itself. Afterwards, its namespaces are deleted."""
     pytestconfig.stash[_IS_INSTALLED] = False
-    _remove_fusebox(cluster)
+    cluster.uninstall(with_manifest=True)
     before = cluster.namespaces() | {"namespace/fusebox-system"}
     yield
     if created := cluster.namespaces() - before:
@@ -65,7 +59,7 @@ def empty_cluster(cluster: Cluster, pytestconfig: pytest.Config) -> Iterator[Non
 def installed(cluster: Cluster, pytestconfig: pytest.Config) -> Cluster:
     """The cluster with the shared installation: one replica, which may repair pods and nodes."""
     if not pytestconfig.stash.get(_IS_INSTALLED, False):
-        _remove_fusebox(cluster)
+        cluster.uninstall(with_manifest=True)
         cluster.install(
             f"--set=podActions.enabled=true,nodeActions.enabled=true,imagePullSecrets[0].name={PULL_SECRET}",
             rf"--set=replicas=1,nodeSelector.kubernetes\.io/hostname={OPERATOR_NODE}",
