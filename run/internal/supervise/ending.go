@@ -1,7 +1,9 @@
 package supervise
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"time"
 )
 
@@ -16,7 +18,8 @@ const (
 type ending struct {
 	endBegunAt time.Time
 	// killAt is the deadline for SIGKILL, or the time at which it was sent. It is zero while none is planned.
-	killAt time.Time
+	// A SIGTERM from outside moves it to liftedKillAt, and a forced deletion brings it back.
+	killAt, liftedKillAt time.Time
 	// done is whether no process is left.
 	announced, terminated, killed, done bool
 	loggedSlowEnd                       bool
@@ -25,7 +28,6 @@ type ending struct {
 // signalProcesses chooses the signals that are due for that many processes.
 func (m *machine) signalProcesses(left int) {
 	mayTerminate := m.announced || m.now.Sub(m.endBegunAt) >= reportTimeout || m.lease.isLate()
-	fenceAt := m.lease.fenceAt()
 	option, limit := "--grace", m.grace
 	if m.saves && !m.fenced {
 		option, limit = "--save-within", m.saveWithin
@@ -45,17 +47,16 @@ func (m *machine) signalProcesses(left int) {
 		}
 	case (m.senderOwnsDeadline || m.lease.isTerminating()) && !m.fenced:
 		// The first process is left to the sender, unless all ranks save: a save may need this one.
-		m.killAt, m.out.terminate = time.Time{}, m.exited || m.terminated || (m.saves && mayTerminate)
+		m.out.terminate = m.exited || m.terminated || (m.saves && mayTerminate)
+		m.killAt, m.liftedKillAt = time.Time{}, cmp.Or(m.liftedKillAt, m.killAt)
 		m.logIfSlow(m.endBegunAt, "waiting for %s; the order to end came from outside, "+
 			"so its sender sets the deadline, and --grace does not apply", processes(left))
-	case !m.terminated && m.hasPassed(fenceAt):
+	case !m.terminated && m.hasPassed(m.lease.fenceAt()):
 		m.kill("the fence time has passed, and with it --grace (%v): sending SIGKILL to %s", m.grace, processes(left))
 	case mayTerminate:
 		if m.out.terminate = true; m.killAt.IsZero() {
-			m.killAt = m.now.Add(limit)
-			if !fenceAt.IsZero() && fenceAt.Before(m.killAt) {
-				m.killAt = fenceAt
-			}
+			limits := []time.Time{m.now.Add(limit), m.lease.fenceAt(), m.liftedKillAt}
+			m.killAt = slices.MinFunc(slices.DeleteFunc(limits, time.Time.IsZero), time.Time.Compare)
 		}
 	}
 	m.terminated = m.terminated || m.out.terminate

@@ -82,10 +82,10 @@ func TestSenderOfSIGTERMOwnsTheDeadline(t *testing.T) {
 		runs: saves, signals: sigtermAt(10 * s), epochEnds: removal(agent.PodDeleted), code: 137,
 		story: "0 start 1; 10 forward terminated; 16 SIGKILL; 17 close",
 	}
-	scenes["unless the pod is deleted by force after its group"] = scene{
+	scenes["unless the pod is deleted by force after its group, which brings the first deadline back"] = scene{
 		runs: saves, signals: sigtermAt(12 * s), code: 137,
 		epochEnds: append(removal("GroupDeleted"), epochEndAt{13 * s, removal(agent.PodDeleted)[0].end}),
-		story:     "0 start 1; 11 SIGTERM; 18 SIGKILL; 19 close",
+		story:     "0 start 1; 11 SIGTERM; 16 SIGKILL; 17 close",
 	}
 	scenes["unless the pod was cut off before, and so may have missed a forced deletion"] = scene{
 		runs: saves, signals: sigtermAt(12 * s), code: 137, story: "0 start 1; 10 SIGTERM; 15 SIGKILL; 16 close",

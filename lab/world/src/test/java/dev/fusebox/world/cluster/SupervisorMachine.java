@@ -27,6 +27,7 @@ final class SupervisorMachine {
     private boolean epochIsOver;
     private long endBegunAt;
     private long killAt = Nanos.NEVER;
+    private long liftedKillAt = Nanos.NEVER;
     private boolean terminated;
     private boolean killed;
 
@@ -143,6 +144,8 @@ final class SupervisorMachine {
                 kill();
             }
         } else if ((senderOwnsDeadline || lease.isTerminating()) && !fenced) {
+            // A supervisor of 0.3.0 forgets the deadline.
+            liftedKillAt = command.pod.released ? Nanos.NEVER : Math.min(liftedKillAt, killAt);
             killAt = Nanos.NEVER;
             if (command.hasExited() || (saves && mayTerminate)) {
                 terminate();
@@ -152,7 +155,8 @@ final class SupervisorMachine {
         } else if (mayTerminate) {
             terminate();
             if (killAt == Nanos.NEVER) {
-                killAt = Math.min(now + (saves && !fenced ? saveWithin : grace), lease.fenceAt());
+                killAt = Math.min(
+                        now + (saves && !fenced ? saveWithin : grace), Math.min(lease.fenceAt(), liftedKillAt));
             }
         }
     }
