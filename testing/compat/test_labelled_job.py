@@ -48,11 +48,13 @@ def test_job_keeps_its_profile_group_and_timelines_through_an_upgrade_and_a_roll
     def roll_back():
         cluster.output("helm", "rollback", "fusebox", SYSTEM, "--wait", TIMEOUT)
 
-    cluster.install(release="0.3.0")
+    # The profile evicts pods.
+    rights = "--set=podActions.enabled=true"
+    cluster.install(rights, release="0.3.0")
     job.apply(cluster.read(PROGRAMS / "0.3.0/job.yaml"))
     assert_survives_a_failure(job, 1)
     objects, timeline = stored()
-    for epoch, change in enumerate([cluster.install, roll_back], 2):
+    for epoch, change in enumerate([lambda: cluster.install(rights), roll_back], 2):
         old = cluster.operators().keys()
         change()
         job.until("another release to lead", lambda old=old: old.isdisjoint(cluster.operators()) and cluster.leader())
