@@ -7,7 +7,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,12 +21,15 @@ final class RunningAgent {
     final int healthPort;
 
     RunningAgent(String podAddress, String... arguments) throws Exception {
-        // Both sockets are open at once, so that the ports differ.
-        try (ServerSocket local = onFreePort();
-                ServerSocket health = onFreePort()) {
+        try (Socket local = reservePort();
+                Socket health = reservePort()) {
             localPort = local.getLocalPort();
             healthPort = health.getLocalPort();
+            start(podAddress, arguments);
         }
+    }
+
+    private void start(String podAddress, String... arguments) throws Exception {
         List<String> all = new ArrayList<>(List.of(arguments));
         if (all.stream().noneMatch(argument -> argument.startsWith("--identity-dir"))) {
             all.add("--insecure");
@@ -62,8 +64,12 @@ final class RunningAgent {
         return events;
     }
 
-    private static ServerSocket onFreePort() throws IOException {
-        return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+    /** The kernel gives the port to no other socket, but a server can listen on it. */
+    private static Socket reservePort() throws IOException {
+        Socket reserved = new Socket();
+        reserved.bind(null);
+        reserved.setReuseAddress(true);
+        return reserved;
     }
 
     /** The response to one request to 127.0.0.1, read line by line. */

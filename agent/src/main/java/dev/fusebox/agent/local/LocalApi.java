@@ -275,7 +275,7 @@ public final class LocalApi implements RequestHandler, NoticeListener {
         });
     }
 
-    private static Trigger trigger(Request request, String reason) {
+    static Trigger trigger(Request request, String reason) {
         String name = Json.plainFields(request.body()).orElse(Map.of()).getOrDefault("trigger", "");
         return Enums.getIfPresent(Trigger.class, CaseFormat.UPPER_CAMEL.to(CaseFormat.UPPER_UNDERSCORE, name))
                 .or(() -> Trigger.valueOf(ReleasedPhrases.ofSignal(reason).name()));

@@ -192,11 +192,12 @@ class LocalApiTest {
 
     @Test
     void signalRequestBurnsTheFuseAndReturnsTheBurntGroup() throws Exception {
-        HttpResponse<String> answer = post("/v1/groups/trainer/signal", "{\"reason\":\"NaN\",\"step\":{\"n\":14}}");
+        HttpResponse<String> answer =
+                post("/v1/groups/trainer/signal", "{\"reason\":\"a member joined\",\"step\":{\"n\":14}}");
 
         assertThat(answer.statusCode()).isEqualTo(200);
         assertThat(answer.body()).contains("\"fuse\":\"Burnt\",\"cause\":{\"kind\":\"Signal\"");
-        assertThat(nextInput()).isEqualTo(new Input.Signalled("team/trainer", Trigger.REQUESTED, "NaN"));
+        assertThat(nextInput()).isEqualTo(new Input.Signalled("team/trainer", Trigger.REQUESTED, "a member joined"));
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.fusebox.agent.application.Caller;
 import dev.fusebox.agent.application.TestingEnvironment;
 import dev.fusebox.agent.http.Json;
 import dev.fusebox.agent.http.Request;
+import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.hang.Sample;
 import java.util.ArrayList;
 import java.util.List;
@@ -139,5 +140,13 @@ class ParametersTest {
             progress.report(new Request(
                     "POST", List.of("v1", "progress"), Map.of("step", step), Map.of("fusebox-process", process), ""));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OtherDeparts, OTHER_DEPARTS", "'', JOINED", "OfALaterRelease, JOINED"})
+    void supervisorsPhraseCountsOnlyWithoutAKnownTrigger(String sent, Trigger read) {
+        Request request = post("v1/groups/g/signal", "", "{\"trigger\":\"" + sent + "\"}");
+
+        assertThat(LocalApi.trigger(request, "a member joined")).isEqualTo(read);
     }
 }
