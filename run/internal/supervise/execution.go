@@ -68,7 +68,7 @@ func (x *execution) send(event any) {
 func (x *execution) finish() error {
 	defer x.background.Wait()
 	defer x.cancel()
-	for x.step(x.firstRenewal); ; x.awaitEvent() {
+	for x.stepAt(x.firstRenewal, x.begunAt); ; x.awaitEvent() {
 		if x.state.cause != none && !x.state.done {
 			if err := x.step(processesLeft(x.Command.Running())); err != nil {
 				return err
