@@ -58,7 +58,8 @@ def test_job_keeps_its_profile_group_and_timelines_through_an_upgrade_and_a_roll
         old = cluster.operators().keys()
         change()
         job.until("another release to lead", lambda old=old: old.isdisjoint(cluster.operators()) and cluster.leader())
-        job.until("the agents to report to it", lambda: job.group_is("Ready", 2))
+        # The status stays Ready through a change of leader, but a first error needs an attached agent.
+        job.until("the agents to attach to it", lambda: cluster.operator_metrics().get("fusebox_agents_attached") == 2)
         assert_survives_a_failure(job, epoch)
         assert stored()[0] == objects
         assert all(entry in stored()[1] for entry in timeline)
