@@ -52,16 +52,16 @@ func (l *lease) whyExpired() string {
 	switch {
 	case l.latest.Over:
 		return "the group has moved on from this epoch"
-	case l.isAgentLost():
-		return fmt.Sprintf("the agent has been silent for %v", l.timeout())
 	case l.timeout() > 0 && l.latest.SilenceMilliseconds >= l.latest.TimeoutMilliseconds:
 		return fmt.Sprintf("the agent has heard too few other members for %v", l.timeout())
+	case l.isAgentLost():
+		return fmt.Sprintf("the agent has been silent for %v", min(l.timeout(), l.untilFence()))
 	}
 	return ""
 }
 
 func (l *lease) isAgentLost() bool {
-	return !l.latest.Over && l.timeout() > 0 && l.now.Sub(l.renewedAt) >= l.period()+l.timeout()
+	return !l.latest.Over && l.timeout() > 0 && l.now.Sub(l.renewedAt) >= min(l.period()+l.timeout(), l.untilFence())
 }
 
 // isTerminating returns whether the kubelet has begun to end the pod. In such a pod the agent outlives the command.
@@ -72,11 +72,13 @@ func (l *lease) isStale() bool { return l.frozenFor > 0 }
 
 func (l *lease) isLate() bool { return l.timeout() > 0 && !l.now.Before(l.lateAt()) }
 
-func (l *lease) lateAt() time.Time { return l.afterRenewal(2 * l.period()) }
+func (l *lease) lateAt() time.Time { return l.afterRenewal(min(2*l.period(), l.untilFence())) }
 
 // fenceAt is when the command must have been killed: the fence time after the agent last heard its peers.
-func (l *lease) fenceAt() time.Time {
-	return l.afterRenewal(l.timeout() + l.grace - milliseconds(l.latest.SilenceMilliseconds))
+func (l *lease) fenceAt() time.Time { return l.afterRenewal(l.untilFence()) }
+
+func (l *lease) untilFence() time.Duration {
+	return l.timeout() + l.grace - milliseconds(l.latest.SilenceMilliseconds)
 }
 
 // afterRenewal returns zero for a command that needs no lease.

@@ -60,6 +60,16 @@ func TestCommandEndsByTheFenceTimeWhenItsLeaseExpires(t *testing.T) {
 				return answer, true
 			},
 		},
+		"because the agent stalls after a silence of its peers that is longer than the grace": {
+			runs: ignoresSIGTERM, code: 143, story: "0 start 1; 66 SIGKILL; 70 start 2", agentAwayUntil: 70 * s,
+			agent: func(at time.Duration) (agent.Answer, bool) {
+				patient := agent.Answer{Intact: true, TimeoutMilliseconds: 60_000, PeriodMilliseconds: 1000}
+				if at == 10*s {
+					patient.SilenceMilliseconds = 9000
+				}
+				return patient, at <= 10*s || at >= 70*s
+			},
+		},
 		"because the group goes on without a pod whose kubelet does not end it": {
 			runs: ignoresSIGTERM, agent: renewals(10*s, 15*s, saying(agent.Answer{Over: true})), code: 143,
 			story: "0 start 1; 10.5 SIGTERM; 15.5 SIGKILL; 15.5 start 2",

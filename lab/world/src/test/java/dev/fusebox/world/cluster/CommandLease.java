@@ -7,6 +7,7 @@ import java.util.List;
 /** A command's right to run. It follows {@code lease.go} in {@code run/internal/supervise}. Times are nanoseconds. */
 final class CommandLease {
     private final long grace;
+    private final boolean released;
     private SupervisorAnswer latest;
     private boolean over;
     private long renewedAt;
@@ -17,7 +18,8 @@ final class CommandLease {
 
     private long wokeAt;
 
-    CommandLease(SupervisorAnswer first, long grace, long now) {
+    CommandLease(SupervisorAnswer first, long grace, boolean released, long now) {
+        this.released = released;
         this.grace = grace;
         latest = first;
         over = first.over();
@@ -71,7 +73,12 @@ final class CommandLease {
     }
 
     private boolean isAgentLost() {
-        return !over && timeout() > 0 && awakeAt - renewedAt >= period() + timeout();
+        return !over && timeout() > 0 && awakeAt >= byFence(renewedAt + period() + timeout());
+    }
+
+    /** A supervisor of 0.3.0 waits for a silent agent also past the fence time. */
+    private long byFence(long at) {
+        return released ? at : Math.min(at, fenceAt());
     }
 
     boolean isTerminating() {
@@ -83,7 +90,7 @@ final class CommandLease {
     }
 
     long lateAt() {
-        return timeout() > 0 ? renewedAt + 2 * period() : Nanos.NEVER;
+        return timeout() > 0 ? byFence(renewedAt + 2 * period()) : Nanos.NEVER;
     }
 
     long fenceAt() {

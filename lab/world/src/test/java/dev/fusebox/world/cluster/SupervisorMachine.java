@@ -48,7 +48,7 @@ final class SupervisorMachine {
         this.now = now;
         grace = World.nanos(settings.graceSeconds());
         saveWithin = World.nanos(settings.saveWithinSeconds());
-        lease = new CommandLease(first, Math.max(grace, saveWithin), now);
+        lease = new CommandLease(first, Math.max(grace, saveWithin), command.pod.released, now);
     }
 
     /** Sets the time of the next event. */

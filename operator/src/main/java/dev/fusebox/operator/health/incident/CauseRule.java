@@ -93,7 +93,9 @@ final class CauseRule {
     }
 
     private boolean isJustBefore(PodLoss loss) {
-        return isNear(loss) && (loss.byVerdict() || loss.seenNanos() - earliest.beganNanos() <= 0);
+        // A verdict takes seconds.
+        boolean byVerdict = loss.kind() == PodLoss.Kind.DECLARED_FAILED;
+        return isNear(loss) && (byVerdict || loss.seenNanos() - earliest.beganNanos() <= 0);
     }
 
     private boolean isNear(PodLoss loss) {

@@ -15,9 +15,4 @@ record PodLoss(String uid, String name, Kind kind, VerdictKind verdict, String f
         FAILED,
         DECLARED_FAILED
     }
-
-    /** Returns whether other members detected it, which takes seconds. */
-    boolean byVerdict() {
-        return kind == Kind.DECLARED_FAILED;
-    }
 }
