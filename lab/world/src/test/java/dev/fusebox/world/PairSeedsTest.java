@@ -73,7 +73,7 @@ class PairSeedsTest {
 
         assertThat(run.timeline())
                 .containsSubsequence(
-                        "NodeCutOff", "AgentStopped", "LEASE_EXPIRED", "gets SIGKILL", "in epoch 2 starts");
+                        "NodeCutOff", "AgentStopped", "gets SIGKILL", "LEASE_EXPIRED", "in epoch 2 starts");
         assertThat(run.violations()).isEmpty();
     }
 }

@@ -42,7 +42,9 @@ class ControlPlaneOutageIT {
         // Each case gets its own group, because the status of a used one is stale just after an outage. The group has
         // a fixed size, so the next epoch waits for the killed member however slowly it restarts.
         Consumer<HasMetadata> fixedSize = Remediation.spec(spec -> spec.put("minMembers", MEMBERS));
-        this.group = new TestGroup(fixture, "e2e-outage", MEMBERS, fixedSize);
+        // After an outage the controllers have stale caches, and could fill a namespace of the same name twice.
+        String namespace = "e2e-outage-" + Long.toHexString(System.nanoTime());
+        this.group = new TestGroup(fixture, namespace, MEMBERS, fixedSize);
     }
 
     @Test
