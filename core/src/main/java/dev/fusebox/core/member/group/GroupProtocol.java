@@ -2,7 +2,6 @@ package dev.fusebox.core.member.group;
 
 import dev.fusebox.core.cut.Verdict;
 import dev.fusebox.core.cut.VerdictKind;
-import dev.fusebox.core.detect.DetectorFactory;
 import dev.fusebox.core.fuse.AdvertisedEpoch;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.EpochFuse;
@@ -18,7 +17,6 @@ import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.member.ObserverView;
 import dev.fusebox.core.member.OwnState;
-import dev.fusebox.core.member.peer.Peer;
 import dev.fusebox.core.member.peer.PeerConnections;
 import dev.fusebox.core.member.peer.SubjectMonitor;
 import dev.fusebox.core.message.Evidence;
@@ -474,25 +472,8 @@ public final class GroupProtocol {
             monitors.remove(subject);
             unwatched(subject, nowNanos);
         });
-        subjects.forEach(subject -> monitors.computeIfAbsent(subject, s -> newMonitor(s, nowNanos)));
-    }
-
-    private SubjectMonitor newMonitor(MemberId subject, long nowNanos) {
-        DetectionSettings detection = detection();
-        SubjectMonitor.Settings settings = new SubjectMonitor.Settings(
-                detection.intervalNanos(),
-                DetectorFactory.threshold(detection),
-                detection.unresponsiveTimeoutNanos(),
-                DetectorFactory.usesHeartbeats(detection.detector()));
-        SubjectMonitor monitor =
-                new SubjectMonitor(prober, subject, DetectorFactory.of(detection, nowNanos), settings, nowNanos);
-        if (peers.find(subject).flatMap(Peer::session).isEmpty()) {
-            monitor.awaitFirstStream(nowNanos);
-        }
-        if (fuse.roster().member(subject).filter(RosterMember::isFounder).isEmpty()) {
-            monitor.allowWarmUp(nowNanos);
-        }
-        return monitor;
+        subjects.forEach(
+                subject -> monitors.computeIfAbsent(subject, s -> prober.newMonitor(s, fuse.roster(), nowNanos)));
     }
 
     /** Withdraws this member's vote against a subject that it no longer observes. */

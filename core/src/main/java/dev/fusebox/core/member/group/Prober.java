@@ -1,5 +1,6 @@
 package dev.fusebox.core.member.group;
 
+import dev.fusebox.core.detect.DetectorFactory;
 import dev.fusebox.core.fuse.FuseTable;
 import dev.fusebox.core.member.Effect;
 import dev.fusebox.core.member.EffectCollector;
@@ -12,7 +13,9 @@ import dev.fusebox.core.member.peer.SubjectMonitor;
 import dev.fusebox.core.message.Message.HelpRequest;
 import dev.fusebox.core.message.Message.ProbeQuery;
 import dev.fusebox.core.probe.ProbeRound;
+import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.MemberId;
+import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.RosterMember;
 import dev.fusebox.core.time.Nanos;
 import java.util.List;
@@ -79,5 +82,24 @@ record Prober(
                         round.nonce(),
                         Math.max(1, Nanos.toMillis(rest)),
                         OptionalLong.empty()));
+    }
+
+    /** Returns a monitor of the subject that sends its probes through this prober. */
+    SubjectMonitor newMonitor(MemberId subject, Roster roster, long nowNanos) {
+        DetectionSettings detection = roster.detection();
+        SubjectMonitor.Settings settings = new SubjectMonitor.Settings(
+                detection.intervalNanos(),
+                DetectorFactory.threshold(detection),
+                detection.unresponsiveTimeoutNanos(),
+                DetectorFactory.usesHeartbeats(detection.detector()));
+        SubjectMonitor monitor =
+                new SubjectMonitor(this, subject, DetectorFactory.of(detection, nowNanos), settings, nowNanos);
+        if (peers.find(subject).flatMap(Peer::session).isEmpty()) {
+            monitor.awaitFirstStream(nowNanos);
+        }
+        if (roster.member(subject).filter(RosterMember::isFounder).isEmpty()) {
+            monitor.allowWarmUp(nowNanos);
+        }
+        return monitor;
     }
 }
