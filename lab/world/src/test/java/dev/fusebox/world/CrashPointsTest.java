@@ -10,6 +10,7 @@ import dev.fusebox.world.cluster.World;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -58,7 +59,16 @@ class CrashPointsTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(
+            names = {"EVICT", "CORDON"},
+            mode = EnumSource.Mode.EXCLUDE)
+    @Tag("long")
+    void everyOtherRepairTakesEffectExactlyOnceToo(Kind kind) {
+        repairTakesEffectExactlyOnceWhicheverApiRequestMeetsAFault(kind);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EVICT", "CORDON"})
     void repairTakesEffectExactlyOnceWhicheverApiRequestMeetsAFault(Kind kind) {
         Set<RequestFault> faults = EnumSet.complementOf(EnumSet.of(RequestFault.NONE));
         int requests = kind.requests();
