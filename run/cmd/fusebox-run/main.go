@@ -43,6 +43,10 @@ func run() int {
 	case o.PreStop:
 		return preStop(o)
 	}
+	if _, byLabel := os.LookupEnv(options.LabelVariable); byLabel {
+		o = options.ByLabel(o, os.Args[1:], os.Getenv, log)
+		os.Unsetenv(options.LabelVariable)
+	}
 	file, err := process.Find(o.Command[0], os.Getenv("PATH"))
 	if err != nil && o.CommandFollowsMembers {
 		err = fmt.Errorf("%w; if that is a host, put the list after --members in quotes", err)
@@ -74,6 +78,10 @@ func runInPod(o options.Options, file string) int {
 	group, err := groupAt(o.Endpoint, o)
 	if err == nil {
 		err = group.Begin(context.Background())
+	}
+	if errors.As(err, new(rendezvous.AsideError)) {
+		log(err.Error())
+		return logFailure(process.Exec(file, o.Command, os.Environ()))
 	}
 	var noAgent rendezvous.NoAgentError
 	if errors.As(err, &noAgent) && o.AgentOptional {
@@ -117,6 +125,7 @@ func groupAt(endpoint string, o options.Options) (*rendezvous.Group, error) {
 	return &rendezvous.Group{
 		Client: client, Name: o.Group, Timeout: o.Wait, AgentTimeout: o.AgentWait, LogDelay: 5 * time.Second,
 		Grace: o.LongestGrace(), ContinueOnJoin: o.ContinueOnJoin, BurnOnDeparture: o.SaveWithin > 0, Log: log,
+		ByLabel: o.ByLabel, FailureLimit: o.FailureLimit,
 	}, err
 }
 
@@ -165,7 +174,15 @@ func superviseCommand(
 		GiveUpAfter: o.GiveUpAfter,
 		Log:         log,
 	}
-	return supervisor.Run()
+	if o.Server {
+		supervisor.HookRuns = process.HookRuns
+	}
+	code := supervisor.Run()
+	if supervisor.StepsAside {
+		cmd.close()
+		return logFailure(process.Exec(cmd.file, o.Command, os.Environ()))
+	}
+	return code
 }
 
 func logFailure(err error) int {

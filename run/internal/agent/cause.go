@@ -18,6 +18,9 @@ const (
 	OtherDeparts    Trigger = "OtherDeparts"
 )
 
+// requested is the trigger of an application's own signal.
+const requested Trigger = "Requested"
+
 // Signal is a supervisor's request to burn the fuse.
 type Signal struct {
 	Trigger        Trigger
@@ -38,7 +41,7 @@ type Cause struct {
 func (c Cause) epochEnd() EpochEnd {
 	byLeave, trigger := c.Verdict == "Left", c.trigger()
 	return EpochEnd{
-		Reason: c.String(), Unexplained: c.Kind == "Tombstone",
+		Reason: c.String(), Unexplained: c.Kind == "Tombstone", Requested: trigger == requested,
 		ByLeave: byLeave, ByVictim: trigger == CommandLostPeer, ByIsolation: c.Verdict == "Isolated",
 		Planned: byLeave || trigger == Joined || trigger == Departs || trigger == OtherDeparts,
 	}

@@ -16,6 +16,8 @@ const (
 	Running = "running"
 	// Paused means that no command runs, and the supervisor does not wait for an epoch yet.
 	Paused = "paused"
+	// Aside means that the supervisor replaces itself with its command. The agent refuses it without that advice.
+	Aside = "aside"
 )
 
 // SupervisorState is what a supervisor tells its agent.
@@ -25,6 +27,8 @@ type SupervisorState struct {
 	// Epoch is that of the latest command.
 	Epoch             int64 `json:"epoch"`
 	GraceMilliseconds int64 `json:"graceMilliseconds"`
+	// FailureLimit is the number of failures at which the user's own options end the command; 0 for none.
+	FailureLimit int `json:"failureLimit,omitempty"`
 }
 
 // Answer is the agent's answer to a SupervisorState. For a command that runs, it renews the lease.
@@ -52,6 +56,23 @@ type Answer struct {
 	CannotBegin bool `json:"cannotBegin"`
 	// WhyDetached says why the agent is not attached to the operator. It is empty if it is, or has no operator.
 	WhyDetached string `json:"whyDetached"`
+	Advice      Advice `json:"advice"`
+}
+
+// Advice is what the workload means for a command that a label wraps. The zero value changes nothing.
+type Advice struct {
+	// StepAside is whether the command runs as without the labels.
+	StepAside bool `json:"stepAside"`
+	// ExitCode is not 0 if a supervisor that waits shall exit. With an ExitEpoch, that holds only if its last command ran
+	// in that epoch or before it.
+	ExitCode  int   `json:"exitCode"`
+	ExitEpoch int64 `json:"exitEpoch"`
+	// Reason explains either of them, or the wait, in whole sentences.
+	Reason string `json:"reason"`
+	// EndsAlone is whether the controller acts on this pod's success while other members still run.
+	EndsAlone bool `json:"endsAlone"`
+	// MayShrink is whether an epoch may have fewer pods than the workload.
+	MayShrink bool `json:"mayShrink"`
 }
 
 // Report tells the agent the supervisor's state, and returns its first answer.

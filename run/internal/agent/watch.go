@@ -31,6 +31,8 @@ type EpochEnd struct {
 	ByIsolation bool
 	// ByVictim is whether the fuse was burnt by a command that had only lost a peer.
 	ByVictim bool
+	// Requested is whether an application asked for the burn.
+	Requested bool
 	// Planned is whether the fuse burnt because a member leaves or joins.
 	Planned bool
 	// Unexplained is whether the agent has missed the burn, and so does not know its cause.

@@ -45,6 +45,12 @@ type Options struct {
 	// CommandFollowsMembers is whether the command directly follows the hosts, and so may be a host of an unquoted
 	// list.
 	CommandFollowsMembers bool
+	// ByLabel is whether the label fusebox.dev/run has written the command line. The next two fields need it.
+	ByLabel bool
+	// Server is whether the pod's containers never finish.
+	Server bool
+	// FailureLimit is the number of failures at which the user's own options end the command; 0 for none.
+	FailureLimit int
 }
 
 const (

@@ -19,6 +19,10 @@ type Conventions struct {
 	MasterPortChosen bool
 	// OpenMPI is for programs that read what Open MPI's mpirun sets.
 	OpenMPI bool
+	// WrappedLine is the command line if a label has wrapped it, and otherwise empty.
+	WrappedLine string
+	// OwnsRestarts is whether torchrun must leave its restarts to the group.
+	OwnsRestarts bool
 }
 
 // Environment returns the given environment with this world's variables, which replace any of the same name.
@@ -39,9 +43,12 @@ func (w World) Environment(given []string, conventions Conventions) []string {
 		// With LOCAL_RANK, Lightning starts no processes. Those that it starts would all inherit one RANK.
 		unset = []string{"LOCAL_RANK", "RANK"}
 	}
-	if conventions.Torch {
+	if conventions.OwnsRestarts {
+		set = append(set, "PET_MAX_RESTARTS=0")
+	}
+	if conventions.Torch && !w.differsFromManifest(given, conventions.WrappedLine) {
 		set = append(set,
-			"RANK="+rank, "WORLD_SIZE="+w.torchSize(given), "MASTER_ADDR="+leader, "MASTER_PORT="+port,
+			"RANK="+rank, "WORLD_SIZE="+w.torchSize(given, conventions.WrappedLine), "MASTER_ADDR="+leader, "MASTER_PORT="+port,
 			"LOCAL_RANK=0", "LOCAL_WORLD_SIZE=1",
 			// PyTorch Lightning reads the pod's rank from these, and computes RANK itself. torchrun sets GROUP_RANK to
 			// the same number.
@@ -78,9 +85,9 @@ func (w World) port(given []string, conventions Conventions, names ...string) st
 
 // torchSize returns WORLD_SIZE. A PyTorchJob counts processes in it and pods in PET_NNODES, so its value holds while
 // the group has that many pods.
-func (w World) torchSize(given []string) string {
+func (w World) torchSize(given []string, line string) string {
 	size := strconv.Itoa(len(w.Hosts))
-	if w.ByController && lookUp(given, "PET_NNODES") == size {
+	if w.ByController && (lookUp(given, "PET_NNODES") == size || w.countsDevices(given, line)) {
 		return cmp.Or(lookUp(given, "WORLD_SIZE"), size)
 	}
 	return size

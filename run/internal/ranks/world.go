@@ -21,6 +21,12 @@ type World struct {
 	Hosts []string
 	// ByController is whether the ranks are those of the job's controller.
 	ByController bool
+	// MayShrink is whether the epoch may have fewer pods than the workload.
+	MayShrink bool
+	// names are those of the members' pods, by rank.
+	names []string
+	// spansJobs is whether the members belong to several Jobs of a JobSet.
+	spansJobs bool
 }
 
 // Alone returns the world of a command that runs without a group.
@@ -44,6 +50,10 @@ func WorldOf(group agent.Group) (World, error) {
 				member.Address)
 		}
 		world.Hosts = append(world.Hosts, host)
+		if member.RankOrder > 0 {
+			world.names = append(world.names, member.Name)
+			world.spansJobs = member.RankOrder/ordersPerJob != members[0].RankOrder/ordersPerJob
+		}
 		if member.Self {
 			world.Rank, world.ByController = rank, member.RankOrder > 0
 		}

@@ -41,7 +41,10 @@ func (g *Group) MeetWithoutOperator(
 	w.logAt = time.Now().Add(g.LogDelay)
 	for pause := retryBackoff(); w.left > 0; {
 		begun := time.Now()
-		barrier, _ := g.Client.Report(ctx, g.state(agent.Waiting, 0))
+		barrier, err := g.reportWaiting(ctx)
+		if err != nil {
+			return Start{}, err
+		}
 		if barrier.CannotBegin {
 			return Start{}, ErrTooManyFinished
 		}
@@ -50,6 +53,7 @@ func (g *Group) MeetWithoutOperator(
 		case ctx.Err() != nil:
 			return Start{}, context.Cause(ctx)
 		case err == nil:
+			g.lastEpoch = start.Epoch
 			return start, nil
 		case errors.As(err, new(finalError)) || agent.IsFinal(err):
 			return Start{}, err
@@ -104,6 +108,7 @@ func (w *wait) tryToStart(ctx context.Context) (Start, error) {
 	if err == nil && !renewal.Intact && renewal.TimeoutMilliseconds != 0 {
 		err = fmt.Errorf("the agent is not sure that epoch %d is still intact", world.Epoch)
 	}
+	world.MayShrink = renewal.Advice.MayShrink
 	return Start{World: world, Renewal: renewal}, err
 }
 

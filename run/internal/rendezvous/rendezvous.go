@@ -31,11 +31,17 @@ type Group struct {
 	ContinueOnJoin bool
 	// BurnOnDeparture is whether Watch ends the epoch when another member's pod terminates.
 	BurnOnDeparture bool
-	Log             func(string)
+	// ByLabel is whether a label has wrapped the command, so that the operator's advice applies.
+	ByLabel bool
+	// FailureLimit is passed on to the operator.
+	FailureLimit int
+	Log          func(string)
 
 	// hadLeft is whether this member had left before this program started.
 	hadLeft  bool
 	lifeline *agent.Lifeline
+	// lastEpoch is that of the latest command; 0 before the first.
+	lastEpoch int64
 }
 
 // NoAgentError means that no agent answers at the endpoint.
@@ -73,7 +79,10 @@ func (g *Group) Begin(ctx context.Context) error {
 			// The pod learns of its group with the first epoch, which waits for this report. The lifeline revokes the
 			// report if this process dies.
 			g.Lifeline()
-			barrier, _ := g.Client.Report(ctx, g.state(agent.Waiting, 0))
+			barrier, err := g.reportWaiting(ctx)
+			if err != nil {
+				return err
+			}
 			if barrier.ExemptFromWait {
 				groupDeadline = groupDeadline.Add(time.Since(askedAt))
 			}
@@ -106,6 +115,9 @@ func (g *Group) Lifeline() *agent.Lifeline {
 }
 
 func (g *Group) noGroupLine(barrier agent.Answer) string {
+	if barrier.Advice.Reason != "" && barrier.Advice.ExitCode == 0 {
+		return "this pod is in no group yet. " + barrier.Advice.Reason
+	}
 	if barrier.WaitingFor != "" {
 		return "waiting for " + barrier.WaitingFor
 	}
@@ -135,7 +147,9 @@ func (g *Group) Pause(ctx context.Context, epoch int64) {
 }
 
 func (g *Group) state(state string, epoch int64) agent.SupervisorState {
-	return agent.SupervisorState{Group: g.Name, State: state, Epoch: epoch, GraceMilliseconds: g.Grace.Milliseconds()}
+	return agent.SupervisorState{
+		Group: g.Name, State: state, Epoch: epoch, GraceMilliseconds: g.Grace.Milliseconds(), FailureLimit: g.FailureLimit,
+	}
 }
 
 // Burn burns the fuse of the epoch, unless the group's fate is None. first is false if the fuse had burnt before.
@@ -192,6 +206,9 @@ func (g *Group) Leave(ctx context.Context) error { return g.Client.Leave(ctx) }
 func (g *Group) AwaitOthers(ctx context.Context, epoch int64) (unfinished []string) {
 	unfinished = []string{"the other members"}
 	for pause := retryBackoff(); ; {
+		if g.endsAlone(ctx, epoch) {
+			return nil
+		}
 		known, _ := g.Client.Groups(ctx)
 		for _, group := range known.Groups {
 			if group.Name == g.Name && group.Epoch == epoch && group.Fuse != "Burnt" {

@@ -34,6 +34,12 @@ func (s *Supervisor) chargeFor(x *execution) (pauses bool) {
 	s.lastCharge = &charge{
 		epoch: s.world.Epoch, own: own, unsettled: x.report.burntFuse && !own, logged: x.report.burntFuse && own,
 	}
+	if x.state.requested {
+		if s.requests++; s.requests > 1 {
+			s.Log(fmt.Sprintf("the program has asked for %d restarts in a row: pausing before the next", s.requests))
+			return true
+		}
+	}
 	return (own && s.failures > 0) || (s.lastCharge.unsettled && s.unsettled > 1)
 }
 

@@ -109,15 +109,28 @@ func (x *execution) awaitEvent() {
 }
 
 func (x *execution) onExit(code int) {
-	if x.state.cause == none && x.state.endSignal == 0 && code == 128+int(syscall.SIGINT) {
-		select {
-		case received := <-x.Signals:
-			x.step(received)
-		case <-time.After(interruptDelay):
+	var event any = exitedWith(code)
+	switch {
+	case x.state.cause != none || x.state.endSignal != 0:
+	case code == 128+int(syscall.SIGINT):
+		x.awaitSignal(interruptDelay)
+	case code == 0 && x.HookRuns != nil:
+		// A hook that has stopped the server either still runs, or is followed by SIGTERM.
+		hookRan := x.HookRuns()
+		if x.awaitSignal(preStopTimeout); !hookRan || !x.HookRuns() {
+			event = exitedUnasked{}
 		}
 	}
 	x.exitCodes = nil
-	x.step(exitedWith(code))
+	x.step(event)
+}
+
+func (x *execution) awaitSignal(limit time.Duration) {
+	select {
+	case received := <-x.Signals:
+		x.step(received)
+	case <-time.After(limit):
+	}
 }
 
 func (x *execution) step(event any) error {

@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	"fusebox.dev/run/internal/process"
+	"fusebox.dev/run/internal/rendezvous"
 )
 
 const (
@@ -17,11 +18,14 @@ const (
 func ExitCode(err error) int {
 	var received signalError
 	var start process.StartError
+	var handOver rendezvous.HandOverError
 	switch {
 	case errors.As(err, &received):
 		return 128 + int(received.signal)
 	case errors.As(err, &start):
 		return start.Code
+	case errors.As(err, &handOver):
+		return handOver.Code
 	}
 	return ExitOwn
 }

@@ -40,6 +40,8 @@ const (
 type (
 	// exitedWith is the exit code of the command's first process.
 	exitedWith int
+	// exitedUnasked is a server's exit with 0 that nothing in its pod has asked for.
+	exitedUnasked struct{}
 	// announced says that the agent knows that the command's lifelines may close.
 	announced struct{}
 	// processesLeft follows every other event once there is a cause.
@@ -69,8 +71,8 @@ type machine struct {
 	// saves is whether the command has saveWithin to end, in place of grace.
 	saves bool
 	// fenced is whether no SIGTERM from outside lifts the deadline: the pod was deleted by force, or may be, unheard.
-	fenced                     bool
-	epochIsOver, burntByVictim bool
+	fenced                                bool
+	epochIsOver, burntByVictim, requested bool
 
 	// endSignal is the latest signal from outside that asked for the end; 0 for none.
 	endSignal                                    syscall.Signal
@@ -93,7 +95,9 @@ func (m machine) step(event any, now time.Time) (machine, actions) {
 	case syscall.Signal:
 		m.onSignal(e)
 	case exitedWith:
-		m.onExit(int(e))
+		m.onExit(int(e), e == 0)
+	case exitedUnasked:
+		m.onExit(0, m.lease.isTerminating())
 	case announced:
 		m.announced = true
 	case processesLeft:
@@ -162,14 +166,14 @@ func (m *machine) depart(why string) {
 	}
 }
 
-func (m *machine) onExit(code int) {
+func (m *machine) onExit(code int, succeeds bool) {
 	m.exited, m.exitCode = true, code
 	switch {
 	case m.cause != none:
 	case m.endSignal != 0:
 		m.senderOwnsDeadline, m.announced = !m.holdsSIGTERM, true
 		m.end(signalled)
-	case code == 0:
+	case succeeds:
 		m.end(succeeded)
 	default:
 		m.end(failed)
@@ -178,6 +182,7 @@ func (m *machine) onExit(code int) {
 
 func (m *machine) onEpochEnd(end agent.EpochEnd) {
 	m.epochIsOver, m.burntByVictim = true, m.burntByVictim || end.ByVictim
+	m.requested = m.requested || end.Requested
 	cutOff := end.ByIsolation && m.cause == none && !m.senderOwnsDeadline && !m.lease.isTerminating()
 	m.fenced = m.fenced || cutOff || (end.Removed && end.Reason == agent.PodDeleted)
 	// The processes that are left of a command that has just exited may save too.

@@ -1,6 +1,7 @@
 package supervise
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -78,8 +79,10 @@ func (x *execution) reportFailure(code int) (result report) {
 		ctx, cancel = context.WithTimeout(ctx, reportTimeout)
 		defer cancel()
 	}
+	// A server's exit with 0 reads like any other exit without a signal.
+	failureCode := cmp.Or(code, 1)
 	trigger := agent.CommandFailed
-	if x.diagnose(code, exitedAt).symptom == agent.LostPeer {
+	if x.diagnose(failureCode, exitedAt).symptom == agent.LostPeer {
 		trigger = agent.CommandLostPeer
 	}
 	first, err := x.burn(ctx, trigger, code)
@@ -88,7 +91,7 @@ func (x *execution) reportFailure(code int) (result report) {
 	}
 	// The burn does not wait for the last output, which may change the diagnosis.
 	x.Command.AwaitOutput()
-	found := x.diagnose(code, exitedAt)
+	found := x.diagnose(failureCode, exitedAt)
 	result = report{diagnosis: found, burntFuse: first || err != nil}
 	x.sendFailure(found, code, result.burntFuse)
 	ended := fmt.Sprintf("the command ended with exit code %d", code)

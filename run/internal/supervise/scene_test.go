@@ -55,6 +55,8 @@ type scene struct {
 	restarts, giveUpAfter int
 	wait, saveWithin      time.Duration
 	waitForAll            bool
+	// hookRuns makes the command a server.
+	hookRuns func() bool
 
 	// story is what the supervisor must do, code its exit code, and logs a part of its log.
 	story string
@@ -127,7 +129,8 @@ func play(t *testing.T, c scene) *stage {
 		code = (&Supervisor{
 			Group: p, Lifeline: p, Command: p, Signals: signals, Grace: 5 * s, Wait: cmp.Or(c.wait, 10*time.Minute),
 			WaitForAll: c.waitForAll, Restarts: c.restarts, GiveUpAfter: c.giveUpAfter, SaveWithin: c.saveWithin,
-			Log: func(line string) { p.locked(func() { p.log = append(p.log, line) }) },
+			HookRuns: c.hookRuns,
+			Log:      func(line string) { p.locked(func() { p.log = append(p.log, line) }) },
 		}).Run()
 	})
 	if told := strings.Join(p.told, "; "); c.story != "" && told != c.story {

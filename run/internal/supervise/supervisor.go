@@ -61,7 +61,13 @@ type Supervisor struct {
 	Restarts int
 	// GiveUpAfter is how often the job may fail with one exit code at one step; 0 for any number.
 	GiveUpAfter int
-	Log         func(string)
+	// HookRuns is set for a server, whose exit with 0 is a failure unless its pod asked for it. It returns whether a
+	// hook or probe runs in the container.
+	HookRuns func() bool
+	Log      func(string)
+
+	// StepsAside is true after Run if the command shall replace this program.
+	StepsAside bool
 
 	// world and firstRenewal are those of the latest epoch.
 	world        ranks.World
@@ -76,6 +82,8 @@ type Supervisor struct {
 	lastCode int
 	// failures counts those that were charged to this pod, and unsettled the epochs whose failure was charged to none.
 	failures, unsettled int
+	// requests counts the epochs that the program's own signals have ended.
+	requests int
 	// lastCharge is that of the latest command, until the next epoch confirms or corrects it.
 	lastCharge *charge
 	pause      backoff.Backoff
@@ -196,7 +204,8 @@ func (s *Supervisor) exitOn(err error) state {
 	if !errors.As(err, new(signalError)) {
 		s.Log(err.Error())
 	}
-	if code := ExitCode(err); code != ExitOwn {
+	s.StepsAside = errors.As(err, new(rendezvous.AsideError))
+	if code := ExitCode(err); code != ExitOwn || errors.As(err, new(rendezvous.HandOverError)) {
 		s.code = code
 	}
 	return exited
@@ -204,7 +213,7 @@ func (s *Supervisor) exitOn(err error) state {
 
 func (s *Supervisor) resetFailuresAfter(ran time.Duration) {
 	if ran >= steadyTime {
-		s.failures, s.unsettled = 0, 0
+		s.failures, s.unsettled, s.requests = 0, 0, 0
 		s.pause.Reset()
 	}
 }

@@ -1,0 +1,89 @@
+package options
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"math"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// LabelVariable holds the annotation fusebox.dev/run-options. It is set, if only to nothing, exactly where the label
+// fusebox.dev/run has wrapped the command.
+const LabelVariable = "FUSEBOX_RUN_OPTIONS"
+
+var (
+	word   = regexp.MustCompile(`(?:"[^"]*"|'[^']*'|\S)+`)
+	quoted = regexp.MustCompile(`"([^"]*)"|'([^']*)'`)
+)
+
+// ByLabel returns the options of a wrapped command: those of the label, which are in words and parsed in label, and
+// then those of the annotation. An invalid one is logged and left out, so that a typing error ends no job.
+func ByLabel(label Options, words []string, environment func(string) string, log func(string)) Options {
+	given := slices.Clone(words[:len(words)-len(label.Command)])
+	// A server also waits for a peer that downloads its model.
+	given = slices.Insert(slices.DeleteFunc(given, func(one string) bool { return one == "--" }), 0, "--wait=24h")
+	parse := func(more ...[]string) (Options, error) {
+		o, err := Parse(slices.Concat(given, slices.Concat(more...), []string{"--"}, label.Command), environment, io.Discard)
+		if err == nil && (o.Version || o.Members.Hosts != nil || !slices.Equal(o.Command, label.Command)) {
+			err = errors.New("it is no option for a command in a pod (see --help)")
+		}
+		return o, err
+	}
+	valid := splitOptions(environment(LabelVariable))
+	if _, err := parse(valid...); err != nil {
+		all := valid
+		valid = nil
+		for _, option := range all {
+			if _, err := parse(slices.Concat(valid...), option); err != nil {
+				log(fmt.Sprintf("ignoring %q in the annotation fusebox.dev/run-options: %v", strings.Join(option, " "), err))
+			} else {
+				valid = append(valid, option)
+			}
+		}
+	}
+	o, _ := parse(valid...)
+	o.ByLabel, o.Server = true, !label.WaitForAll
+	o.Conventions.WrappedLine = strings.Join(o.Command, " ")
+	o.setLimit(slices.ContainsFunc(valid, isRestarts), environment, log)
+	return o
+}
+
+// setLimit finds the limit that the user has set, and takes over the restarts that a controller has given torchrun.
+func (o *Options) setLimit(hasRestarts bool, environment func(string) string, log func(string)) {
+	theirs, _ := strconv.Atoi(environment("PET_MAX_RESTARTS"))
+	// An option on torchrun's command line wins over the variable.
+	if o.Conventions.Torch && theirs > 0 && !regexp.MustCompile(`--max[-_]restarts`).MatchString(o.Conventions.WrappedLine) {
+		if !hasRestarts {
+			o.Restarts = max(o.Restarts, theirs)
+		}
+		hasRestarts, o.Conventions.OwnsRestarts = true, true
+		log(fmt.Sprintf("replacing PET_MAX_RESTARTS=%d by 0: the command starts again with its group instead, "+
+			"up to %d times", theirs, o.Restarts))
+	}
+	if hasRestarts {
+		o.FailureLimit = min(o.Restarts, math.MaxInt32-1) + 1
+	}
+	if o.GiveUpAfter > 0 {
+		// The option itself ends a job with steps one failure earlier, and with its own exit code.
+		o.FailureLimit = max(o.FailureLimit, o.GiveUpAfter+1)
+	}
+}
+
+func isRestarts(option []string) bool {
+	return strings.HasPrefix(strings.TrimLeft(option[0], "-"), "restarts")
+}
+
+// splitOptions returns each option with its value. Quotes keep a value with spaces together.
+func splitOptions(text string) (options [][]string) {
+	for _, found := range word.FindAllString(text, -1) {
+		if strings.HasPrefix(found, "-") || options == nil {
+			options = append(options, nil)
+		}
+		options[len(options)-1] = append(options[len(options)-1], quoted.ReplaceAllString(found, "$1$2"))
+	}
+	return options
+}

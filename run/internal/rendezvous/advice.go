@@ -1,0 +1,54 @@
+package rendezvous
+
+import (
+	"context"
+	"fmt"
+
+	"fusebox.dev/run/internal/agent"
+)
+
+// AsideError means that the command shall replace this program. The agent knows.
+type AsideError struct{ reason string }
+
+func (e AsideError) Error() string {
+	return "stepping aside: the command runs as without the labels, and gets no rank and no restart. " + e.reason
+}
+
+// HandOverError means that this program shall exit, so that the workload's controller acts.
+type HandOverError struct {
+	Code   int
+	reason string
+}
+
+func (e HandOverError) Error() string {
+	return fmt.Sprintf("stepping aside: ending with exit code %d, so that the controller can act. %s", e.Code, e.reason)
+}
+
+// reportWaiting reports that the supervisor waits for an epoch. It returns an error if the advice ends that wait.
+func (g *Group) reportWaiting(ctx context.Context) (agent.Answer, error) {
+	answer, _ := g.Client.Report(ctx, g.state(agent.Waiting, g.lastEpoch))
+	switch advice := answer.Advice; {
+	case !g.ByLabel:
+		answer.Advice = agent.Advice{}
+	case advice.StepAside:
+		if _, err := g.Client.Report(ctx, g.state(agent.Aside, g.lastEpoch)); err == nil {
+			return answer, AsideError{advice.Reason}
+		}
+	case advice.ExitCode != 0 && (advice.ExitEpoch == 0 || g.lastEpoch > 0 && g.lastEpoch <= advice.ExitEpoch):
+		return answer, HandOverError{advice.ExitCode, advice.Reason}
+	}
+	return answer, nil
+}
+
+// endsAlone returns whether the controller waits for the end of this pod, whose command is done.
+func (g *Group) endsAlone(ctx context.Context, epoch int64) bool {
+	if !g.ByLabel {
+		return false
+	}
+	// A report that is given up half way could reach the agent after the next one.
+	answer, _ := g.Client.Report(context.WithoutCancel(ctx), g.state(agent.Paused, epoch))
+	if answer.Advice.EndsAlone {
+		g.Log("the controller acts on this pod's success: ending without the other members")
+	}
+	return answer.Advice.EndsAlone
+}
