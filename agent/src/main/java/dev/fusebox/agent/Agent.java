@@ -33,6 +33,7 @@ import dev.fusebox.agent.roster.RosterWatch;
 import dev.fusebox.agent.roster.TlsPinning;
 import dev.fusebox.agent.sensor.ApplicationSampler;
 import dev.fusebox.agent.state.StateFile;
+import dev.fusebox.agent.supervisor.AsideMark;
 import dev.fusebox.agent.wire.PeerAddress;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Member;
@@ -129,6 +130,7 @@ final class Agent {
                         new SecureRandom(),
                         new RestartStore(options.stateFolder(), BootClock.ofThisMachine()::now),
                         new ReadinessFile(options.stateFolder()),
+                        new AsideMark(options.stateFolder()),
                         new ApplicationCheckClient(eventLoop),
                         new NodeLoad(Path.of("/proc"))::slowdown,
                         restart));

@@ -1,6 +1,7 @@
 package dev.fusebox.agent;
 
 import dev.fusebox.agent.application.ApplicationHealth;
+import dev.fusebox.agent.application.Caller;
 import dev.fusebox.agent.check.ApplicationChecks;
 import dev.fusebox.agent.check.CheckAttempt;
 import dev.fusebox.agent.local.CommandFailures;
@@ -16,6 +17,7 @@ import dev.fusebox.agent.readiness.Readiness;
 import dev.fusebox.agent.readiness.ReadinessFile;
 import dev.fusebox.agent.restart.RestartController;
 import dev.fusebox.agent.restart.RestartStore;
+import dev.fusebox.agent.supervisor.AsideMark;
 import dev.fusebox.agent.supervisor.Supervision;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.member.EpochStatus;
@@ -29,6 +31,7 @@ import dev.fusebox.proto.v1.CaseReport;
 import dev.fusebox.proto.v1.FirstError;
 import dev.fusebox.proto.v1.OrderResult;
 import dev.fusebox.proto.v1.ReadinessRule;
+import dev.fusebox.proto.v1.RunAdvice;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleSupplier;
@@ -75,6 +78,7 @@ public final class PodLifecycle
             RandomGenerator random,
             RestartStore store,
             ReadinessFile readinessFile,
+            AsideMark asideMark,
             CheckAttempt checks,
             DoubleSupplier slowdown,
             Runnable exit) {}
@@ -136,6 +140,9 @@ public final class PodLifecycle
         peers = Optional.of(links);
         operator = link;
         restarts.start();
+        if (isAside()) {
+            readiness.passAlways();
+        }
         // The previous session may have ended between saving a burn and planning its restart.
         loop.views().forEach(view -> view.cause()
                 .ifPresent(cause -> restarts.burnt(view.groupEpoch(), cause.kind(), nowNanos())));
@@ -189,6 +196,23 @@ public final class PodLifecycle
     @Override
     public void barrier(BarrierStatus status) {
         supervision.barrier(status);
+    }
+
+    @Override
+    public void advise(RunAdvice advice) {
+        supervision.advise(advice);
+    }
+
+    @Override
+    public boolean isAside() {
+        return host.asideMark().isSet();
+    }
+
+    @Override
+    public void stepAside(String process) {
+        host.asideMark().set();
+        application.release(new Caller(process, true));
+        readiness.passAlways();
     }
 
     @Override

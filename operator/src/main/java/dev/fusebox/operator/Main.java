@@ -271,7 +271,13 @@ public final class Main implements Callable<Integer> {
             EventQueue events,
             BooleanSupplier mayWrite) {
         GroupsByLabel.Environment environment = new GroupsByLabel.Environment(
-                !noGroupsByLabel, ApiRequests.of(client), events::offer, mayWrite, System::nanoTime, Math::random);
+                !noGroupsByLabel,
+                ApiRequests.of(client),
+                events::offer,
+                loop.orElseThrow()::submit,
+                mayWrite,
+                System::nanoTime,
+                Math::random);
         return Thread.ofPlatform()
                 .daemon()
                 .name("workloads")

@@ -131,6 +131,11 @@ final class OperatorMetrics implements AutoCloseable {
                 "Agents connected to this replica. Only the leader accepts agents.",
                 List.of(),
                 gauge -> gauge.call(hub.attachedAgents()));
+        gauge(
+                "fusebox_commands_without_group",
+                "Commands under the label fusebox.dev/run that wait because no group selects their pod.",
+                List.of("namespace"),
+                gauge -> hub.commandsWithoutGroup().forEach((namespace, count) -> gauge.call(count, namespace)));
         CounterWithCallback.builder()
                 .name("fusebox_status_writes_total")
                 .help("Writes of a FailureGroup's status to the API server.")

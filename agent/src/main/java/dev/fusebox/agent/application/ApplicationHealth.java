@@ -188,6 +188,11 @@ public final class ApplicationHealth implements NoticeListener {
         lifelines.restarting(supervisor);
     }
 
+    /** Handles a supervisor that steps aside: the end of its lifeline is neither a failure nor a leave. */
+    public void release(Caller supervisor) {
+        lifelines.release(supervisor);
+    }
+
     /** Begins a new life on the supervisor's open lifeline. */
     public void restarted(Caller supervisor) {
         lifelines.restarted(supervisor);

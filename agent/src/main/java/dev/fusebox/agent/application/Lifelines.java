@@ -112,6 +112,10 @@ final class Lifelines {
         heldBy(supervisor).forEach(l -> l.restartsCommand = true);
     }
 
+    void release(Caller supervisor) {
+        heldBy(supervisor).forEach(l -> l.left = true);
+    }
+
     void restarted(Caller supervisor) {
         for (Lifeline lifeline : heldBy(supervisor)) {
             lifeline.restartsCommand = false;

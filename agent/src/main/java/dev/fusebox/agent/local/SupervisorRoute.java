@@ -1,5 +1,6 @@
 package dev.fusebox.agent.local;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import dev.fusebox.agent.application.Caller;
 import dev.fusebox.agent.http.HttpResponder;
 import dev.fusebox.agent.http.Json;
@@ -13,7 +14,9 @@ import dev.fusebox.agent.wire.PodCodec;
 import dev.fusebox.agent.wire.PrintableText;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.time.Nanos;
+import dev.fusebox.proto.v1.RunAdvice;
 import dev.fusebox.proto.v1.SupervisorReport.State;
+import java.io.IOException;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
@@ -46,8 +49,11 @@ final class SupervisorRoute {
         State state = STATES.get(fields.getOrDefault("state", ""));
         OptionalLong epoch = WholeNumber.parse(fields.getOrDefault("epoch", "0"), 0, Long.MAX_VALUE);
         OptionalLong grace = WholeNumber.parse(fields.getOrDefault("graceMilliseconds", "0"), 0, Long.MAX_VALUE);
+        OptionalLong limit = WholeNumber.parse(fields.getOrDefault("failureLimit", "0"), 0, Integer.MAX_VALUE);
         if (!caller.supervisor()) {
             responder.error(403, "only fusebox-run reports here");
+        } else if ("aside".equals(fields.get("state"))) {
+            stepAside(caller, responder);
         } else if (state == null) {
             responder.error(400, "state must be waiting, running or paused");
         } else if (epoch.isEmpty() || grace.isEmpty()) {
@@ -58,7 +64,8 @@ final class SupervisorRoute {
             responder.error(429, "there are " + MAX_LEASES + " leases already: close one");
         } else {
             int limitedGrace = (int) Math.min(grace.getAsLong(), PodCodec.MAX_GRACE_MILLISECONDS);
-            SupervisorState reported = new SupervisorState(group, state, epoch.getAsLong(), limitedGrace);
+            SupervisorState reported =
+                    new SupervisorState(group, state, epoch.getAsLong(), limitedGrace, (int) limit.orElse(0));
             supervision.report(caller.process(), reported);
             if (state == State.RUNNING) {
                 new Lease(reported).begin(responder);
@@ -66,6 +73,25 @@ final class SupervisorRoute {
                 responder.json(200, json(supervision.answer(reported)));
             }
         }
+    }
+
+    private void stepAside(Caller caller, HttpResponder responder) {
+        if (supervision.stepAside(caller.process())) {
+            responder.json(200, "{}\n");
+        } else {
+            responder.error(409, "the operator has not advised this pod to step aside");
+        }
+    }
+
+    private static void write(RunAdvice advice, JsonGenerator json) throws IOException {
+        json.writeObjectFieldStart("advice");
+        json.writeBooleanField("stepAside", advice.getAction() == RunAdvice.Action.STEP_ASIDE);
+        json.writeNumberField("exitCode", advice.getAction() == RunAdvice.Action.EXIT ? advice.getExitCode() : 0);
+        json.writeNumberField("exitEpoch", advice.getExitEpoch());
+        json.writeStringField("reason", advice.getReason());
+        json.writeBooleanField("endsAlone", advice.getEndsAlone());
+        json.writeBooleanField("mayShrink", advice.getMayShrink());
+        json.writeEndObject();
     }
 
     private String json(SupervisorAnswer answer) {
@@ -81,6 +107,9 @@ final class SupervisorRoute {
             json.writeBooleanField("exemptFromWait", answer.barrier().getExemptFromWait());
             json.writeBooleanField("cannotBegin", answer.barrier().getCannotBegin());
             json.writeStringField("whyDetached", whyDetached.get());
+            if (!supervision.advice().equals(RunAdvice.getDefaultInstance())) {
+                write(supervision.advice(), json);
+            }
         });
     }
 

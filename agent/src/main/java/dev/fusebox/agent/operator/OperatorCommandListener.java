@@ -7,6 +7,7 @@ import dev.fusebox.proto.v1.BarrierStatus;
 import dev.fusebox.proto.v1.Blame;
 import dev.fusebox.proto.v1.FirstError;
 import dev.fusebox.proto.v1.ReadinessRule;
+import dev.fusebox.proto.v1.RunAdvice;
 import java.util.List;
 
 /** Receives the operator's commands that are meant for the pod rather than the member. On the loop's thread. */
@@ -25,6 +26,9 @@ public interface OperatorCommandListener {
 
     /** Takes what a group waits for before its next epoch. */
     default void barrier(BarrierStatus status) {}
+
+    /** Takes what the workload means for a command that a label wraps. */
+    default void advise(RunAdvice advice) {}
 
     /** Takes what a group asks of the readiness probe. */
     default void readinessRule(ReadinessRule rule) {}

@@ -266,6 +266,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             }
             case OperatorCodec.RestartOrdered ordered -> pod.order(ordered.order());
             case OperatorCodec.AtBarrier waiting -> pod.barrier(waiting.status());
+            case OperatorCodec.Advised advised -> pod.advise(advised.advice());
             case OperatorCodec.ReadinessSet set -> pod.readinessRule(set.rule());
             case OperatorCodec.WatchCases watching -> pod.watch(watching.subjects());
             case OperatorCodec.Acknowledged acknowledged -> acks.acknowledged();

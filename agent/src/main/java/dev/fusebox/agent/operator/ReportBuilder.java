@@ -71,7 +71,8 @@ final class ReportBuilder {
                 .setRosterDiffs(true)
                 .setAcks(true)
                 .setExitQuestions(true)
-                .setReadinessAndRanks(true);
+                .setReadinessAndRanks(true)
+                .setRunAdvice(true);
         List<GroupReport> reports = new ArrayList<>();
         agent.views().forEach(view -> reports.add(group(view, nowNanos)));
         List<GroupEpoch> known =

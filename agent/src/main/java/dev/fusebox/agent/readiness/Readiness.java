@@ -33,6 +33,7 @@ public final class Readiness {
     private final Map<String, Integer> fullSizes;
 
     private final Set<String> namedOnStream = new HashSet<>();
+    private boolean passesAlways;
 
     /**
      * Continues with the rules in the file.
@@ -51,6 +52,11 @@ public final class Readiness {
         this.clock = clock;
         this.startNanos = clock.getAsLong();
         this.fullSizes = new TreeMap<>(file.read());
+    }
+
+    /** Leaves the pod's readiness to its own probes from now on. */
+    public void passAlways() {
+        passesAlways = true;
     }
 
     /** Applies a rule from the operator. */
@@ -87,6 +93,9 @@ public final class Readiness {
      * @param awaitGroupSeconds how long after this agent's start a pod without any group is not ready
      */
     public Optional<String> whyNotReady(long awaitGroupSeconds) {
+        if (passesAlways) {
+            return Optional.empty();
+        }
         forgetStaleRules();
         if (fullSizes.isEmpty() && rosters.get().isEmpty()) {
             return TimeUnit.NANOSECONDS.toSeconds(clock.getAsLong() - startNanos) < awaitGroupSeconds

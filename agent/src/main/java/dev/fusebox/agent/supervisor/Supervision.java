@@ -16,6 +16,7 @@ import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.RosterMember;
 import dev.fusebox.core.time.Nanos;
 import dev.fusebox.proto.v1.BarrierStatus;
+import dev.fusebox.proto.v1.RunAdvice;
 import dev.fusebox.proto.v1.SupervisorReport;
 import dev.fusebox.proto.v1.SupervisorReports;
 import java.util.LinkedHashMap;
@@ -38,6 +39,7 @@ public final class Supervision implements NoticeListener {
     private final Supervisors supervisors;
     private final SequencedMap<String, Group> groups = new LinkedHashMap<>();
     private boolean earlierRelease;
+    private RunAdvice advice = RunAdvice.getDefaultInstance();
 
     /** What the rest of the agent provides. */
     public interface Environment {
@@ -54,6 +56,11 @@ public final class Supervision implements NoticeListener {
         boolean isTerminating();
 
         boolean isAttached();
+
+        /** Returns whether the pod's command has ever stepped aside. */
+        boolean isAside();
+
+        void stepAside(String process);
 
         /** Called when {@link #reports} may have changed. */
         void supervisorsChanged();
@@ -109,6 +116,31 @@ public final class Supervision implements NoticeListener {
         endEpoch(status.getGroup(), status.getEndedEpoch(), "the operator prepares the next epoch");
     }
 
+    /** Keeps the operator's advice, also while the operator is away. */
+    public void advise(RunAdvice latest) {
+        advice = latest;
+    }
+
+    /** Returns the advice for a command that a label wraps. */
+    public RunAdvice advice() {
+        return environment.isAside()
+                ? RunAdvice.newBuilder()
+                        .setAction(RunAdvice.Action.STEP_ASIDE)
+                        .setReason("It did so at an earlier start of this container.")
+                        .build()
+                : advice;
+    }
+
+    /** Records that the supervisor replaces itself with its command. Returns false if that is not advised any more. */
+    public boolean stepAside(String process) {
+        if (advice().getAction() != RunAdvice.Action.STEP_ASIDE) {
+            return false;
+        }
+        environment.stepAside(process);
+        environment.supervisorsChanged();
+        return true;
+    }
+
     /** Records what a supervisor says about itself. */
     public void report(String process, SupervisorState state) {
         earlierRelease = false;
@@ -153,6 +185,9 @@ public final class Supervision implements NoticeListener {
     /** Returns the supervisors' states, for the operator. */
     public SupervisorReports reports() {
         SupervisorReports.Builder reports = SupervisorReports.newBuilder().setEarlierRelease(earlierRelease);
+        if (environment.isAside()) {
+            return reports.setEarlierRelease(true).setSteppedAside(true).build();
+        }
         for (SupervisorState one : supervisors.all()) {
             long timeout = epochOf(one).map(Supervision::timeoutMilliseconds).orElse(0L);
             long grace = Math.max(one.graceMilliseconds(), groupOf(one).longestGraceMilliseconds);
@@ -161,6 +196,8 @@ public final class Supervision implements NoticeListener {
                     .setState(one.state())
                     .setGraceMilliseconds(one.graceMilliseconds())
                     .setWholeSilence(true)
+                    .setEpoch(one.epoch())
+                    .setFailureLimit(one.failureLimit())
                     .setFenceMilliseconds((int) (timeout + grace));
         }
         return reports.build();

@@ -8,8 +8,9 @@ import dev.fusebox.proto.v1.SupervisorReport.State;
  * @param group the group's name, with or without its namespace; empty while the supervisor waits for any group
  * @param epoch the epoch of its latest command; 0 before the first
  * @param graceMilliseconds the option {@code --grace}
+ * @param failureLimit the number of failures at which the user's own options end the command; 0 for none
  */
-public record SupervisorState(String group, State state, long epoch, int graceMilliseconds) {
+public record SupervisorState(String group, State state, long epoch, int graceMilliseconds, int failureLimit) {
     /** Returns whether the supervisor belongs to the group with that full name. */
     boolean isOf(String fullName) {
         return group.isEmpty() || fullName.equals(group) || fullName.endsWith("/" + group);
@@ -21,6 +22,6 @@ public record SupervisorState(String group, State state, long epoch, int graceMi
     }
 
     SupervisorState ended() {
-        return new SupervisorState(group, State.ENDED, epoch, graceMilliseconds);
+        return new SupervisorState(group, State.ENDED, epoch, graceMilliseconds, failureLimit);
     }
 }

@@ -14,6 +14,7 @@ import dev.fusebox.proto.v1.GroupRemoved;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.ReadinessRule;
 import dev.fusebox.proto.v1.ReportedFact;
+import dev.fusebox.proto.v1.RunAdvice;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,6 +42,9 @@ public final class OperatorCodec {
 
     /** A group waits for its next epoch. */
     public record AtBarrier(BarrierStatus status) implements Command {}
+
+    /** What the workload means for a command that a label wraps. */
+    public record Advised(RunAdvice advice) implements Command {}
 
     /** What a group asks of the readiness probe. */
     public record ReadinessSet(ReadinessRule rule) implements Command {}
@@ -104,6 +108,7 @@ public final class OperatorCodec {
                         case RESTART -> new RestartOrdered(PodCodec.decode(wire.getRestart()));
                         case CASES -> watching(wire.getCases());
                         case BARRIER -> atBarrier(wire.getBarrier());
+                        case ADVICE -> advised(wire.getAdvice());
                         case READINESS -> readiness(wire.getReadiness());
                         case ACK -> new Acknowledged();
                         case EXIT_ANSWER_OFFER ->
@@ -132,6 +137,14 @@ public final class OperatorCodec {
         FieldValidator.counter("ended_epoch", wire.getEndedEpoch());
         return new AtBarrier(wire.toBuilder()
                 .setWaitingFor(FieldValidator.text("waiting_for", wire.getWaitingFor(), MAX_WAIT_REASON_LENGTH))
+                .build());
+    }
+
+    private static Advised advised(RunAdvice wire) {
+        FieldValidator.inRange("exit_code", wire.getExitCode(), wire.getAction() == RunAdvice.Action.EXIT ? 1 : 0, 255);
+        FieldValidator.counter("exit_epoch", wire.getExitEpoch());
+        return new Advised(wire.toBuilder()
+                .setReason(FieldValidator.text("reason", wire.getReason(), MAX_WAIT_REASON_LENGTH))
                 .build());
     }
 

@@ -15,11 +15,15 @@ import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.RosterMember;
 import dev.fusebox.core.time.Nanos;
 import dev.fusebox.proto.v1.BarrierStatus;
+import dev.fusebox.proto.v1.RunAdvice;
 import dev.fusebox.proto.v1.SupervisorReport;
 import dev.fusebox.proto.v1.SupervisorReport.State;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -33,7 +37,7 @@ class SupervisionTest {
     private final Supervision supervision = new Supervision(agent);
 
     private static SupervisorState state(State state, long epoch) {
-        return new SupervisorState("train", state, epoch, 5_000);
+        return new SupervisorState("train", state, epoch, 5_000, 0);
     }
 
     private static Roster roster(long epoch, long revision, Fate fate) {
@@ -101,7 +105,7 @@ class SupervisionTest {
     @Test
     void revisionOfTheRunningEpochAndRosterOfAnotherGroupAreNotHeldBack() {
         supervision.report("run", RUNS);
-        supervision.report("other", new SupervisorState("serve", State.RUNNING, 0, 0));
+        supervision.report("other", new SupervisorState("serve", State.RUNNING, 0, 0, 0));
 
         supervision.deliver(received(1, 2));
 
@@ -323,5 +327,19 @@ class SupervisionTest {
         }
 
         assertThat(reportedStates()).hasSize(Supervisors.MAX_SUPERVISORS);
+    }
+
+    @Test
+    void commandStepsAsideOnlyOnAdviceAndARestartedAgentRemembersIt(@TempDir Path folder) {
+        agent.aside = new AsideMark(Optional.of(folder));
+        assertThat(supervision.stepAside("run")).isFalse();
+        supervision.advise(
+                RunAdvice.newBuilder().setAction(RunAdvice.Action.STEP_ASIDE).build());
+        assertThat(supervision.stepAside("run")).isTrue();
+
+        agent.aside = new AsideMark(Optional.of(folder));
+        Supervision restarted = new Supervision(agent);
+        assertThat(restarted.reports().getSteppedAside()).isTrue();
+        assertThat(restarted.advice().getAction()).isEqualTo(RunAdvice.Action.STEP_ASIDE);
     }
 }

@@ -6,9 +6,11 @@ import dev.fusebox.core.member.Input;
 import dev.fusebox.core.roster.MemberId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The agent around {@link Supervision}. Timers run only in {@link #runTimers}. */
 public final class TestingAgent implements Supervision.Environment {
+    AsideMark aside = new AsideMark(Optional.empty());
     final List<Input> inputs = new ArrayList<>();
     List<EpochStatus> epochs = List.of();
     boolean attached = true;
@@ -57,5 +59,15 @@ public final class TestingAgent implements Supervision.Environment {
     @Override
     public void supervisorsChanged() {
         changes++;
+    }
+
+    @Override
+    public boolean isAside() {
+        return aside.isSet();
+    }
+
+    @Override
+    public void stepAside(String process) {
+        aside.set();
     }
 }

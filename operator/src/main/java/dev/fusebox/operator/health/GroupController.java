@@ -1,5 +1,6 @@
 package dev.fusebox.operator.health;
 
+import dev.fusebox.operator.health.aside.WrappedCommands;
 import dev.fusebox.operator.health.barrier.CommandBarrier;
 import dev.fusebox.operator.health.barrier.CommandDeadlines;
 import dev.fusebox.operator.health.epoch.AgentNotifier;
@@ -22,15 +23,19 @@ import dev.fusebox.operator.health.suspicion.OpenFailureCases;
 import dev.fusebox.operator.health.suspicion.SuspicionAggregator;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.WorkloadState;
 import dev.fusebox.proto.v1.CommandFailure;
 import dev.fusebox.proto.v1.FirstStep;
 import dev.fusebox.proto.v1.ProgressReport;
+import dev.fusebox.proto.v1.RunAdvice;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The state machine of one group: forms epochs from live members, keeps the roster in line with the pods, and records
@@ -50,9 +55,12 @@ public final class GroupController {
     private final RecoveryRecorder recovery;
     private final EpochFormation formation;
     private final AgentNotifier notifier;
+    private final WrappedCommands wrapped;
     private final GroupStateBuilder stateBuilder;
     private List<HealthEvent> events = new ArrayList<>();
     private RemediationView remediation = RemediationView.EMPTY;
+    private WorkloadState workload = WorkloadState.UNKNOWN;
+    private Predicate<String> isNodeReady = node -> false;
     private Optional<GroupState> state = Optional.empty();
 
     /**
@@ -77,7 +85,8 @@ public final class GroupController {
         this.recovery = new RecoveryRecorder(epoch, agentStates, cases, incidents);
         this.formation = new EpochFormation(epoch, agentStates, barrier, nowNanos);
         this.notifier = new AgentNotifier(epoch, agentStates, cases);
-        this.stateBuilder = new GroupStateBuilder(epoch, formation.waiting(), cases, incidents);
+        this.wrapped = new WrappedCommands(epoch, agentStates, barrier);
+        this.stateBuilder = new GroupStateBuilder(epoch, formation.waiting(), cases, incidents, wrapped);
     }
 
     /**
@@ -121,7 +130,7 @@ public final class GroupController {
             failures.updateCases(now);
         }
         // After the burn, which creates the incident.
-        incidents.weigh(now);
+        incidents.weigh(now, workload);
 
         // Before the next epoch begins, which may happen in the evaluation in which the last command has ended.
         recovery.observe(now, remediation);
@@ -133,11 +142,13 @@ public final class GroupController {
         roster.revise(now, lastMissing());
         // Last: pending replacements hold up the next epoch, and the barrier tracks the commands of the revised roster.
         long before = epoch.number();
-        formation.advance(now);
+        formation.advance(now, wrapped.handsOver(incidents.programFailure(), now));
         if (epoch.number() > before) {
             notifier.epochBegins();
             epoch.members().announce(incidents.firstError(before), incidents.blame());
+            wrapped.epochBegins(now);
         }
+        wrapped.update(now, remediation, isNodeReady);
     }
 
     /** Phase 4: tells the agents. These messages follow the facts, so a member knows why a pod leaves the roster. */
@@ -167,6 +178,20 @@ public final class GroupController {
     /** Updates the spec. Detection settings take effect with the next epoch, all others at once. */
     public void spec(GroupSpec newer) {
         epoch.spec(newer);
+    }
+
+    public void workload(WorkloadState newest) {
+        workload = newest;
+    }
+
+    /** Sets the source that says whether Kubernetes takes a node for ready. */
+    public void nodes(Predicate<String> isReady) {
+        isNodeReady = isReady;
+    }
+
+    /** Returns the advice of the last evaluation for the commands that a label wraps, by pod UID. */
+    public Map<String, RunAdvice> advice() {
+        return wrapped.advice();
     }
 
     /** Stores the repair state for the next evaluation. Returns whether it changed. */

@@ -2,6 +2,7 @@ package dev.fusebox.operator.health;
 
 import static dev.fusebox.operator.health.model.PodUids.uids;
 
+import dev.fusebox.operator.health.aside.WrappedCommands;
 import dev.fusebox.operator.health.epoch.CurrentEpoch;
 import dev.fusebox.operator.health.epoch.EpochMembers;
 import dev.fusebox.operator.health.epoch.EpochReports;
@@ -30,11 +31,18 @@ final class GroupStateBuilder {
     private final WaitReason waiting;
     private final OpenFailureCases cases;
     private final IncidentTracker incidents;
+    private final WrappedCommands wrapped;
 
     private final UnreplacedPods unreplacedPods = new UnreplacedPods();
     private final UnschedulablePods unschedulablePods = new UnschedulablePods();
 
-    GroupStateBuilder(CurrentEpoch epoch, WaitReason waiting, OpenFailureCases cases, IncidentTracker incidents) {
+    GroupStateBuilder(
+            CurrentEpoch epoch,
+            WaitReason waiting,
+            OpenFailureCases cases,
+            IncidentTracker incidents,
+            WrappedCommands wrapped) {
+        this.wrapped = wrapped;
         this.epoch = epoch;
         this.waiting = waiting;
         this.cases = cases;
@@ -52,13 +60,13 @@ final class GroupStateBuilder {
         boolean interrupted = incidents.timeLost().isInterrupted();
         List<PodFact> unreplaced = unreplacedPods.update(now.pods(), spec, epoch.fuse(), interrupted);
         Optional<RemediationView.Stall> unschedulable =
-                unschedulablePods.update(selected, spec.minMembers(), interrupted, now.nowNanos());
+                unschedulablePods.update(selected, now.pods().minMembers(), interrupted, now.nowNanos());
         return new GroupState(
                 spec.key(),
                 spec.generation(),
                 epoch.number(),
                 epoch.fuse(),
-                spec.minMembers(),
+                now.pods().minMembers(),
                 selected,
                 List.copyOf(members),
                 members.stream().filter(reports::isPresent).toList(),
@@ -72,7 +80,12 @@ final class GroupStateBuilder {
                 epoch.fuse() == Fuse.INTACT ? "" : waiting.what(),
                 remediation.under(
                         spec.remediation(),
-                        incidents.givenUp().or(() -> unschedulable).or(waiting::stall)),
+                        incidents
+                                .givenUp()
+                                .or(() -> unschedulable)
+                                .or(wrapped::stall)
+                                .or(waiting::stall)
+                                .or(() -> wrapped.longWait(waiting.what(), now.nowNanos()))),
                 now.pods().failedToStart(spec),
                 unreplaced,
                 updateTimeLost(now, unreplaced),

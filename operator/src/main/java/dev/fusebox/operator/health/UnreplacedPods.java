@@ -59,7 +59,7 @@ final class UnreplacedPods {
         Set<String> runs = terminating.stream().map(IncidentRun::idOf).collect(Collectors.toSet());
         List<PodFact> others = pods.all().stream()
                 .filter(spec::selects)
-                .filter(pod -> pod.live() || (hasSucceeded(pod) && runs.contains(IncidentRun.idOf(pod))))
+                .filter(pod -> pod.live() || (pod.hasSucceeded() && runs.contains(IncidentRun.idOf(pod))))
                 .toList();
         if (others.size() < spec.minMembers()) {
             return terminating;
@@ -69,10 +69,6 @@ final class UnreplacedPods {
         }
         Set<List<String>> taken = others.stream().map(UnreplacedPods::place).collect(Collectors.toSet());
         return terminating.stream().filter(pod -> !taken.contains(place(pod))).toList();
-    }
-
-    private static boolean hasSucceeded(PodFact pod) {
-        return pod.finished() && !pod.ending() && pod.failure().isEmpty();
     }
 
     private static List<String> place(PodFact pod) {

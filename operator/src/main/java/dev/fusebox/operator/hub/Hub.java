@@ -57,6 +57,7 @@ public final class Hub {
     private final Consumer<HubEffect> effects;
     private final ExitQuestions exits;
     private final AgentReports reports;
+    private final RunAdvisor advisor;
     private final RepairPlanner planner;
     private final SizeLimits sizeLimits = new SizeLimits();
     private final FailureHistory history = new FailureHistory();
@@ -88,6 +89,7 @@ public final class Hub {
         this.tickAtNanos = start.nanos() + TICK_NANOS;
         this.exits = new ExitQuestions(facts, effects);
         this.reports = new AgentReports(agentStates, facts, groups, exits, effects);
+        this.advisor = new RunAdvisor(agentStates, facts, groups, effects);
         this.planner = new RepairPlanner(facts, agentStates, nodeActionNamespaces, this::emit);
     }
 
@@ -128,6 +130,9 @@ public final class Hub {
         send(probeAssignments.due(agentStates::isAttached));
         if (tick) {
             attached = agentStates.attachedCount();
+            if (schedule.isTurnOf("advice", TickSchedule.TICKS_PER_SECOND)) {
+                advisor.tick(leading, now.nanos());
+            }
             review();
         }
         return tick;
@@ -179,6 +184,11 @@ public final class Hub {
         return all;
     }
 
+    /** Returns the number of commands that wait although no group selects their pods, by namespace. */
+    public Map<String, Integer> commandsWithoutGroup() {
+        return advisor.waitingByNamespace();
+    }
+
     /** Returns the number of attached agents. */
     public int attachedAgents() {
         return attached;
@@ -225,6 +235,11 @@ public final class Hub {
                     probeAssignments.remove(key);
                     history.groupDeleted(key, now);
                 });
+            case HubInput.WorkloadRead read ->
+                groups.get(read.key(), read.uid()).ifPresent(group -> {
+                    group.controller().workload(read.state());
+                    groups.markDirty(group);
+                });
             case HubInput.EpochStored stored ->
                 groups.get(stored.key(), stored.uid()).ifPresent(group -> {
                     boolean waited = !group.controller().isConfirmed();
@@ -240,6 +255,7 @@ public final class Hub {
     private void onCluster(HubInput.OfCluster input) {
         switch (input) {
             case HubInput.PodChanged(PodFact pod) -> podChanged(pod);
+            case HubInput.RulesRead read -> read.byPod().forEach(advisor::rulesRead);
             case HubInput.PodDeleted(String uid) ->
                 facts.podGone(uid).ifPresent(pod -> {
                     agentPods.remove(pod);
@@ -262,6 +278,7 @@ public final class Hub {
         if (facts.pod(pod)) {
             agentPods.put(pod);
             exits.podChanged(pod);
+            advisor.podChanged(pod);
             groups.podChanged(pod);
         }
         if (!wasEvicted && pod.evicted()) {
@@ -271,7 +288,10 @@ public final class Hub {
 
     private void onAgent(HubInput.OfAgent input) {
         switch (input) {
-            case HubInput.AgentReported report -> reports.record(report.uid(), report.message(), now.nanos());
+            case HubInput.AgentReported report -> {
+                reports.record(report.uid(), report.message(), now.nanos());
+                advisor.reported(report.uid(), report.message().getIdle().getSupervisors());
+            }
             case HubInput.AgentAttached(AgentHello hello) -> agentAttached(hello);
             case HubInput.AgentDetached(String uid) -> {
                 agentStates.detached(uid, now.nanos());
@@ -300,6 +320,7 @@ public final class Hub {
         send(groups.dismissals(hello));
         probeAssignments.reattached(uid);
         exits.attached(hello);
+        advisor.attached(hello);
     }
 
     private void forgetAgent(String uid) {
@@ -307,6 +328,7 @@ public final class Hub {
         agentStates.forget(uid);
         probeAssignments.forget(uid);
         exits.forget(uid);
+        advisor.forget(uid);
     }
 
     private void markGroupsOf(Set<String> podUids) {
@@ -327,7 +349,11 @@ public final class Hub {
         GroupController controller = group.controller();
         controller.apiServerStored(epochStoredNanos);
         List<PodFact> pods = group.pods(facts);
-        send(controller.evaluate(pods, facts.nodesGone(), now.nanos(), now.wall()));
+        controller.nodes(facts::isNodeReady);
+        List<AgentPush> pushes = controller.evaluate(pods, facts.nodesGone(), now.nanos(), now.wall());
+        // The advice comes before the roster with which the commands start.
+        controller.advice().forEach(advisor::send);
+        send(pushes);
         controller.drainEvents().forEach(event -> emit(group.spec(), event));
         GroupState state = controller.state().orElseThrow();
         assignProbes(group, state);

@@ -7,6 +7,8 @@ import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RunRules;
+import dev.fusebox.operator.roster.WorkloadState;
 import dev.fusebox.operator.rules.RepairHistory;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.AgentMessage;
@@ -33,6 +35,9 @@ public sealed interface HubInput {
     /** The group with that UID was deleted. */
     record GroupDeleted(String key, String uid) implements OfGroup {}
 
+    /** The workload of a created group was read, after one of its pods had begun to end. */
+    record WorkloadRead(String key, String uid, WorkloadState state) implements OfGroup {}
+
     /** This epoch and fuse are stored on the API server. */
     record EpochStored(String key, String uid, EpochState life) implements OfGroup {}
 
@@ -41,6 +46,9 @@ public sealed interface HubInput {
 
     /** A pod was added or changed. */
     record PodChanged(PodFact pod) implements OfCluster {}
+
+    /** What their workload means for these pods, by UID. */
+    record RulesRead(Map<String, RunRules> byPod) implements OfCluster {}
 
     /** A pod was deleted. */
     record PodDeleted(String uid) implements OfCluster {}

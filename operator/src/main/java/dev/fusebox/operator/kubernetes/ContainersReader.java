@@ -2,6 +2,7 @@ package dev.fusebox.operator.kubernetes;
 
 import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RunRules;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
@@ -88,7 +89,13 @@ final class ContainersReader {
                 container.flatMap(ContainersReader::end).isPresent(),
                 Optional.ofNullable(metadata.getDeletionTimestamp())
                         .flatMap(ContainersReader::instant)
-                        .map(deadline -> new CommandFact.Deletion(deadline, graceSeconds)));
+                        .map(deadline -> new CommandFact.Deletion(deadline, graceSeconds)),
+                workers.stream()
+                        .filter(ContainersReader::isSupervised)
+                        .findFirst()
+                        .flatMap(spec -> WrappedCommandReader.read(metadata, spec, container)),
+                RunRules.NONE,
+                false);
     }
 
     /** Returns whether the container's command line names {@code fusebox-run}. */

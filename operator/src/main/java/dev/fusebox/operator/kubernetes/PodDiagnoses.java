@@ -89,7 +89,9 @@ final class PodDiagnoses {
             found.add(NO_IMAGE);
         }
         if (!Objects.requireNonNullElse(pod.getSpec().getNodeName(), "").isEmpty()) {
-            agentNotRunning(status).ifPresent(found::add);
+            agentNotRunning(status)
+                    .map(own -> unfinishedInitContainer(pod, status).orElse(own))
+                    .ifPresent(found::add);
         }
         pod.getSpec().getContainers().stream()
                 .flatMap(container -> strictLivenessProbe(container).stream())
@@ -126,6 +128,18 @@ final class PodDiagnoses {
                         LabelsAndAnnotations.annotations(pod.getMetadata()).get(annotation))
                 .map(text ->
                         text.substring(0, Math.min(MAX_REASON, text.length())).replaceAll("\\P{Print}", "?"));
+    }
+
+    private static Optional<PodDiagnosis> unfinishedInitContainer(Pod pod, PodStatus status) {
+        return pod.getSpec().getInitContainers().stream()
+                .takeWhile(container -> !container.getName().equals(PodReader.AGENT_CONTAINER))
+                .filter(container -> status.getInitContainerStatuses().stream()
+                        .anyMatch(its -> its.getName().equals(container.getName())
+                                && !Boolean.TRUE.equals(
+                                        container.getRestartPolicy() == null ? its.getReady() : its.getStarted())))
+                .findFirst()
+                .map(container -> new PodDiagnosis(
+                        Kind.AGENT_NOT_RUNNING, "it waits for its init container " + container.getName()));
     }
 
     private static Optional<PodDiagnosis> agentNotRunning(PodStatus status) {

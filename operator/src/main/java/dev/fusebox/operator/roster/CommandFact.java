@@ -11,8 +11,17 @@ import java.util.Optional;
  * @param running whether the container runs
  * @param terminated whether the container has ended and is not running again
  * @param deletion present once the pod's deletion has begun
+ * @param wrapped present if a label has wrapped the command, and it has not stepped aside
+ * @param aside whether {@code fusebox-run} has replaced itself with the command, as its agent reports
  */
-public record CommandFact(boolean supervised, boolean running, boolean terminated, Optional<Deletion> deletion) {
+public record CommandFact(
+        boolean supervised,
+        boolean running,
+        boolean terminated,
+        Optional<Deletion> deletion,
+        Optional<WrappedCommand> wrapped,
+        RunRules rules,
+        boolean aside) {
     /** A running container without {@code fusebox-run}. */
     public static final CommandFact PLAIN = new CommandFact(false, true, false, Optional.empty());
 
@@ -23,4 +32,17 @@ public record CommandFact(boolean supervised, boolean running, boolean terminate
      * @param graceSeconds the time from the request to that deadline
      */
     public record Deletion(Instant deadline, long graceSeconds) {}
+
+    /** Creates the fact for a command that no label has wrapped. */
+    public CommandFact(boolean supervised, boolean running, boolean terminated, Optional<Deletion> deletion) {
+        this(supervised, running, terminated, deletion, Optional.empty(), RunRules.NONE, false);
+    }
+
+    public CommandFact with(RunRules newer) {
+        return new CommandFact(supervised, running, terminated, deletion, wrapped, newer, aside);
+    }
+
+    public CommandFact steppedAside() {
+        return new CommandFact(false, running, terminated, deletion, Optional.empty(), rules, true);
+    }
 }

@@ -83,13 +83,13 @@ public record PodFact(
 
     /** Returns a copy with that zone. */
     public PodFact withZone(String where) {
-        return with(where, address, peerPort, peerTls, diagnoses);
+        return with(where, address, peerPort, peerTls, diagnoses, command);
     }
 
     /** Returns a copy with that peer endpoint. */
     public PodFact listening(String host, int port, boolean tls) {
         boolean same = host.equals(address) && port == peerPort && tls == peerTls;
-        return same ? this : with(zone, host, port, tls, diagnoses);
+        return same ? this : with(zone, host, port, tls, diagnoses, command);
     }
 
     /** Returns a copy with that diagnosis in place of the one of its kind. An empty text removes the diagnosis. */
@@ -101,7 +101,7 @@ public record PodFact(
                         diagnoses.stream().filter(other -> other.kind() != kind),
                         text.stream().map(t -> new PodDiagnosis(kind, t)))
                 .toList();
-        return with(zone, address, peerPort, peerTls, all);
+        return with(zone, address, peerPort, peerTls, all, command);
     }
 
     /** Returns the text of the diagnosis of that kind. */
@@ -112,7 +112,13 @@ public record PodFact(
                 .findFirst();
     }
 
-    private PodFact with(String where, String host, int port, boolean tls, List<PodDiagnosis> problems) {
+    /** Returns a copy with that command. A pod whose command has stepped aside is never repaired. */
+    public PodFact with(CommandFact newer) {
+        return newer.equals(command) ? this : with(zone, address, peerPort, peerTls, diagnoses, newer);
+    }
+
+    private PodFact with(
+            String where, String host, int port, boolean tls, List<PodDiagnosis> problems, CommandFact itsCommand) {
         return new PodFact(
                 uid,
                 namespace,
@@ -130,9 +136,9 @@ public record PodFact(
                 running,
                 ready,
                 containers,
-                command,
+                itsCommand,
                 owner,
-                excluded,
+                excluded || itsCommand.aside(),
                 restartsInPlace,
                 problems);
     }
@@ -145,6 +151,11 @@ public record PodFact(
     /** Returns whether the pod has ended because its command needs an agent that it lacks. */
     public boolean failedToStart() {
         return finished && !ending && diagnosis(PodDiagnosis.Kind.NEEDS_AGENT).isPresent();
+    }
+
+    /** Returns whether the pod's work is done, and its controller keeps it. */
+    public boolean hasSucceeded() {
+        return finished && !ending && failure().isEmpty();
     }
 
     /** Returns why the pod failed; empty if it has not failed. */

@@ -32,6 +32,7 @@ public final class EventComposer {
             case HealthEvent.Ended e ->
                 new GroupEvent(
                         true, "MemberFailed", "Pod " + e.name() + " has failed" + because(e.how()) + " Check its log.");
+            case HealthEvent.SteppedAside s -> new GroupEvent(true, "SteppedAside", s.what());
             case HealthEvent.Left l -> new GroupEvent(false, "MemberLeft", "Member " + l.name() + " left as planned.");
             case HealthEvent.ActionPlanned p ->
                 new GroupEvent(

@@ -33,9 +33,10 @@ final class ReadinessDeadlocks {
             return Optional.of("With podManagementPolicy OrderedReady, a pod is created only when the one before it is"
                     + " ready. Use Parallel.");
         }
-        if (kind == WorkloadKind.PYTORCH_JOB) {
-            return Optional.of("The workers of a PyTorchJob wait for the master's Service, which hides an unready pod."
-                    + " Use a profile without readiness, such as training.");
+        if (kind.isKubeflow() || kind == WorkloadKind.VOLCANO_JOB) {
+            return Optional.of(
+                    "The pods of a PyTorchJob and of similar jobs meet through Services that hide unready pods."
+                            + " Use a profile without readiness, such as training.");
         }
         return Optional.empty();
     }

@@ -1,10 +1,12 @@
 package dev.fusebox.operator.workload;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.fusebox.api.v1alpha1.PodSelector;
 import dev.fusebox.operator.roster.LabelRequirement;
 import dev.fusebox.operator.roster.LabelRequirement.Operator;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,6 +29,13 @@ public record Selector(Map<String, String> labels, List<LabelRequirement> expres
                         .map(each -> new LabelRequirement(
                                 each.key, read(each.operator), Objects.requireNonNullElse(each.values, List.of())))
                         .toList());
+    }
+
+    /** Returns the selector in a workload's spec. */
+    static Selector in(JsonNode spec) {
+        return spec.hasNonNull("selector")
+                ? of(Serialization.jsonMapper().convertValue(spec.path("selector"), PodSelector.class))
+                : NONE;
     }
 
     Selector and(String key, Operator operator, List<String> values) {

@@ -31,6 +31,18 @@ public record Workload(
                 .anyMatch(ExistingGroup::hasReadiness));
     }
 
+    /** Returns whether only the namespace's label asks for readiness, and nothing shows that the pods need each other. */
+    boolean onlyInheritsReadiness() {
+        return profileName.equals("serving")
+                && !first.labels().containsKey(WorkloadPod.GROUP)
+                && key.kind() != WorkloadKind.LEADER_WORKER_SET
+                && pods.stream().noneMatch(WorkloadPod::supervised);
+    }
+
+    String roleOf(WorkloadPod pod) {
+        return pod.labels().getOrDefault(key.kind().roleLabel(), "");
+    }
+
     boolean asksForGroup() {
         return pods.stream().anyMatch(WorkloadPod::asksForGroup);
     }
@@ -40,7 +52,7 @@ public record Workload(
         return switch (key.kind()) {
             case JOB_SET, LEADER_WORKER_SET ->
                 key.kind().reference(key.name(), key.labels().getOrDefault(WorkloadKey.JOB_SET_UID, currentUid));
-            case JOB, PYTORCH_JOB, STATEFUL_SET, GROUP_BY, OTHER -> first.controller();
+            default -> first.controller();
         };
     }
 }

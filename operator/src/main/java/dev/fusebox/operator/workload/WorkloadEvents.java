@@ -5,6 +5,7 @@ import dev.fusebox.operator.status.GroupEvent;
 /** The events on a workload. Each {@code why} consists of whole sentences, and says what the user can do. */
 public final class WorkloadEvents {
     private static final String WITHOUT_GROUP = "run unwatched, and commands under fusebox-run wait. ";
+    private static final String ASIDE = "run as without the labels. ";
 
     private WorkloadEvents() {}
 
@@ -22,6 +23,31 @@ public final class WorkloadEvents {
                 true, "GroupNotCreated", "No FailureGroup was created, so pods without one " + WITHOUT_GROUP + why);
     }
 
+    static GroupEvent steppedAside(String why) {
+        return new GroupEvent(true, "GroupNotCreated", "No FailureGroup was created, so its pods " + ASIDE + why);
+    }
+
+    static GroupEvent restartsWithoutRetry() {
+        return new GroupEvent(
+                true,
+                "RestartsWithoutRetry",
+                "The workload allows no retry, but the label fusebox.dev/run starts its command again after a failure. A program that does not resume can overwrite its checkpoints. To prevent restarts, annotate the pod template fusebox.dev/run-options: --restarts=0.");
+    }
+
+    static GroupEvent readinessNotInherited() {
+        return new GroupEvent(
+                true,
+                "ReadinessNotApplied",
+                "Its pods stay ready while the group is broken, because a namespace's label does not change availability. If they cannot serve without each other, label their template fusebox.dev/group=serving.");
+    }
+
+    static GroupEvent readinessInherited() {
+        return new GroupEvent(
+                true,
+                "ReadinessInherited",
+                "All its pods turn unready when one is lost, because its group got that setting from the namespace's label. To keep it, label their template fusebox.dev/group=serving. If they can serve without each other, delete the FailureGroup; it is created again without the setting.");
+    }
+
     /** Returns the warning for a group that cannot follow its workload or profile. */
     public static GroupEvent notUpdated(String group, String why) {
         return new GroupEvent(
@@ -37,12 +63,12 @@ public final class WorkloadEvents {
                 "The agent's readiness probe passes even while the group is broken, to avoid a deadlock. " + why);
     }
 
-    static GroupEvent leftOut(WorkloadPod pod) {
+    static GroupEvent leftOut(WorkloadPod pod, boolean waits) {
         return new GroupEvent(
                 true,
                 "PodsLeftOut",
                 "The pods of " + pod.controller().name() + " do not start together"
-                        + " with the group's, and are left out. They " + WITHOUT_GROUP
+                        + " with the group's, and are left out. They " + (waits ? WITHOUT_GROUP : ASIDE)
                         + "Remove Fusebox's labels from their template.");
     }
 

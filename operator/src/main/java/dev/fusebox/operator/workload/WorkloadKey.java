@@ -38,9 +38,6 @@ public record WorkloadKey(WorkloadKind kind, String name, Map<String, String> la
             return new WorkloadKey(WorkloadKind.JOB_SET, jobs, pod.labelsOf(List.of(JOB_SET, JOB_SET_UID)));
         }
         WorkloadKind kind = WorkloadKind.of(pod.controller());
-        List<String> keys = kind == WorkloadKind.PYTORCH_JOB
-                ? List.of("training.kubeflow.org/job-name", "training.kubeflow.org/operator-name")
-                : List.of("batch.kubernetes.io/controller-uid");
-        return new WorkloadKey(kind, pod.controller().name(), pod.labelsOf(keys));
+        return new WorkloadKey(kind, pod.controller().name(), pod.labelsOf(kind.keyLabels()));
     }
 }

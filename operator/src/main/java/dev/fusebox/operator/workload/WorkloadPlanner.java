@@ -4,9 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.fusebox.operator.kubernetes.Read;
 import dev.fusebox.operator.roster.Owner;
+import dev.fusebox.operator.roster.RunRules;
+import dev.fusebox.operator.roster.WrappedCommand;
 import dev.fusebox.operator.status.GroupEvent;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -18,7 +21,9 @@ public final class WorkloadPlanner {
     private final JsonNode object;
     private final Read<JsonNode> service;
     private final Owner owner;
+    private final WorkloadAdapter adapter;
     private final Membership membership;
+    private final RulePlanner rules;
     private final List<WorkloadPod> members;
 
     /**
@@ -33,7 +38,9 @@ public final class WorkloadPlanner {
         this.object = read.found().orElse(MissingNode.getInstance());
         this.service = service;
         this.owner = workload.owner(object.at("/metadata/uid").asText());
-        this.membership = Membership.of(workload, object);
+        this.adapter = workload.key().kind().adapter(object);
+        this.membership = adapter.membership(workload);
+        this.rules = new RulePlanner(workload, view, adapter, membership);
         this.members = view.selectedBy(membership.selector()).stream()
                 .filter(pod -> !pod.ending())
                 .sorted(Comparator.comparing(WorkloadPod::name))
@@ -78,6 +85,36 @@ public final class WorkloadPlanner {
                 .orElseGet(this::leaveToOtherGroup);
     }
 
+    /** Returns the rules for the wrapped commands, by pod UID. A pod that is left out keeps its earlier rules. */
+    public Map<String, RunRules> rules(long seenNanos, Optional<GroupEvent> problem) {
+        Optional<String> why = problem.map(GroupEvent::message);
+        boolean known = !workload.key().kind().isKnown() || exists();
+        if (known
+                && (workload.profile().found().isPresent()
+                        || workload.groups().stream().anyMatch(this::isOwn))) {
+            return rules.rules(seenNanos, why);
+        }
+        RunRules waits = RunRules.NONE.with(why.map(text -> new RunRules.NoGroup(text, Optional.empty())));
+        return workload.pods().stream()
+                .filter(pod -> pod.wrapped().isPresent() && workload.groups().isEmpty())
+                .collect(Collectors.toMap(WorkloadPod::uid, pod -> waits));
+    }
+
+    /** Returns the warning that a new group's workload gets once. */
+    public Optional<GroupEvent> warningAtStart() {
+        return members.stream()
+                .filter(pod -> pod.wrapped().filter(WrappedCommand::restarts).isPresent() && !adapter.isWatchedOnly())
+                .map(workload::roleOf)
+                .distinct()
+                .filter(role -> !adapter.allowsRetry(role))
+                .findFirst()
+                .map(role -> WorkloadEvents.restartsWithoutRetry());
+    }
+
+    private boolean waits(WorkloadPod pod) {
+        return pod.wrapped().isPresent() ? rules.needsRanks(pod) : pod.supervised();
+    }
+
     private boolean exists() {
         return read.found().isPresent() && object.at("/metadata/uid").asText().equals(owner.uid());
     }
@@ -106,6 +143,15 @@ public final class WorkloadPlanner {
         if (membership.obstacle().isPresent() && !expectsGroup()) {
             return WorkloadPlan.NOTHING;
         }
+        if (membership.obstacle().isPresent()
+                && membership.kind() != Membership.Obstacle.UNKNOWN_SIZE
+                && workload.profile().found().isPresent()
+                && workload.first().wrapped().isPresent()) {
+            String why = membership.obstacle().get();
+            return waits(workload.first())
+                    ? warn(why + RulePlanner.NEED_RANKS)
+                    : WorkloadPlan.warn(WorkloadEvents.steppedAside(why));
+        }
         Optional<String> obstacle = unknownSettings().or(this::foreignPod).or(this::missingAgent);
         if (obstacle.isPresent()) {
             return warn(obstacle.get());
@@ -117,7 +163,7 @@ public final class WorkloadPlanner {
         String name = group.name(firstPodUid);
         return new WorkloadPlan(
                 Optional.of(new WorkloadPlan.Create(name, membership.size(), group.document(name))),
-                leftOut().or(() -> readinessObstacle(false).map(WorkloadEvents::readinessNotApplied)));
+                leftOut().or(() -> readinessWarning(false)));
     }
 
     private WorkloadPlan update(ExistingGroup group) {
@@ -129,7 +175,7 @@ public final class WorkloadPlanner {
                         .findFirst()
                         .map(other -> WorkloadEvents.overlap(group, other)))
                 .or(this::leftOut)
-                .or(() -> readinessObstacle(group.hasReadiness()).map(WorkloadEvents::readinessNotApplied));
+                .or(() -> readinessWarning(group.hasReadiness()));
         return new WorkloadPlan(
                 desired(group.hasReadiness()).patch(group).map(patch -> new WorkloadPlan.Update(group.name(), patch)),
                 problem);
@@ -137,9 +183,18 @@ public final class WorkloadPlanner {
 
     private DesiredGroup desired(boolean hasReadiness) {
         boolean readiness = workload.wantsReadiness()
+                && (hasReadiness || !workload.onlyInheritsReadiness())
                 && membership.obstacle().isEmpty()
                 && readinessObstacle(hasReadiness).isEmpty();
         return new DesiredGroup(workload, owner, membership, readiness);
+    }
+
+    private Optional<GroupEvent> readinessWarning(boolean hasReadiness) {
+        if (workload.onlyInheritsReadiness()) {
+            return Optional.of(
+                    hasReadiness ? WorkloadEvents.readinessInherited() : WorkloadEvents.readinessNotInherited());
+        }
+        return readinessObstacle(hasReadiness).map(WorkloadEvents::readinessNotApplied);
     }
 
     /** A Service that cannot be read leaves the earlier decision in place. */
@@ -187,7 +242,7 @@ public final class WorkloadPlanner {
         return workload.pods().stream()
                 .filter(pod -> pod.asksForGroup() && !membership.selector().selects(pod))
                 .findFirst()
-                .map(WorkloadEvents::leftOut);
+                .map(pod -> WorkloadEvents.leftOut(pod, waits(pod)));
     }
 
     private WorkloadPlan warn(String why) {

@@ -2,12 +2,14 @@ package dev.fusebox.operator.workload;
 
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.WrappedCommand;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,7 +33,9 @@ public record WorkloadPod(
         boolean down,
         int statedSize,
         int replicaSize,
-        String service) {
+        String service,
+        boolean supervised,
+        Optional<WrappedCommand> wrapped) {
     /** The label by which a pod or namespace names a profile. */
     public static final String GROUP = "fusebox.dev/group";
 
@@ -67,7 +71,13 @@ public record WorkloadPod(
                         number(annotations.getOrDefault(SIZE, "")),
                         number(annotations.getOrDefault("leaderworkerset.sigs.k8s.io/size", "")),
                         Objects.requireNonNullElse(pod.getSpec().getSubdomain(), "")
-                                .intern()))
+                                .intern(),
+                        fact.command().supervised(),
+                        // A change of readiness must not cause a read of the workload.
+                        fact.command()
+                                .wrapped()
+                                .map(its -> new WrappedCommand(
+                                        its.container(), its.needsRanks(), its.restarts(), OptionalLong.empty()))))
                 .filter(read ->
                         read.mayNeedGroup() || WorkloadKind.of(controller).isKnown());
     }

@@ -43,6 +43,7 @@ abstract class SupervisedGroupFixture {
         AgentHello.Builder hello = AgentHello.newBuilder()
                 .setMember(uid(number))
                 .setNamespace("shop")
+                .setRunAdvice(!releasedAgents)
                 .addAllGroups(List.of(known))
                 .setSupervisors(SupervisorReports.getDefaultInstance());
         cluster.agentStates.attached(hello.build(), cluster.nowNanos);
@@ -89,6 +90,7 @@ abstract class SupervisedGroupFixture {
         reports.addReportsBuilder()
                 .setGroup(group)
                 .setState(state)
+                .setEpoch(cluster.controller.epoch())
                 .setGraceMilliseconds(5_000)
                 .setFenceMilliseconds(7_000)
                 .setWholeSilence(!releasedAgents);

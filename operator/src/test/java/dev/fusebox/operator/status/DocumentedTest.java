@@ -90,6 +90,7 @@ class DocumentedTest {
                 new HealthEvent.Recovered(CASE),
                 new HealthEvent.Ended("p", "Evicted"),
                 new HealthEvent.Left("p"),
+                new HealthEvent.SteppedAside("Why."),
                 new HealthEvent.Waits("1 of 2 members (p)"),
                 new HealthEvent.ActionPlanned(restart("a"), ""),
                 new HealthEvent.ActionTaken(restart("a"), "Obeyed", ""),

@@ -165,6 +165,9 @@ final class Execution {
     private void reportFailure() {
         Consumer<Boolean> onBurn = first -> {
             burntFuse = first;
+            if (first && supervisor.job.labelled) {
+                client.post(api -> api.reportFailure(epoch), REPORT_SECONDS, () -> {});
+            }
             // An exit after another member's burn costs no restart.
             givesUp = first && !mayRestart;
             if (givesUp) {

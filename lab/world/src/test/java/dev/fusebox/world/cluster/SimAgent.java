@@ -11,6 +11,7 @@ import dev.fusebox.agent.operator.OperatorLink;
 import dev.fusebox.agent.readiness.ReadinessFile;
 import dev.fusebox.agent.restart.BootTime;
 import dev.fusebox.agent.restart.RestartStore;
+import dev.fusebox.agent.supervisor.AsideMark;
 import dev.fusebox.agent.wire.PeerCodec;
 import dev.fusebox.agent.wire.ProbeCodec;
 import dev.fusebox.core.member.Effect;
@@ -80,6 +81,7 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
                         random,
                         restarts,
                         new ReadinessFile(pod.files()),
+                        new AsideMark(pod.files()),
                         (kind, timeout, healthy) -> {},
                         () -> 1,
                         () -> pod.kill(true)));

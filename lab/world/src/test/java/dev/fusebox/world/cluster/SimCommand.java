@@ -113,6 +113,9 @@ final class SimCommand {
         killed = true;
         trace.add("SIGKILL");
         job.stopped(this);
+        if (job.unkillable.contains(pod)) {
+            return;
+        }
         process.after(
                 World.nanos(job.random.nextInt(8) == 0 ? world.random.nextDouble(20) : 0.01),
                 () -> parent.onProcessEnd(137, true));

@@ -1,8 +1,11 @@
 package dev.fusebox.world.cluster;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -22,6 +25,18 @@ public final class SimJob {
 
     /** Its commands ignore SIGTERM, and all others end at once, so that no slow peer hides an overlap. */
     public Optional<SimPod> slowestPod = Optional.empty();
+
+    /** Whether a label has wrapped the commands. The pods' containers restart, as under OnFailure. */
+    public boolean labelled;
+
+    /** After this time, the command of rank 0 fails in every epoch. */
+    public OptionalDouble failsAfterSeconds = OptionalDouble.empty();
+
+    /** The pods whose commands survive SIGKILL. */
+    public final Set<SimPod> unkillable = new HashSet<>();
+
+    /** Whether the workload's controller ends the job when a supervisor hands over. */
+    public boolean endsAtFailure;
 
     final JobSettings settings;
 
@@ -99,6 +114,13 @@ public final class SimJob {
                 .stream().map(SupervisorTrace::toString).collect(Collectors.joining("\n"));
     }
 
+    void handedOver() {
+        if (endsAtFailure) {
+            group.replicas = 0;
+            group.pods().forEach(SimPod::evict);
+        }
+    }
+
     void addTrace(SimPod pod, SupervisorTrace trace) {
         (pod.released ? releasedTraces : traces).add(trace);
     }
@@ -106,6 +128,9 @@ public final class SimJob {
     void started(SimCommand command) {
         referee.onStart(command);
         commands.add(command);
+        if (command.rank() == 0) {
+            failsAfterSeconds.ifPresent(seconds -> command.exitAfter(seconds, 1));
+        }
     }
 
     void stopped(SimCommand command) {

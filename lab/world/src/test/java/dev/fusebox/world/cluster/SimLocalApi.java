@@ -17,6 +17,11 @@ import dev.fusebox.core.member.RemovalReason;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.RosterMember;
 import dev.fusebox.core.time.Nanos;
+import dev.fusebox.proto.v1.AgentMessage;
+import dev.fusebox.proto.v1.CommandError;
+import dev.fusebox.proto.v1.CommandFailure;
+import dev.fusebox.proto.v1.IdleSummary;
+import dev.fusebox.proto.v1.RunAdvice;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +37,7 @@ final class SimLocalApi implements NoticeListener {
     /** An epoch for {@link #watch} that only a forced deletion of the pod ends. */
     static final long UNTIL_POD_DELETED = Long.MAX_VALUE;
 
+    private final SimPod pod;
     private final String self;
     private final boolean released;
     private final SimProcess process;
@@ -63,6 +69,7 @@ final class SimLocalApi implements NoticeListener {
     }
 
     SimLocalApi(SimPod pod, SimProcess process, ProtocolLoop loop, PodLifecycle lifecycle) {
+        this.pod = pod;
         this.self = pod.name;
         this.released = pod.released;
         this.process = process;
@@ -83,6 +90,24 @@ final class SimLocalApi implements NoticeListener {
 
     ApplicationHealth application() {
         return lifecycle.application();
+    }
+
+    RunAdvice advice() {
+        return lifecycle.supervision().advice();
+    }
+
+    void reportFailure(long epoch) {
+        view().ifPresent(view -> pod.forge(AgentMessage.newBuilder()
+                .setIdle(IdleSummary.newBuilder()
+                        .setApplication(lifecycle.applicationState())
+                        .setFailure(CommandFailure.newBuilder()
+                                .setGroupEpoch(dev.fusebox.proto.v1.GroupEpoch.newBuilder()
+                                        .setGroup(view.groupEpoch().group())
+                                        .setEpoch(epoch))
+                                .setError(CommandError.newBuilder().setExitCode(1))
+                                .setSymptom(CommandFailure.Symptom.EXITED)
+                                .setBurntFuse(true)))
+                .build()));
     }
 
     boolean hasGroup() {

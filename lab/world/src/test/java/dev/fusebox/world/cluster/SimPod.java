@@ -59,7 +59,8 @@ public final class SimPod {
                 .<Application>map(job -> new SupervisedApplication(world, this, job))
                 .orElseGet(() -> new PlainApplication(world, this));
         String containers = group.job
-                .map(job -> "'containers':[{'name':'app','command':['/fusebox/bin/fusebox-run','--','train']}],"
+                .map(job -> "'containers':[{'name':'app','command':['/fusebox/bin/fusebox-run','--','train']"
+                        + (job.labelled ? ",'env':[{'name':'FUSEBOX_RUN_OPTIONS'}]" : "") + "}],"
                         + "'terminationGracePeriodSeconds':" + job.settings.terminationGraceSeconds())
                 .orElse("'containers':[{'name':'app'}]");
         String rules = group.restartsInPlace ? "{'action':'RestartAllContainers'}" : "";

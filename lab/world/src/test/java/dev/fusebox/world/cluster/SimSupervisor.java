@@ -6,6 +6,7 @@ import dev.fusebox.agent.application.Caller;
 import dev.fusebox.agent.supervisor.SupervisorAnswer;
 import dev.fusebox.agent.supervisor.SupervisorState;
 import dev.fusebox.core.fuse.Trigger;
+import dev.fusebox.proto.v1.RunAdvice;
 import dev.fusebox.proto.v1.SupervisorReport.State;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +42,7 @@ final class SimSupervisor {
     private boolean holdsLifeline;
     private boolean hadLeft;
     private long nextEpoch;
+    private long lastEpoch;
 
     /** The epoch that this supervisor has burnt because it joined late. */
     private long burntEpoch;
@@ -108,7 +110,21 @@ final class SimSupervisor {
         double begunAt = world.now();
         Runnable again = () ->
                 process.after(world.now() - begunAt < AWAIT_SECONDS / 2 ? retry.nextNanos() : 0, this::reportAndAwait);
-        report(State.WAITING, 0, () -> awaitEpoch(again));
+        report(State.WAITING, lastEpoch, job.labelled ? () -> followAdvice(again) : () -> awaitEpoch(again));
+    }
+
+    private void followAdvice(Runnable again) {
+        client.call(SimLocalApi::advice, TIMEOUT_SECONDS, answer -> {
+            if (answer.filter(advice -> advice.getAction() == RunAdvice.Action.EXIT
+                            && lastEpoch > 0
+                            && lastEpoch <= advice.getExitEpoch())
+                    .isPresent()) {
+                exit("hands over");
+                job.handedOver();
+            } else {
+                awaitEpoch(again);
+            }
+        });
     }
 
     private void awaitEpoch(Runnable again) {
@@ -135,6 +151,7 @@ final class SimSupervisor {
     }
 
     private void start(Ranks ranks, SupervisorAnswer renewal) {
+        lastEpoch = ranks.epoch();
         execution = Optional.of(new Execution(this, ranks, renewal, failures < RESTARTS));
         job.referee.setWaiting(pod, false);
     }
@@ -220,7 +237,7 @@ final class SimSupervisor {
     }
 
     SupervisorState state(State state, long epoch) {
-        return new SupervisorState(group, state, epoch, 1_000 * job.settings.longestGraceSeconds());
+        return new SupervisorState(group, state, epoch, 1_000 * job.settings.longestGraceSeconds(), 0);
     }
 
     void onSigterm() {

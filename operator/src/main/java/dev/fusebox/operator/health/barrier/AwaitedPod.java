@@ -27,6 +27,11 @@ public record AwaitedPod(String name, Reason reason) {
         }
     }
 
+    /** Returns whether the command still runs, although its supervisor must have killed it. */
+    public boolean outlivesItsKill() {
+        return reason == Reason.SLOW_TO_END;
+    }
+
     /** Returns whether the wait for these pods does not count against a supervisor's {@code --wait}. */
     static boolean isExemptFromWait(List<AwaitedPod> pods) {
         return pods.stream().anyMatch(pod -> pod.reason.exemptFromWait);

@@ -77,6 +77,13 @@ public final class CommandBarrier {
                 .anyMatch(pod -> isExpected(pod) && !admits(pod));
     }
 
+    /** Returns the pods whose commands may still run. */
+    public List<AwaitedPod> unended(GroupPods pods) {
+        return deadlines.awaited(PodUids.uids(pods.candidates().stream()
+                .filter(pod -> isWaiting(pod) && agentStates.isAttached(pod.uid()))
+                .toList()));
+    }
+
     /** Returns whether the pod's supervisor waits for an epoch. */
     public boolean isWaiting(PodFact pod) {
         return supervisor(pod) == Supervisor.WAITING;

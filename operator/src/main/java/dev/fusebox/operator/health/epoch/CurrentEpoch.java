@@ -146,6 +146,11 @@ public final class CurrentEpoch {
         return new MemberEligibility(spec.key(), number, fuse, burntNanos, cases.open(), agentStates, nowNanos);
     }
 
+    /** Returns whether the operator or the other members cannot reach the agent of a pod that has started. */
+    public boolean isOutOfReach(PodFact pod, long nowNanos) {
+        return pod.running() && pod.injected() && !eligibility(nowNanos).isInContact(pod.uid());
+    }
+
     /** Returns whether the epoch burnt before this leader could restore its roster. */
     public boolean isBurntWithoutRoster() {
         return fuse == Fuse.BURNT && members.isEmpty();

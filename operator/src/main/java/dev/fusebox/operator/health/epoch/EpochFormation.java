@@ -42,13 +42,17 @@ public final class EpochFormation {
         lastChangeNanos = nowNanos;
     }
 
-    /** Moves the group on to its next phase if it is time, or records what it waits for. */
-    public void advance(Evaluation now) {
+    /**
+     * Moves the group on to its next phase if it is time, or records what it waits for.
+     *
+     * @param handsOver whether commands have yet to exit for their controller
+     */
+    public void advance(Evaluation now, boolean handsOver) {
         barrier.update(
                 now, epoch.number(), epoch.phase().hasEpoch() ? epoch.members().uids() : Set.of());
         switch (epoch.phase()) {
             case TAKING_OVER -> waiting.on("the agents to connect to the operator's new leader");
-            case GATHERING -> gather(now);
+            case GATHERING -> gather(now, handsOver);
             case FORMING -> becomeIntact();
             case INTACT -> {}
             case AWAITING_RESUME -> waiting.onResume();
@@ -59,20 +63,22 @@ public final class EpochFormation {
         }
     }
 
-    private void gather(Evaluation now) {
+    private void gather(Evaluation now, boolean handsOver) {
         GroupPods pods = now.pods();
         long nowNanos = now.nowNanos();
         if (pods.isIdle()) {
             // The job has completed or is suspended, so the group no longer counts as burnt.
             epoch.giveUp();
         }
-        int minMembers = epoch.spec().minMembers();
+        int minMembers = pods.minMembers();
         NextEpoch next = NextEpoch.of(epoch.spec(), pods, epoch.eligibility(nowNanos), barrier);
         boolean settled = settle(next, pods, nowNanos);
         boolean tooFewOut = epoch.members().leavesTooFewOut(uids(pods.candidates()), uids(next.members()), minMembers);
         boolean mayBegin = epoch.persisted().mayBegin(epoch.life(), epoch.burntNanos(), tooFewOut, nowNanos);
         if (!next.awaited().isEmpty() || next.ready().size() < minMembers) {
-            waiting.onPods(pods.selected(), next);
+            waiting.onPods(pods.selected(), minMembers, next);
+        } else if (handsOver) {
+            waiting.on("the commands to exit, so that their controller can act");
         } else if (!mayBegin && epoch.persisted().isOverdue(nowNanos)) {
             waiting.on("the API server to store the group's status, which the next epoch needs");
         } else if (!mayBegin || !settled || next.isTooSoon()) {

@@ -28,7 +28,7 @@ public enum GroupPhase {
     }
 
     /** Returns whether an epoch is under way, so that pods join and leave by revisions of its roster. */
-    boolean hasEpoch() {
+    public boolean hasEpoch() {
         return this == FORMING || this == INTACT;
     }
 }

@@ -103,6 +103,10 @@ record MemberEligibility(
                 .isPresent();
     }
 
+    boolean isInContact(String uid) {
+        return agentStates.isAttached(uid) && aware(uid) && !outOfReach(uid);
+    }
+
     private boolean isEligible(String uid) {
         return !agentStates.applicationFailed(uid)
                 && !agentStates.applicationFinished(uid)

@@ -36,7 +36,7 @@ record NextEpoch(
                 eligibility,
                 barrier,
                 eligible.stream().filter(barrier::admits).toList(),
-                barrier.awaited(eligible, spec.minMembers()));
+                barrier.awaited(eligible, pods.minMembers()));
     }
 
     Set<String> readyUids() {

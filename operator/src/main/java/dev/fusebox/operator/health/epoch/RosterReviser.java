@@ -27,7 +27,7 @@ public record RosterReviser(CurrentEpoch epoch, CommandBarrier barrier) {
         }
         List<String> first = members.firstMembers();
         Set<String> gone = uids(first, leaving(now, missing)::contains);
-        boolean tooFew = first.size() - gone.size() < epoch.spec().minMembers();
+        boolean tooFew = first.size() - gone.size() < now.pods().minMembers();
         boolean started = gone.stream().anyMatch(barrier.deadlines()::mayHaveStarted);
         if (tooFew || started || barrier.expectsAnyOf(first, now.pods())) {
             epoch.giveUp();
@@ -66,7 +66,7 @@ public record RosterReviser(CurrentEpoch epoch, CommandBarrier barrier) {
             Set<String> lost = uids(members.uids(), uid -> eligibility.isLost(uid, missed.contains(uid)));
             Set<String> there = uids(members.uids(), uid -> !leaving.contains(uid) && !lost.contains(uid));
             // The epoch stops waiting for lost members if enough remain. They join a later revision when they are back.
-            if (there.size() >= spec.minMembers()) {
+            if (there.size() >= now.pods().minMembers()) {
                 leaving.addAll(uids(members.firstMembers(), lost::contains));
             }
         }

@@ -79,8 +79,7 @@ public final class WaitReason {
      *
      * @param selected the existing pods
      */
-    void onPods(List<PodFact> selected, NextEpoch next) {
-        int minMembers = next.spec().minMembers();
+    void onPods(List<PodFact> selected, int minMembers, NextEpoch next) {
         Set<String> ready = next.readyUids();
         Set<String> atBarrier = next.awaited().stream().map(AwaitedPod::name).collect(Collectors.toSet());
         List<PodFact> absent = selected.stream()

@@ -9,6 +9,7 @@ import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.WorkloadState;
 import dev.fusebox.proto.v1.Blame;
 import dev.fusebox.proto.v1.CommandFailure;
 import dev.fusebox.proto.v1.FirstError;
@@ -124,7 +125,7 @@ public final class IncidentTracker {
     }
 
     /** Collects evidence, and explains the newest incident again, also after the next epoch has begun. */
-    public void weigh(Evaluation now) {
+    public void weigh(Evaluation now, WorkloadState workload) {
         evidence.keySet().removeIf(known -> known != epoch.number() && of(known).isEmpty());
         EpochEvidence current = evidenceOf(epoch.number());
         Set<String> members = epoch.members().uids();
@@ -146,7 +147,7 @@ public final class IncidentTracker {
         if (epoch.spec().reformsAutomatically() && now.nowNanos() - epoch.burntNanos() <= STOP_NANOS) {
             of(epoch.number())
                     .filter(incident -> FailureKind.isDeletion(incident.explanation.cause()))
-                    .ifPresent(incident -> incident.withdrawn |= current.allWereDeleted());
+                    .ifPresent(incident -> incident.withdrawIfStopped(workload));
         }
     }
 
@@ -173,6 +174,11 @@ public final class IncidentTracker {
 
     public Optional<FirstError> firstError(long number) {
         return ofThisRun().filter(incident -> incident.epoch == number).flatMap(incident -> incident.firstError);
+    }
+
+    /** Returns how the program has ended the current epoch, if it has. */
+    public Optional<ProgramFailure> programFailure() {
+        return ofThisRun().filter(incident -> incident.epoch == epoch.number()).flatMap(ProgramFailure::of);
     }
 
     /** Returns what the supervisors need to know of the newest incident, if commands caused it. */

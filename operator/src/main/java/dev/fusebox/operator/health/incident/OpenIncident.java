@@ -2,6 +2,7 @@ package dev.fusebox.operator.health.incident;
 
 import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.ReceivedBurn;
+import dev.fusebox.operator.roster.WorkloadState;
 import dev.fusebox.proto.ReleasedPhrases;
 import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.FirstError;
@@ -28,6 +29,9 @@ final class OpenIncident {
     Optional<FirstError> firstError;
     Optional<Long> resumedStep;
     boolean withdrawn;
+
+    /** The latest state of the workload that was read since the burn. */
+    private WorkloadState workload = WorkloadState.UNKNOWN;
 
     private final Optional<Incident> stored;
     private int notified;
@@ -106,6 +110,16 @@ final class OpenIncident {
             explanation.times().forEach(timeline::set);
             timeline.noLaterThan(TimelineEvent.COMMAND_FAILED, TimelineEvent.FIRST_NOTIFIED);
         }
+    }
+
+    /** Withdraws the incident if the whole job was stopped. The pods decide only where the workload does not say. */
+    void withdrawIfStopped(WorkloadState latest) {
+        workload = latest == WorkloadState.UNKNOWN ? workload : latest;
+        withdrawn |= switch (workload) {
+            case SUSPENDED, FINISHED -> true;
+            case RUNNING, SHRUNK, FAILED -> false;
+            case UNKNOWN -> evidence.allWereDeleted();
+        };
     }
 
     String text() {

@@ -61,6 +61,7 @@ public final class AgentStates {
         int peerPort;
         boolean peerTls;
         boolean readinessAndRanks;
+        boolean runAdvice;
         Set<String> refusedGroups = Set.of();
         /**
          * The pod's IP on the API server when the agent attached. If it changes, it overrides the agent's own address.
@@ -150,6 +151,7 @@ public final class AgentStates {
         agent.peerPort = hello.getPeerPort();
         agent.peerTls = hello.getPeerTls();
         agent.readinessAndRanks = hello.getReadinessAndRanks();
+        agent.runAdvice = hello.getRunAdvice();
         forgetArrival(hello.getMember());
         agent.groups.clear();
         agent.members.clear();
@@ -180,6 +182,10 @@ public final class AgentStates {
     /** Returns whether the agent understands readiness rules and the controller's ranks, unlike older ones. */
     public boolean knowsReadinessAndRanks(String uid) {
         return agent(uid).filter(agent -> agent.readinessAndRanks).isPresent();
+    }
+
+    public boolean takesAdvice(String uid) {
+        return agent(uid).filter(agent -> agent.attached && agent.runAdvice).isPresent();
     }
 
     /** Returns the pod with the peer endpoint that its agent reported, if any. */

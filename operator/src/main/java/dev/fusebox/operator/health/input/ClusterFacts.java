@@ -1,6 +1,8 @@
 package dev.fusebox.operator.health.input;
 
 import dev.fusebox.operator.health.model.Index;
+import dev.fusebox.operator.roster.CommandFact;
+import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import dev.fusebox.operator.roster.PodFact;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -29,7 +32,8 @@ public final class ClusterFacts {
 
     /** Adds or updates a pod. Returns whether anything changed. */
     public boolean pod(PodFact pod) {
-        PodFact placed = placed(pod);
+        PodFact placed =
+                placed(pod(pod.uid()).map(known -> keepLearnt(known, pod)).orElse(pod));
         PodFact before = pods.put(pod.uid(), placed);
         if (before != null && !before.node().equals(pod.node())) {
             byNode.remove(before.node(), pod.uid());
@@ -37,6 +41,23 @@ public final class ClusterFacts {
         byNode.add(pod.node(), pod.uid());
         byNamespace.add(pod.namespace(), pod.uid());
         return !placed.equals(before);
+    }
+
+    /** A pod's object shows neither the rules of its workload nor that its command has stepped aside. */
+    private static PodFact keepLearnt(PodFact known, PodFact read) {
+        CommandFact command = read.command().with(known.command().rules());
+        return read.with(known.command().aside() ? command.steppedAside() : command);
+    }
+
+    /** Changes what is known of a pod's command. Returns whether anything changed. */
+    public boolean command(String uid, UnaryOperator<CommandFact> change) {
+        PodFact before = pods.get(uid);
+        return before != null
+                && !before.equals(pods.merge(uid, before, (pod, same) -> pod.with(change.apply(pod.command()))));
+    }
+
+    public boolean isNodeReady(String name) {
+        return node(name).filter(node -> node.ready() == ConditionStatus.TRUE).isPresent();
     }
 
     /** Removes a deleted pod and returns its last state. */

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -19,9 +20,14 @@ import org.jspecify.annotations.Nullable;
  * @param byUid the same pods
  * @param selected the live pods that the spec selects, sorted by name
  * @param candidates the selected pods that have an agent and an address
+ * @param minMembers the fewest members with which an epoch forms
  */
 public record GroupPods(
-        Collection<PodFact> all, Map<String, PodFact> byUid, List<PodFact> selected, List<PodFact> candidates) {
+        Collection<PodFact> all,
+        Map<String, PodFact> byUid,
+        List<PodFact> selected,
+        List<PodFact> candidates,
+        int minMembers) {
     public static GroupPods of(Collection<PodFact> all, GroupSpec spec, AgentStates agentStates) {
         List<PodFact> selected = all.stream()
                 .filter(pod -> stays(pod, spec))
@@ -29,10 +35,36 @@ public record GroupPods(
                 .sorted(Comparator.comparing(PodFact::name))
                 .toList();
         List<PodFact> candidates = selected.stream()
+                .filter(mayBeMember(all, spec, agentStates))
                 .filter(pod -> pod.injected() && !pod.address().isEmpty())
                 .toList();
         return new GroupPods(
-                all, all.stream().collect(Collectors.toMap(PodFact::uid, pod -> pod)), selected, candidates);
+                all,
+                all.stream().collect(Collectors.toMap(PodFact::uid, pod -> pod)),
+                selected,
+                candidates,
+                minMembers(all, spec));
+    }
+
+    /** Commands that have stepped aside have ranks of their own, so they share no epoch with supervised ones. */
+    private static Predicate<PodFact> mayBeMember(Collection<PodFact> all, GroupSpec spec, AgentStates agentStates) {
+        if (all.stream().noneMatch(pod -> pod.command().aside() && !pod.finished() && spec.selects(pod))) {
+            return pod -> !(pod.command().supervised() && pod.command().rules().watchedOnly());
+        }
+        return all.stream().anyMatch(pod -> agentStates.supervisors(pod.uid()).isRunning(spec.key()))
+                ? pod -> !pod.command().aside()
+                : pod -> !pod.command().supervised();
+    }
+
+    /** A created group that only watches does not wait for the pods that have done their work. */
+    private static int minMembers(Collection<PodFact> all, GroupSpec spec) {
+        if (!spec.controllerRanks()
+                || all.stream().anyMatch(pod -> pod.live() && pod.command().supervised())) {
+            return spec.minMembers();
+        }
+        return (int) Math.max(
+                1,
+                spec.minMembers() - all.stream().filter(PodFact::hasSucceeded).count());
     }
 
     /** Returns whether the pod exists, is live and is selected by the spec. */

@@ -27,6 +27,9 @@ public sealed interface HealthEvent {
      */
     record Ended(String name, String how) implements HealthEvent {}
 
+    /** Fusebox leaves the commands to their controller. {@code what} consists of whole sentences. */
+    record SteppedAside(String what) implements HealthEvent {}
+
     /** A member left as planned. */
     record Left(String name) implements HealthEvent {}
 

@@ -67,7 +67,7 @@ public record RemediationView(
             MEMBERS_CANNOT_START,
             /** The pods that should take the place of failed ones do not come up. */
             REPLACEMENTS_CANNOT_START,
-            /** The command failed the same way as often as {@code --give-up-after} allows. */
+            /** The command fails the same way again and again. */
             REPEATED_FAILURE,
             /** The selector matches more pods than a group can have. */
             TOO_MANY_MEMBERS,

@@ -40,6 +40,10 @@ final class Attempts {
         return nowNanos - dueNanos >= 0;
     }
 
+    long firstDueNanos() {
+        return firstDueNanos;
+    }
+
     long nanosSinceFirstDue(long nowNanos) {
         return nowNanos - firstDueNanos;
     }

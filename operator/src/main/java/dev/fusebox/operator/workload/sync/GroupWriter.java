@@ -3,23 +3,29 @@ package dev.fusebox.operator.workload.sync;
 import dev.fusebox.operator.kubernetes.ApiRequests.Reply;
 import dev.fusebox.operator.kubernetes.Read;
 import dev.fusebox.operator.roster.Owner;
+import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.operator.status.GroupEvent;
 import dev.fusebox.operator.workload.NamespaceView;
 import dev.fusebox.operator.workload.Workload;
 import dev.fusebox.operator.workload.WorkloadEvents;
 import dev.fusebox.operator.workload.WorkloadPlan;
 import dev.fusebox.operator.workload.WorkloadPlanner;
+import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** Reads what {@link WorkloadPlanner} needs for a workload, and carries out its plan. */
-record GroupWriter(NamespaceApi api, BiConsumer<Owner, GroupEvent> events) {
-    Outcome sync(Workload workload, String firstPodUid, NamespaceView view) {
+record GroupWriter(NamespaceApi api, BiConsumer<Owner, GroupEvent> events, Consumer<Map<String, RunRules>> rules) {
+    Outcome sync(Workload workload, String firstPodUid, long seenNanos, NamespaceView view) {
         WorkloadPlanner planner = new WorkloadPlanner(
                 workload,
                 view,
                 api.workload(workload.key().kind(), workload.key().name()),
                 workload.governingService().map(api::service).orElseGet(Read.Absent::new));
         WorkloadPlan plan = planner.plan(firstPodUid);
+        // The rules come before the group, whose first epoch needs them.
+        rules.accept(planner.rules(
+                seenNanos, plan.problem().filter(problem -> plan.write().isEmpty())));
         Owner subject = planner.eventSubject();
         Outcome planned = new Outcome(plan.problem().isEmpty(), subject, plan.problem());
         if (plan.write().isEmpty()) {
@@ -29,10 +35,13 @@ record GroupWriter(NamespaceApi api, BiConsumer<Owner, GroupEvent> events) {
             case WorkloadPlan.Create create -> {
                 Reply reply = api.create(create.document());
                 if (!reply.good()) {
-                    yield Outcome.failed(
+                    Outcome failed = Outcome.failed(
                             reply, subject, WorkloadEvents.notCreated(NamespaceApi.failure("create it", reply)));
+                    rules.accept(planner.rules(seenNanos, failed.problem()));
+                    yield failed;
                 }
                 events.accept(subject, WorkloadEvents.created(create.name(), create.size(), workload.profileName()));
+                planner.warningAtStart().ifPresent(warning -> events.accept(subject, warning));
                 yield planned;
             }
             case WorkloadPlan.Update update -> {

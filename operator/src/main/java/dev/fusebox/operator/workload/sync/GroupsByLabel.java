@@ -1,6 +1,7 @@
 package dev.fusebox.operator.workload.sync;
 
 import dev.fusebox.api.v1alpha1.FailureGroup;
+import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.kubernetes.ApiRequests;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.status.GroupEvent;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -41,6 +43,7 @@ public final class GroupsByLabel {
      * What all namespaces share.
      *
      * @param enabled whether groups are created and updated. Those that exist go with their workloads in any case
+     * @param hub receives what the workloads say about their pods
      * @param mayWrite whether this replica leads, and its watches are up to date
      * @param clock monotonic nanoseconds
      * @param jitter random numbers from 0 to 1
@@ -49,6 +52,7 @@ public final class GroupsByLabel {
             boolean enabled,
             ApiRequests requests,
             Events events,
+            Consumer<HubInput> hub,
             BooleanSupplier mayWrite,
             LongSupplier clock,
             DoubleSupplier jitter) {}

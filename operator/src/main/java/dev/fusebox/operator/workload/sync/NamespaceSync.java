@@ -16,8 +16,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +43,7 @@ final class NamespaceSync {
 
     private final String namespace;
     private final GroupsByLabel.Environment environment;
+    private final HubFeed feed;
     private final GroupWriter writer;
     private final GroupRemover remover;
     private final CachedRead<String> label;
@@ -56,7 +59,8 @@ final class NamespaceSync {
         NamespaceApi api = new NamespaceApi(environment.requests(), namespace);
         this.namespace = namespace;
         this.environment = environment;
-        this.writer = new GroupWriter(api, this::report);
+        this.feed = new HubFeed(api, environment.hub());
+        this.writer = new GroupWriter(api, this::report, feed::rules);
         this.remover = new GroupRemover(api, environment.enabled());
         this.label = new CachedRead<>(api::label);
         this.profiles = new CachedRead<>(api::profiles);
@@ -117,15 +121,34 @@ final class NamespaceSync {
             }
         }
         if (environment.enabled()) {
+            tasks.addAll(stateTasks(groups, view));
             tasks.addAll(workloadTasks(view));
         }
         tasks.addAll(idle);
         return tasks;
     }
 
+    /** A workload is asked for its state while a pod terminates, and after the last one has gone. */
+    private List<Task> stateTasks(List<ExistingGroup> groups, NamespaceView view) {
+        Map<String, Task> tasks = new HashMap<>();
+        for (ExistingGroup group : groups) {
+            List<WorkloadPod> pods = view.selectedBy(group.selector());
+            Set<String> ending = pods.stream()
+                    .filter(WorkloadPod::ending)
+                    .map(WorkloadPod::uid)
+                    .collect(Collectors.toSet());
+            if (group.kind().isKnown() && !group.collectable() && (pods.isEmpty() || !ending.isEmpty())) {
+                tasks.put(group.uid(), new Task("state " + group.uid(), ending, 0, attempts -> feed.state(group)));
+            }
+        }
+        feed.retainStates(tasks.keySet());
+        return List.copyOf(tasks.values());
+    }
+
     private List<Task> workloadTasks(NamespaceView view) {
         List<Workload> workloads = new ArrayList<>(new WorkloadFinder(view, label, profiles).find());
         workloads.sort(Comparator.comparingInt(workload -> workload.groups().size()));
+        feed.retainRules(workloads);
         Map<WorkloadKey, String> kept = new HashMap<>();
         List<Task> tasks = new ArrayList<>();
         for (Workload workload : workloads) {
@@ -134,7 +157,11 @@ final class NamespaceSync {
             kept.put(workload.key(), firstPodUid);
             long delayNanos = workload.groups().isEmpty() ? CREATE_DELAY_NANOS : 0;
             tasks.add(new Task(
-                    workload.key(), workload, delayNanos, attempts -> writer.sync(workload, firstPodUid, view)));
+                    workload.key(),
+                    workload,
+                    delayNanos,
+                    attempts ->
+                            writer.sync(workload, firstPodUid, attempts.firstDueNanos() - CREATE_DELAY_NANOS, view)));
         }
         firstPodUids = kept;
         return tasks;

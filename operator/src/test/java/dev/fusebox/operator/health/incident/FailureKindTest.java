@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class FailureKindTest {
     private static final Evaluation NOW =
-            Evaluation.of(new GroupPods(List.of(), Map.of(), List.of(), List.of()), Set.of(), 0, Instant.EPOCH);
+            Evaluation.of(new GroupPods(List.of(), Map.of(), List.of(), List.of(), 2), Set.of(), 0, Instant.EPOCH);
 
     private static Incident incident(Cause.Builder cause, EpochEvidence evidence) {
         return OpenIncident.of(

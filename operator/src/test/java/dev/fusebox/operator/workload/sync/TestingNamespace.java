@@ -7,11 +7,15 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.fusebox.api.v1alpha1.FailureGroup;
+import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.kubernetes.ApiRequests;
+import dev.fusebox.operator.kubernetes.ApiRequests.Reply;
 import dev.fusebox.operator.kubernetes.Patches;
 import dev.fusebox.operator.kubernetes.PodReader;
 import dev.fusebox.operator.kubernetes.SpecReader;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RunRules;
+import dev.fusebox.operator.roster.WorkloadState;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.net.URLDecoder;
@@ -36,6 +40,8 @@ final class TestingNamespace implements ApiRequests {
     final Map<String, Integer> failures = new HashMap<>();
 
     final List<String> events = new ArrayList<>();
+    final List<WorkloadState> states = new ArrayList<>();
+    private final Map<String, RunRules> rules = new HashMap<>();
     final PodIndex index = new PodIndex();
     boolean leads = true;
     boolean podWatchWorks = true;
@@ -69,9 +75,28 @@ final class TestingNamespace implements ApiRequests {
                         this,
                         (namespace, subject, event) -> events.add(
                                 event.reason() + " " + subject.kind() + "/" + subject.name() + ": " + event.message()),
+                        this::receive,
                         () -> leads,
                         () -> nowNanos,
                         () -> 0.5));
+    }
+
+    private void receive(HubInput input) {
+        if (input instanceof HubInput.RulesRead read) {
+            rules.putAll(read.byPod());
+        } else if (input instanceof HubInput.WorkloadRead read) {
+            states.add(read.state());
+        }
+    }
+
+    /** Returns what the hub knows about the pod of that name. */
+    RunRules rules(String pod) {
+        return rules.getOrDefault(
+                Objects.requireNonNull(all("pods").get(pod)).at("/metadata/uid").asText(), RunRules.NONE);
+    }
+
+    boolean stepsAside(String pod) {
+        return rules(pod).noGroup().filter(none -> none.stepsAside(nowNanos)).isPresent();
     }
 
     void run(int seconds) {

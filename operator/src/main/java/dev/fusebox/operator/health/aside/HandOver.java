@@ -1,0 +1,87 @@
+package dev.fusebox.operator.health.aside;
+
+import dev.fusebox.operator.health.incident.ProgramFailure;
+import dev.fusebox.operator.roster.PodFact;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/**
+ * Why the commands exit after a failure instead of starting again, so that their controller acts. {@link #after} is pure.
+ *
+ * @param why one sentence
+ */
+record HandOver(Kind kind, String why, Optional<ProgramFailure> failure) {
+    private static final int DEFAULT_FAILURE_LIMIT = 5;
+
+    /** The exit code of a failure of fusebox-run itself. */
+    private static final int OWN_CODE = 125;
+
+    enum Kind {
+        FATAL_CODE,
+        NO_PROGRESS,
+        NEEDS_NEW_PODS,
+        NO_EPOCH
+    }
+
+    /**
+     * Returns the first reason that this failure gives.
+     *
+     * @param userLimit the number of failures that the user allows; 0 for the default
+     */
+    static Optional<HandOver> after(
+            ProgramFailure failure, FailureStreak streak, int userLimit, List<PodFact> selected) {
+        BiFunction<Kind, String, Optional<HandOver>> because =
+                (kind, why) -> Optional.of(new HandOver(kind, why, Optional.of(failure)));
+        Optional<PodFact> cause = selected.stream()
+                .filter(pod -> pod.name().equals(failure.podName()))
+                .findFirst();
+        if (cause.filter(pod -> pod.command().rules().fatalCodes().contains(failure.exitCode()))
+                .isPresent()) {
+            return because.apply(
+                    Kind.FATAL_CODE,
+                    "The workload allows no retry after exit code " + failure.exitCode() + " of " + failure.podName()
+                            + ".");
+        }
+        int limit = userLimit > 0 ? userLimit : DEFAULT_FAILURE_LIMIT;
+        if (streak.length() >= limit) {
+            return because.apply(
+                    Kind.NO_PROGRESS,
+                    limit == 1
+                            ? "The program has failed, and its options allow no restart."
+                            : "The program has failed " + limit + " times in a row without getting further.");
+        }
+        if (!selected.stream()
+                .filter(pod -> pod.command().supervised())
+                .allMatch(pod -> pod.command().rules().recreatesAllPods())) {
+            return Optional.empty();
+        }
+        if (cause.filter(pod -> streak.firstRestartFailed(pod.uid(), failure)).isPresent()) {
+            return because.apply(
+                    Kind.NEEDS_NEW_PODS,
+                    "The first restart of " + failure.podName()
+                            + " has failed sooner and with another error, so its command may need a new container.");
+        }
+        return selected.stream()
+                .filter(pod -> !pod.command().supervised())
+                .findFirst()
+                .flatMap(pod -> because.apply(
+                        Kind.NEEDS_NEW_PODS,
+                        "The command of " + pod.name()
+                                + " is not wrapped, so it would not start again with the others."));
+    }
+
+    boolean isCausedBy(PodFact pod) {
+        return failure.filter(known -> known.podName().equals(pod.name()) && known.exitCode() > 0)
+                .isPresent();
+    }
+
+    /** Only the cause exits with its command's code. A victim's could end a job that its controller would retry. */
+    int exitCode(PodFact pod) {
+        return isCausedBy(pod) ? Math.min(failure.orElseThrow().exitCode(), 255) : neutralCode(pod);
+    }
+
+    static int neutralCode(PodFact pod) {
+        return pod.command().rules().fatalCodes().contains(OWN_CODE) ? 1 : OWN_CODE;
+    }
+}

@@ -1,0 +1,45 @@
+package dev.fusebox.operator.roster;
+
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What a pod's workload means for the command that a label wraps.
+ *
+ * @param noGroup why the pod gets no group, or why its group cannot form any more
+ * @param size the number of pods that run together; 0 if it is unknown
+ * @param watchedOnly whether Fusebox restarts no commands of this kind of workload
+ * @param holdsUpPeers whether the controller lets other pods wait until this one is ready
+ * @param endsAlone whether the controller acts on this pod's success while other members still run
+ * @param fatalCodes the exit codes after which the workload wants no retry
+ * @param recreatesAllPods whether the controller answers a failure of this pod with new pods for all members
+ */
+public record RunRules(
+        Optional<NoGroup> noGroup,
+        int size,
+        WorkloadState state,
+        boolean watchedOnly,
+        boolean holdsUpPeers,
+        boolean endsAlone,
+        Set<Integer> fatalCodes,
+        boolean recreatesAllPods) {
+    /** The rules of a pod whose workload was not read. */
+    public static final RunRules NONE =
+            new RunRules(Optional.empty(), 0, WorkloadState.UNKNOWN, false, false, false, Set.of(), false);
+
+    /**
+     * Why a pod gets no group.
+     *
+     * @param why whole sentences
+     * @param asideFromNanos the monotonic time from which its command runs without one; empty if it keeps waiting
+     */
+    public record NoGroup(String why, Optional<Long> asideFromNanos) {
+        public boolean stepsAside(long nowNanos) {
+            return asideFromNanos.filter(from -> nowNanos - from >= 0).isPresent();
+        }
+    }
+
+    public RunRules with(Optional<NoGroup> reason) {
+        return new RunRules(reason, size, state, watchedOnly, holdsUpPeers, endsAlone, fatalCodes, recreatesAllPods);
+    }
+}

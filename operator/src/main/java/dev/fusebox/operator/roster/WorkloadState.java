@@ -1,0 +1,14 @@
+package dev.fusebox.operator.roster;
+
+/** What a workload's own object says about its run. */
+public enum WorkloadState {
+    /** The object was not read, or its kind does not say why pods end. */
+    UNKNOWN,
+    RUNNING,
+    /** It runs on, but a pod has failed for good and gets no replacement. */
+    SHRUNK,
+    SUSPENDED,
+    /** It has completed, or is deleted. */
+    FINISHED,
+    FAILED
+}

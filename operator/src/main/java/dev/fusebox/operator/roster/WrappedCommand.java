@@ -1,0 +1,12 @@
+package dev.fusebox.operator.roster;
+
+import java.util.OptionalLong;
+
+/**
+ * A command that the label {@code fusebox.dev/run} has wrapped, from release 0.4.0 on.
+ *
+ * @param needsRanks whether its rank can come only from Fusebox
+ * @param restarts false if the user has switched restarts off
+ * @param probeSeconds how long after the container's start its own probes can have passed; empty if it is ready
+ */
+public record WrappedCommand(String container, boolean needsRanks, boolean restarts, OptionalLong probeSeconds) {}

@@ -1,0 +1,104 @@
+package dev.fusebox.operator.workload;
+
+import dev.fusebox.operator.roster.RunRules;
+import dev.fusebox.operator.roster.RunRules.NoGroup;
+import dev.fusebox.operator.roster.WrappedCommand;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Turns a workload into the {@link RunRules} of its wrapped commands. Pure. */
+record RulePlanner(Workload workload, NamespaceView view, WorkloadAdapter adapter, Membership membership) {
+    static final String NEED_RANKS =
+            " The commands keep waiting, because they get their ranks from Fusebox. If they need none, set fusebox.dev/run to plain.";
+
+    /** The time in which a hand-written group may still arrive. An unknown kind is more likely to get one. */
+    private static final long KNOWN_KIND_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final long UNKNOWN_KIND_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /**
+     * Returns the rules by pod UID.
+     *
+     * @param seenNanos when the operator first saw the workload
+     * @param problem why a member has no group yet
+     */
+    Map<String, RunRules> rules(long seenNanos, Optional<String> problem) {
+        long asideNanos =
+                seenNanos + (workload.key().kind() == WorkloadKind.OTHER ? UNKNOWN_KIND_NANOS : KNOWN_KIND_NANOS);
+        Map<Object, RunRules> alike = new HashMap<>();
+        Map<String, RunRules> byPod = new HashMap<>();
+        for (WorkloadPod pod : workload.pods()) {
+            if (!view.groupsOf(pod).stream().allMatch(ExistingGroup::isCreated)) {
+                continue;
+            }
+            pod.wrapped()
+                    .ifPresent(command -> byPod.put(
+                            pod.uid(),
+                            alike.computeIfAbsent(
+                                    List.of(workload.roleOf(pod), command, view.groupsOf(pod)),
+                                    same -> ofRole(workload.roleOf(pod), command.container())
+                                            .with(noGroup(pod, asideNanos)
+                                                    .or(() ->
+                                                            problem.map(why -> new NoGroup(why, Optional.empty())))))));
+        }
+        return byPod;
+    }
+
+    private RunRules ofRole(String role, String container) {
+        Set<Integer> fatal = IntStream.rangeClosed(1, 255)
+                .filter(code -> adapter.isFatal(role, container, code))
+                .boxed()
+                .collect(Collectors.toUnmodifiableSet());
+        return new RunRules(
+                Optional.empty(),
+                membership.size(),
+                adapter.state(),
+                adapter.isWatchedOnly(),
+                adapter.holdsUpPeers(role, workload),
+                adapter.endsAlone(role),
+                fatal,
+                adapter.recreatesAllPods(role));
+    }
+
+    private Optional<NoGroup> noGroup(WorkloadPod pod, long asideNanos) {
+        boolean outside = !membership.selector().selects(pod)
+                || (view.groupsOf(pod).isEmpty() && workload.groups().stream().anyMatch(group -> !group.isCreated()));
+        return membership
+                .obstacle()
+                .or(() -> Optional.of("This pod's role is outside the workload's group.")
+                        .filter(why -> outside))
+                .filter(why -> membership.kind() != Membership.Obstacle.UNKNOWN_SIZE)
+                .map(why -> needsRanks(pod)
+                        ? new NoGroup(why + NEED_RANKS, Optional.empty())
+                        : new NoGroup(why, Optional.of(asideNanos)));
+    }
+
+    /** Returns whether the pod is one of several that would each take themselves for the only rank. */
+    boolean needsRanks(WorkloadPod pod) {
+        if (membership.kind() == Membership.Obstacle.NOT_TOGETHER || adapter.isWatchedOnly() || !hasNoRank(pod)) {
+            return false;
+        }
+        Stream<WorkloadPod> peers = isBare(pod)
+                ? view.pods().stream()
+                        .filter(other -> isBare(other) && view.groupsOf(other).isEmpty())
+                : workload.pods().stream()
+                        .filter(other -> membership.obstacle().isPresent()
+                                || workload.roleOf(other).equals(workload.roleOf(pod)));
+        return peers.filter(RulePlanner::hasNoRank).count() > 1;
+    }
+
+    private static boolean hasNoRank(WorkloadPod pod) {
+        return pod.wrapped().filter(WrappedCommand::needsRanks).isPresent();
+    }
+
+    private static boolean isBare(WorkloadPod pod) {
+        return pod.controller().uid().equals(pod.uid());
+    }
+}

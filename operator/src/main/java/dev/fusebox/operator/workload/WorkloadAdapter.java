@@ -1,0 +1,70 @@
+package dev.fusebox.operator.workload;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.fusebox.operator.roster.WorkloadState;
+import java.util.List;
+
+/**
+ * What the object of one kind of workload says about its pods, after Kueue's {@code GenericJob}. The defaults promise
+ * nothing. A role is the name of a pod template, and empty for a kind with one. Ranks need no object, because each
+ * controller writes them into its pods' labels and names: see {@link dev.fusebox.operator.roster.RankOrder}.
+ */
+interface WorkloadAdapter {
+    /** Returns the pods that run together. */
+    Membership membership(Workload workload);
+
+    default WorkloadState state() {
+        return WorkloadState.UNKNOWN;
+    }
+
+    /** Returns whether the controller acts on the success of such a pod while other members still run. */
+    default boolean endsAlone(String role) {
+        return false;
+    }
+
+    /** Returns whether the workload wants no retry after this exit code, which is not 0. */
+    default boolean isFatal(String role, String container, int exitCode) {
+        return false;
+    }
+
+    /** Returns whether the next failure of such a pod gives all members new pods. */
+    default boolean recreatesAllPods(String role) {
+        return false;
+    }
+
+    default boolean allowsRetry(String role) {
+        return true;
+    }
+
+    /** Returns whether other members cannot start until such a pod is ready. */
+    default boolean holdsUpPeers(String role, Workload workload) {
+        return false;
+    }
+
+    /** Returns whether the ranks do not restart together, so that no command is supervised. */
+    default boolean isWatchedOnly() {
+        return false;
+    }
+
+    /** Returns whether one of these conditions is true. */
+    static boolean has(JsonNode object, String... conditions) {
+        return object.at("/status/conditions")
+                .valueStream()
+                .anyMatch(each -> each.path("status").asText().equals("True")
+                        && List.of(conditions).contains(each.path("type").asText()));
+    }
+
+    /** Returns whether the array contains this text or number. */
+    static boolean lists(JsonNode array, Object value) {
+        return array.valueStream().anyMatch(each -> each.asText().equals(value.toString()));
+    }
+
+    /** Returns the array's item of that name, or a missing node. */
+    static JsonNode named(JsonNode array, String name) {
+        return array.valueStream()
+                .filter(each -> each.path("name").asText().equals(name))
+                .findFirst()
+                .orElse(MissingNode.getInstance());
+    }
+}

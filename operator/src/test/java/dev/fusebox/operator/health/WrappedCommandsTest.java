@@ -1,0 +1,141 @@
+package dev.fusebox.operator.health;
+
+import static dev.fusebox.operator.health.VirtualCluster.uid;
+import static dev.fusebox.proto.v1.SupervisorReport.State.WAITING;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.operator.roster.CommandFact;
+import dev.fusebox.operator.roster.RunRules;
+import dev.fusebox.operator.roster.WorkloadState;
+import dev.fusebox.operator.roster.WrappedCommand;
+import dev.fusebox.proto.v1.Cause;
+import dev.fusebox.proto.v1.CommandError;
+import dev.fusebox.proto.v1.CommandFailure;
+import dev.fusebox.proto.v1.CommandFailure.Symptom;
+import dev.fusebox.proto.v1.FuseState;
+import dev.fusebox.proto.v1.GroupEpoch;
+import dev.fusebox.proto.v1.GroupReport;
+import dev.fusebox.proto.v1.RunAdvice;
+import dev.fusebox.proto.v1.RunAdvice.Action;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class WrappedCommandsTest extends SupervisedGroupFixture {
+    private static final RunRules RULES =
+            new RunRules(Optional.empty(), 3, WorkloadState.RUNNING, false, false, false, Set.of(42), false);
+
+    private void wrap(boolean needsRanks, int... numbers) {
+        Optional<WrappedCommand> wrapped =
+                Optional.of(new WrappedCommand("app", needsRanks, true, OptionalLong.empty()));
+        for (int number : numbers) {
+            change(number, pod -> pod.running(true)
+                    .command(new CommandFact(true, true, false, Optional.empty(), wrapped, RULES, false)));
+        }
+    }
+
+    private void labelledTraining() {
+        training(3);
+        wrap(true, 0, 1, 2);
+        cluster.controller.nodes(node -> true);
+    }
+
+    private RunAdvice advice(int number) {
+        return cluster.controller.advice().getOrDefault(uid(number), RunAdvice.getDefaultInstance());
+    }
+
+    private void fail(int number, int code, Symptom symptom) {
+        GroupEpoch epoch = GroupEpoch.newBuilder()
+                .setGroup(cluster.controller.spec().key())
+                .setEpoch(1)
+                .build();
+        Cause cause = Cause.newBuilder()
+                .setKind(Cause.Kind.SIGNAL)
+                .setTrigger(Cause.Trigger.COMMAND_FAILED)
+                .addSubjects(uid(number))
+                .build();
+        cluster.pods
+                .keySet()
+                .forEach(uid -> cluster.agentStates.report(
+                        uid,
+                        GroupReport.newBuilder()
+                                .setGroupEpoch(epoch)
+                                .setRevision(1)
+                                .setFuse(FuseState.BURNT)
+                                .setCause(cause)
+                                .build()));
+        cluster.controller.commandFailed(
+                Objects.requireNonNull(cluster.pods.get(uid(number))),
+                CommandFailure.newBuilder()
+                        .setGroupEpoch(epoch)
+                        .setBurntFuse(true)
+                        .setSymptom(symptom)
+                        .setError(CommandError.newBuilder().setExitCode(code))
+                        .build(),
+                cluster.nowNanos);
+    }
+
+    @Test
+    void fatalCodeEndsItsOwnPodFirstAndOnlyWhenAllHaveSaved() {
+        labelledTraining();
+        fail(1, 42, Symptom.RAISED);
+        supervisors(WAITING, 1, 2);
+        epochAfter(4_000, 0);
+        assertThat(advice(1).getAction()).isEqualTo(Action.WAIT);
+
+        supervisors(WAITING, 0);
+        epochAfter(100);
+        assertThat(advice(1).getExitCode()).isEqualTo(42);
+        assertThat(advice(0).getAction()).isEqualTo(Action.WAIT);
+        assertThat(epochAfter(30_000)).isEqualTo(1);
+        assertThat(advice(0).getExitCode()).isEqualTo(125);
+    }
+
+    @Test
+    void fatalCodeOfAVictimEndsNothing() {
+        labelledTraining();
+        fail(0, 42, Symptom.LOST_PEER);
+        fail(1, 1, Symptom.RAISED);
+        supervisors(WAITING, 0, 1, 2);
+        assertThat(epochAfter(3_000)).isEqualTo(2);
+    }
+
+    @Test
+    void groupWithAHandWrittenCommandRestartsAfterAFatalCode() {
+        training(3);
+        wrap(true, 0, 1);
+        fail(1, 42, Symptom.RAISED);
+        supervisors(WAITING, 0, 1, 2);
+        assertThat(epochAfter(3_000)).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, EXIT", "false, WAIT"})
+    void survivorsExitAfterTenMinutesOnlyIfTheUnreachableMembersNodeLives(boolean lives, Action action) {
+        labelledTraining();
+        cluster.controller.nodes(node -> lives);
+        losePod1();
+        epochAfter(599_000);
+        assertThat(advice(0).getAction()).isEqualTo(Action.WAIT);
+        assertThat(cluster.state().remediation().stall()).isEmpty();
+        epochAfter(2_000);
+        assertThat(advice(0).getAction()).isEqualTo(action);
+        assertThat(cluster.state().remediation().stall()).isPresent();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, WAIT", "false, STEP_ASIDE"})
+    void noEpochGivesOutRanksBesideACommandThatHasSteppedAside(boolean needsRanks, Action action) {
+        attached(2);
+        wrap(needsRanks, 1, 2);
+        change(0, pod -> pod.command(RUNS.steppedAside()));
+        supervisors(WAITING, 1, 2);
+        assertThat(epochAfter(20_000)).isZero();
+        assertThat(advice(1).getAction()).isEqualTo(action);
+        assertThat(cluster.state().remediation().stall().isPresent()).isEqualTo(needsRanks);
+    }
+}

@@ -1,0 +1,153 @@
+package dev.fusebox.operator.workload.sync;
+
+import static dev.fusebox.operator.workload.sync.TestingWorkloads.TRAINING;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.operator.roster.Owner;
+import dev.fusebox.operator.roster.RunRules;
+import dev.fusebox.operator.roster.WorkloadState;
+import dev.fusebox.operator.workload.ExistingGroup;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class WrappedWorkloadTest {
+    private final TestingNamespace ml = new TestingNamespace();
+    private final TestingWorkloads workloads = new TestingWorkloads(ml);
+
+    private void wrap(String words, String variable) {
+        ml.editPods(
+                "",
+                "spec: {containers: [{name: main, command: [fusebox-run, %s], env: [{name: FUSEBOX_RUN_OPTIONS}, {name: %s}]}]}"
+                        .formatted(words, variable));
+    }
+
+    private void wrap() {
+        wrap("--torchrun, --, python, train.py", "OTHER");
+    }
+
+    @Test
+    void singlePodStepsAsideAfterTenSeconds() {
+        workloads.job("train", "", TRAINING).start(1);
+        wrap();
+        ml.run(9);
+        assertThat(ml.stepsAside("train-0")).isFalse();
+        ml.run(1);
+        assertThat(ml.stepsAside("train-0")).isTrue();
+        assertThat(ml.warning()).contains("run as without the labels");
+    }
+
+    @Test
+    void handWrittenGroupWinsOverTheAdapter() {
+        workloads.job("train", "", TRAINING).start(1);
+        wrap();
+        ml.run(5);
+        ml.put("failuregroups", "own", "spec: {selector: {matchLabels: {" + TRAINING + "}}}");
+        ml.run(5);
+        assertThat(ml.rules("train-0")).isEqualTo(RunRules.NONE);
+    }
+
+    @Test
+    void singlePodWaitsWhileItsWorkloadCannotBeRead() {
+        workloads.job("train", "", TRAINING).start(1);
+        wrap();
+        ml.failures.put("GET jobs", 503);
+        ml.run(100);
+        assertThat(ml.stepsAside("train-0")).isFalse();
+        assertThat(ml.rules("train-0").noGroup().orElseThrow().why()).contains("cannot read the workload");
+    }
+
+    @Test
+    void podWaitsWhileTheSizeOfItsGroupByIsUnknown() {
+        workloads.customProfile("groupBy: [run]");
+        workloads.foreign("own", TestingWorkloads.CUSTOM + ", run: a").start(1);
+        wrap();
+        ml.run(100);
+        assertThat(ml.stepsAside("own-0")).isFalse();
+        assertThat(ml.rules("own-0").noGroup().orElseThrow().why()).contains("size is unknown");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        true  | OTHER | --, python, train.py
+        false | OTHER | --, sh, -c, serve $FUSEBOX_RANK
+        false | OTHER | --torchrun, --, python, train.py
+        true  | RANK  | --torchrun, --, python, train.py
+        true  | OTHER | --torchrun, --, torchrun, --rdzv-endpoint=a, train.py
+        false | OTHER | --torchrun, --, sh, -c, torchrun --node-rank=$RANK train.py
+        true  | OTHER | --torchrun, --, sh, -c, RANK=$INDEX python train.py
+        true  | OTHER | --torchrun, --, sh, -c, redis-server
+        """)
+    void podsOfAnUnknownKindStepAsideAfterAMinuteUnlessTheyNeedRanks(boolean aside, String variable, String words) {
+        workloads.foreign("own", TRAINING).start(2);
+        wrap(words, variable);
+        ml.run(59);
+        assertThat(ml.stepsAside("own-0")).isFalse();
+        ml.run(1);
+        assertThat(ml.stepsAside("own-0")).isEqualTo(aside);
+        assertThat(ml.warning()).contains(aside ? "as without the labels" : "get their ranks from Fusebox");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, --warm, 1", "0, --restarts=0, 0", "1, --warm, 0"})
+    void jobWithoutRetriesIsWarnedOnceOfRestarts(int limit, String options, int warnings) {
+        workloads
+                .job("train", "parallelism: 2, backoffLimit: " + limit, TRAINING)
+                .start(2);
+        wrap();
+        ml.editPods("", "metadata: {annotations: {fusebox.dev/run-options: " + options + "}}");
+        ml.run(100);
+        assertThat(ml.warnings()).hasSize(warnings).allMatch(event -> event.startsWith("RestartsWithoutRetry"));
+    }
+
+    @Test
+    void workersOfAnMpiJobAreOnlyWatched() {
+        String uid = ml.put("mpijobs", "pi", "spec: {mpiReplicaSpecs: {Launcher: {}, Worker: {replicas: 3}}}");
+        String labels = "training.kubeflow.org/job-name: pi, training.kubeflow.org/job-role: worker, " + TRAINING;
+        new TestingWorkloads.Template(ml, new Owner("kubeflow.org/v2beta1", "MPIJob", "pi", uid), labels, "").start(3);
+        wrap();
+        ml.run(10);
+        assertThat(ml.members(ml.group())).hasSize(3);
+        assertThat(ml.group().getSpec().minMembers).isEqualTo(3);
+        assertThat(ml.rules("pi-0").watchedOnly()).isTrue();
+    }
+
+    @Test
+    void jobIsAskedForItsStateWhenAPodTerminates() {
+        workloads.train(TRAINING);
+        ml.run(10);
+        ml.editPods("train-0", TestingWorkloads.TERMINATING);
+        ml.run(1);
+        ml.edit("jobs", "train", "spec: {suspend: true}");
+        ml.editPods("train-1", TestingWorkloads.TERMINATING);
+        ml.run(1);
+        assertThat(ml.states).containsExactly(WorkloadState.RUNNING, WorkloadState.SUSPENDED);
+    }
+
+    private void storeInServingNamespace() {
+        ml.label(TestingWorkloads.SERVING);
+        workloads
+                .statefulSet("db", "replicas: 2, podManagementPolicy: Parallel", TestingWorkloads.UNLABELLED)
+                .start(2);
+        ml.run(10);
+    }
+
+    @Test
+    void inheritedServingAppliesReadinessOnlyToWrappedCommands() {
+        storeInServingNamespace();
+        assertThat(ExistingGroup.of(ml.group()).hasReadiness()).isFalse();
+        assertThat(ml.warning()).startsWith("ReadinessNotApplied").contains("fusebox.dev/group=serving");
+        wrap();
+        ml.run(10);
+        assertThat(ExistingGroup.of(ml.group()).hasReadiness()).isTrue();
+    }
+
+    @Test
+    void existingGroupKeepsItsInheritedReadinessWithAWarning() {
+        storeInServingNamespace();
+        ml.editGroup("metadata: {annotations: {fusebox.dev/readiness: group}}");
+        ml.run(10);
+        assertThat(ExistingGroup.of(ml.group()).hasReadiness()).isTrue();
+        assertThat(ml.warnings().getLast()).startsWith("ReadinessInherited");
+    }
+}
