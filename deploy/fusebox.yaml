@@ -2209,7 +2209,10 @@ rules:
   resources: [leaderworkersets]
   verbs: [get]
 - apiGroups: [kubeflow.org]
-  resources: [pytorchjobs]
+  resources: [pytorchjobs, tfjobs, jaxjobs, xgboostjobs, paddlejobs, mpijobs]
+  verbs: [get]
+- apiGroups: [batch.volcano.sh]
+  resources: [jobs]
   verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -16,8 +16,10 @@ spec:
   completionMode: Indexed
   completions: 2
   parallelism: 2
-  backoffLimit: 6
-  # An evicted pod does not count against backoffLimit.
+  # Each rank has its own limit and back-off, so evictions of different ranks do not add up.
+  backoffLimitPerIndex: 3
+  maxFailedIndexes: 0
+  # An evicted pod does not count against that limit.
   podFailurePolicy:
     rules:
     - action: Ignore

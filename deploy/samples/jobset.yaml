@@ -18,7 +18,8 @@ spec:
         completions: 3
         parallelism: 3
         # A failed pod fails the Job, and the JobSet starts all pods again.
-        backoffLimit: 0
+        backoffLimitPerIndex: 0
+        maxFailedIndexes: 0
         # An evicted pod is replaced alone, and costs no restart.
         podFailurePolicy:
           rules:

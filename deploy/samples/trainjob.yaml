@@ -22,7 +22,8 @@ spec:
               trainer.kubeflow.org/trainjob-ancestor-step: trainer
           spec:
             # A failed pod fails the Job, and the JobSet starts all pods again.
-            backoffLimit: 0
+            backoffLimitPerIndex: 0
+            maxFailedIndexes: 0
             # An evicted pod is replaced alone, and costs no restart.
             podFailurePolicy:
               rules:

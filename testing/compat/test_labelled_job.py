@@ -8,6 +8,27 @@ from driver.manifests import FUSEBOX_API
 from released_clients import PROGRAMS
 
 pytestmark = pytest.mark.usefixtures("injection", "built_plugin")
+# The profile evicts pods.
+RIGHTS = "--set=podActions.enabled=true"
+
+
+def roll_back(cluster):
+    cluster.output("helm", "rollback", "fusebox", SYSTEM, "--wait", TIMEOUT)
+
+
+def change_release(job, change):
+    """The job's processes stay the same."""
+
+    def processes():
+        return {pod: job.pids(pod, "fusebox-run") for pod in job.nodes()}, len(job.logs.lines("starts in epoch"))
+
+    cluster, before = job.cluster, processes()
+    old = cluster.operators().keys()
+    change()
+    job.until("another release to lead", lambda: old.isdisjoint(cluster.operators()) and cluster.leader())
+    # The status stays Ready through a change of leader, but a first error needs an attached agent.
+    job.until("the agents to attach to it", lambda: cluster.operator_metrics().get("fusebox_agents_attached") == 2)
+    assert processes() == before
 
 
 def until_running(job, epoch):
@@ -45,21 +66,22 @@ def test_job_keeps_its_profile_group_and_timelines_through_an_upgrade_and_a_roll
         objects = [job.group(), *job.items(FUSEBOX_API, "failuregroupprofiles")]
         return [(each["metadata"]["uid"], each["spec"]) for each in objects], job.incidents()[-1]["timeline"]
 
-    def roll_back():
-        cluster.output("helm", "rollback", "fusebox", SYSTEM, "--wait", TIMEOUT)
-
-    # The profile evicts pods.
-    rights = "--set=podActions.enabled=true"
-    cluster.install(rights, release="0.3.0")
+    cluster.install(RIGHTS, release="0.3.0")
     job.apply(cluster.read(PROGRAMS / "0.3.0/job.yaml"))
     assert_survives_a_failure(job, 1)
     objects, timeline = stored()
-    for epoch, change in enumerate([lambda: cluster.install(rights), roll_back], 2):
-        old = cluster.operators().keys()
-        change()
-        job.until("another release to lead", lambda old=old: old.isdisjoint(cluster.operators()) and cluster.leader())
-        # The status stays Ready through a change of leader, but a first error needs an attached agent.
-        job.until("the agents to attach to it", lambda: cluster.operator_metrics().get("fusebox_agents_attached") == 2)
+    for epoch, change in enumerate([lambda: cluster.install(RIGHTS), lambda: roll_back(cluster)], 2):
+        change_release(job, change)
         assert_survives_a_failure(job, epoch)
         assert stored()[0] == objects
         assert all(entry in stored()[1] for entry in timeline)
+
+
+@pytest.mark.long
+def test_job_that_this_release_has_admitted_restarts_after_a_rollback(empty_cluster, cluster, job):
+    cluster.install(RIGHTS, release="0.3.0")
+    cluster.install(RIGHTS)
+    job.apply(cluster.read(PROGRAMS / "0.3.0/job.yaml"))
+    assert_survives_a_failure(job, 1)
+    change_release(job, lambda: roll_back(cluster))
+    assert_survives_a_failure(job, 2)

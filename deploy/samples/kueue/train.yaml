@@ -14,7 +14,8 @@ spec:
       spec:
         completions: 2
         parallelism: 2
-        backoffLimit: 0
+        backoffLimitPerIndex: 0
+        maxFailedIndexes: 0
         podFailurePolicy:
           rules:
           - action: Ignore

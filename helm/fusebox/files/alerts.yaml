@@ -36,6 +36,13 @@ groups:
         fusebox_failuregroup_stalled{group=%[1]q,namespace=%[2]q,exported_namespace=""}` $labels.group $labels.namespace | query -}}
         {{ first . | label "reason" }}: {{ first . | label "message" }} See
         {{- else }}The condition Stalled says what to do{{ end }}: kubectl describe fgrp {{ $labels.group }} -n {{ $labels.namespace }}
+  - alert: FuseboxCommandWithoutGroup
+    expr: label_replace(fusebox_commands_without_group > 0, "namespace", "$1", "exported_namespace", "(.+)")
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: "Commands in namespace {{ $labels.namespace }} have waited for a group for five minutes, and hold their resources."
+      description: "Their logs and the events of their workload say why: kubectl get events -n {{ $labels.namespace }} --field-selector type=Warning"
   - alert: FuseboxMemberHangs
     expr: label_replace(fusebox_group_hang_seconds > 120, "namespace", "$1", "exported_namespace", "(.+)")
     labels: {severity: warning}

@@ -24,6 +24,12 @@ failureThreshold: 1
 timeoutSeconds: {{ ternary 2 60 . }}
 {{- end }}
 
+{{/* The variable that brings fusebox-run the user's options, and tells it that a label has wrapped the command. */}}
+{{- define "fusebox.runOptions" -}}
+name: FUSEBOX_RUN_OPTIONS
+valueFrom: {fieldRef: {fieldPath: "metadata.annotations['fusebox.dev/run-options']"}}
+{{- end }}
+
 {{/* The variables of the injection policy that decide whether and how a command is wrapped. */}}
 {{- define "fusebox.wrapVariables" -}}
 - name: supervised
@@ -33,10 +39,13 @@ timeoutSeconds: {{ ternary 2 60 . }}
 - name: asksForWrap
   expression: "'fusebox.dev/run' in variables.labels && !variables.supervised"
 # Only the application's container is wrapped: the end of a log shipper must not end the job.
+- name: withDevices
+  expression: >-
+    object.spec.containers.filter(c, c.?resources.?limits.orValue({}).exists(name, name.contains('/'))).map(c, string(c.name))
 - name: applicationIndex
   expression: >-
-    [0, object.spec.containers.map(c, string(c.name)).indexOf(
-      string(variables.annotations[?'kubectl.kubernetes.io/default-container'].orValue('')))].max()
+    [0, object.spec.containers.map(c, string(c.name)).indexOf(string(variables.annotations[?'kubectl.kubernetes.io/default-container'].orValue(
+      size(variables.withDevices) == 1 ? variables.withDevices[0] : '')))].max()
 - name: application
   expression: "object.spec.containers[variables.applicationIndex]"
 # Why the command is not wrapped, or ''. The condition MembersInjected shows the text.
@@ -58,6 +67,9 @@ timeoutSeconds: {{ ternary 2 60 . }}
       c.?restartPolicyRules.orValue([]).exists(rule, rule.action == 'RestartAllContainers') ||
       c.?env.orValue([]).exists(e, e.name == 'IN_PLACE_RESTART_EXIT_CODE'))
       ? 'the in-place restart of JobSet has its own barrier; remove the label fusebox.dev/run' :
+    object.spec.?dnsPolicy.orValue('') in (object.spec.?hostNetwork.orValue(false) ? ['Default', 'ClusterFirst'] : ['Default']) &&
+      !has(object.spec.dnsConfig) && !has(object.spec.hostAliases) && variables.labels[?'fusebox.dev/inject'].orValue('') != 'true'
+      ? 'without the DNS of the cluster the agent cannot find the operator; set dnsPolicy to ClusterFirstWithHostNet' :
     size(variables.application.?command.orValue([])) == 0
       ? 'container ' + variables.application.name + ' has no command; copy the entry point of its image there' :
     !(variables.applicationIndex in variables.mounting) && !variables.application.?volumeMounts.orValue([]).exists(m,
@@ -77,16 +89,22 @@ timeoutSeconds: {{ ternary 2 60 . }}
 {{- end }}
 
 {{/*
-The patches that wrap the command and add the readiness probe, each followed by a plus. A wrapped command does not run
-without a group, so its pod is not ready without one, unless its profile is known to ask for no readiness.
+The patches that wrap the command and add the readiness probe, each followed by a plus. A wrapped command waits
+for its group, so its pod is not ready without one, unless its profile is known to ask for no readiness.
 */}}
 {{- define "fusebox.groupPatches" -}}
 (!variables.asksForWrap ? [] : variables.wraps
   ? [JSONPatch{op: "add", path: "/spec/containers/" + string(variables.applicationIndex) + "/command",
-      value: variables.wrapper + variables.application.command}]
+      value: variables.wrapper + variables.application.command}] +
+    (has(variables.application.env) ? [] : [JSONPatch{op: "add", path: "/spec/containers/" + string(variables.applicationIndex) + "/env", value: []}]) +
+    [JSONPatch{op: "add", path: "/spec/containers/" + string(variables.applicationIndex) + "/env/-",
+      value: {{ include "fusebox.cel" (fromYaml (include "fusebox.runOptions" .)) }}}] +
+    (variables.applicationIndex == 0 ? [] :
+      [JSONPatch{op: "add", path: "/metadata/annotations/kubectl.kubernetes.io~1default-container", value: variables.application.name}])
   : [JSONPatch{op: "add", path: "/metadata/annotations/fusebox.dev~1not-wrapped", value: variables.notWrappedReason}]) +
 {{- if include "fusebox.agentHasReadiness" . }}
-(variables.profile == '' ? [] : [JSONPatch{op: "add", path: variables.agentPath + "/readinessProbe", value: variables.profile == 'serving'
+(variables.profile == '' ? [] : [JSONPatch{op: "add", path: variables.agentPath + "/readinessProbe", value: variables.profile == 'serving' &&
+  (variables.wraps || variables.supervised || ['fusebox.dev/group', 'leaderworkerset.sigs.k8s.io/name'].exists(key, key in variables.labels))
   ? {{ include "fusebox.cel" (fromYaml (include "fusebox.readinessProbe" true)) }}
   : {{ include "fusebox.cel" (fromYaml (include "fusebox.readinessProbe" false)) }}}]) +
 (variables.profile in ['', 'training'] || !(variables.wraps || variables.supervised) ? [] :

@@ -43,7 +43,10 @@
   resources: [leaderworkersets]
   verbs: [get]
 - apiGroups: [kubeflow.org]
-  resources: [pytorchjobs]
+  resources: [pytorchjobs, tfjobs, jaxjobs, xgboostjobs, paddlejobs, mpijobs]
+  verbs: [get]
+- apiGroups: [batch.volcano.sh]
+  resources: [jobs]
   verbs: [get]
 {{- end }}
 {{- if (.Values.podActions).enabled }}

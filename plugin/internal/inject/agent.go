@@ -126,10 +126,11 @@ func isGuaranteed(c corev1.Container) bool {
 	})
 }
 
-// A wrapped command does not run without a group, so its pod is not ready without one, except under training.
+// A wrapped command waits for its group, so its pod is not ready without one, except under training.
 func (p *pod) addReadinessProbe() {
 	profile, key := p.profile(), "readinessProbe"
-	if profile == "serving" {
+	// A namespace's label alone must not change when a pod is ready.
+	if profile == "serving" && (p.isSupervised() || has(p.Labels, groupLabel) || p.replicated || has(p.Labels, "leaderworkerset.sigs.k8s.io/name")) {
 		key = "servingReadinessProbe"
 	}
 	probe := runtime.DeepCopyJSON(field[object](p.settings.chart, key))

@@ -91,6 +91,9 @@ func (in *Injector) injectTemplate(workload object, found template) (string, err
 	if reason := in.whyNoGroup(workload, p); reason == "" || has(labels, groupLabel) {
 		p.label(groupLabel, in.Group)
 		p.label(runLabel, in.Run)
+		if reason != "" {
+			p.remarks = append(p.remarks, "it may get no group: "+reason)
+		}
 	} else if asks {
 		p.remarks = append(p.remarks, "it gets no labels: "+reason)
 	} else {
@@ -100,12 +103,12 @@ func (in *Injector) injectTemplate(workload object, found template) (string, err
 	return p.outcome(), nil
 }
 
-// whyNoGroup keeps --group from the pods beside a job, because a wrapped command never runs without a group.
+// whyNoGroup keeps --group from the pods beside a job, because they would only get an idle agent.
 func (in *Injector) whyNoGroup(workload object, p *pod) string {
 	switch {
 	case in.Group == "":
 		return ""
-	case !p.canJoin(in.Group):
+	case !p.canJoin(in.Group) && !p.byOwnLabel:
 		return "the profile " + in.Group + " makes no group for this kind"
 	case isInitializer(p.role):
 		return "an initializer runs before the other pods"

@@ -16,6 +16,10 @@ type kind struct {
 	// ends is true if the controller gives the pod a restartPolicy other than Always.
 	ends             bool
 	jobSet, mpi, ray bool
+	// replicated is true for a LeaderWorkerSet.
+	replicated bool
+	// byOwnLabel is true if the built-in profiles give a group to pods with a label of their own.
+	byOwnLabel bool
 }
 
 var jobSet = kind{owner: "Job", ends: true, jobSet: true}
@@ -35,10 +39,14 @@ var kinds = map[string]kind{
 	"JobSet.jobset.x-k8s.io":                      jobSet,
 	"TrainingRuntime.trainer.kubeflow.org":        jobSet,
 	"ClusterTrainingRuntime.trainer.kubeflow.org": jobSet,
-	"LeaderWorkerSet.leaderworkerset.x-k8s.io":    {owner: "StatefulSet"},
+	"LeaderWorkerSet.leaderworkerset.x-k8s.io":    {owner: "StatefulSet", replicated: true},
 	"PyTorchJob.kubeflow.org":                     {owner: "PyTorchJob", ends: true},
-	"MPIJob.kubeflow.org":                         {mpi: true},
-	"Job.batch.volcano.sh":                        {},
+	"MPIJob.kubeflow.org":                         {mpi: true, byOwnLabel: true},
+	"TFJob.kubeflow.org":                          {ends: true, byOwnLabel: true},
+	"JAXJob.kubeflow.org":                         {ends: true, byOwnLabel: true},
+	"XGBoostJob.kubeflow.org":                     {ends: true, byOwnLabel: true},
+	"PaddleJob.kubeflow.org":                      {ends: true, byOwnLabel: true},
+	"Job.batch.volcano.sh":                        {byOwnLabel: true},
 	"RayCluster.ray.io":                           {ray: true},
 	"RayJob.ray.io":                               {ray: true},
 	"RayService.ray.io":                           {ray: true},

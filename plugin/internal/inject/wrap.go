@@ -12,8 +12,9 @@ import (
 )
 
 const (
-	runProgram      = "/var/run/fusebox/bin/fusebox-run"
-	maxGraceSeconds = 86400
+	runProgram       = "/var/run/fusebox/bin/fusebox-run"
+	maxGraceSeconds  = 86400
+	defaultContainer = "kubectl.kubernetes.io/default-container"
 )
 
 var namesRunProgram = regexp.MustCompile(`(^|[\s/"'])fusebox-run($|[\s"'])`)
@@ -26,9 +27,27 @@ func (p *pod) isSupervised() bool {
 
 // Only the application's container is wrapped: the end of a log shipper must not end the job.
 func (p *pod) application() *corev1.Container {
-	return &p.Spec.Containers[max(0, slices.IndexFunc(p.Spec.Containers, func(c corev1.Container) bool {
-		return c.Name == p.Annotations["kubectl.kubernetes.io/default-container"]
-	}))]
+	name, chosen := p.Annotations[defaultContainer]
+	if withDevices := slices.DeleteFunc(slices.Clone(p.Spec.Containers), hasNoDevice); !chosen && len(withDevices) == 1 {
+		name = withDevices[0].Name
+	}
+	return &p.Spec.Containers[max(0, slices.IndexFunc(p.Spec.Containers, func(c corev1.Container) bool { return c.Name == name }))]
+}
+
+func hasNoDevice(c corev1.Container) bool {
+	for name := range c.Resources.Limits {
+		if strings.Contains(string(name), "/") {
+			return false
+		}
+	}
+	return true
+}
+
+// A pod with name servers or hosts of its own, or with the label inject, is trusted to find the operator.
+func (p *pod) lacksClusterDNS() bool {
+	policy := cmp.Or(p.Spec.DNSPolicy, corev1.DNSClusterFirst)
+	return (policy == corev1.DNSDefault || p.Spec.HostNetwork && policy == corev1.DNSClusterFirst) &&
+		p.Spec.DNSConfig == nil && len(p.Spec.HostAliases) == 0 && p.Labels[injectLabel] != "true"
 }
 
 // wrap puts fusebox-run in front of the command, if the label asks for it.
@@ -50,6 +69,12 @@ func (p *pod) wrap() {
 		words = append(words, word)
 	}
 	p.container(application.Name)["command"] = words
+	// The variable also tells fusebox-run that a label has wrapped the command.
+	options := object{"fieldRef": object{"fieldPath": "metadata.annotations['fusebox.dev/run-options']"}}
+	addByName(p.container(application.Name), "env", []any{object{"name": "FUSEBOX_RUN_OPTIONS", "valueFrom": options}})
+	if application != &p.Spec.Containers[0] {
+		p.annotations()[defaultContainer] = application.Name
+	}
 	p.changes = append(p.changes, "wrapped the command of "+application.Name)
 	if p.profile() == "" {
 		p.remarks = append(p.remarks, "the command waits for a group, so write a FailureGroup or add --group")
@@ -104,6 +129,8 @@ func (p *pod) notWrappedReason(application *corev1.Container) string {
 		return "an initializer runs before the other pods, so it cannot wait for them" + remedy
 	case (p.jobSet || has(p.Labels, "jobset.sigs.k8s.io/jobset-name")) && slices.ContainsFunc(p.allContainers(), restartsPod):
 		return "the in-place restart of JobSet has its own barrier" + remedy
+	case p.lacksClusterDNS():
+		return "without the DNS of the cluster the agent cannot find the operator; set dnsPolicy to ClusterFirstWithHostNet"
 	case len(application.Command) == 0:
 		return "container " + application.Name + " has no command; copy the entry point of its image there"
 	case !canMountFiles(application) && !slices.ContainsFunc(application.VolumeMounts, isFilesMount):

@@ -11,6 +11,7 @@ from driver.manifests import GROUP, IMAGE, INJECT
 APP = "containers: [{name: app, command: [work]}]"
 # By the end of their names, the labels of the namespaces.
 NAMESPACES = {"plain": {}, "training": {GROUP: "training"}, "custom": {GROUP: "custom"}, "strict": INJECT}
+NAMESPACES["serving"] = {GROUP: "serving"}
 NAMESPACES["meshed"] = INJECT | {"istio-injection": "enabled"}
 PREFIX = "admission-"
 

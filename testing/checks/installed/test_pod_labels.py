@@ -141,3 +141,46 @@ def test_group_label_brings_the_probe_and_a_built_in_profile_no_restart_rule(
 ) -> None:
     container = agent(admit(labels))
     assert ("restartPolicyRules" in container, "readinessProbe" in container) == (restarts, probed)
+
+
+def test_wrapped_container_gets_the_annotations_options_beside_its_own_variables(admit: Admission) -> None:
+    pod = admit(
+        WRAP,
+        "containers: [{name: app, command: [work], env: [{name: A}]}]",
+        "annotations: {fusebox.dev/run-options: --warm}",
+    )
+    own, options = pod["spec"]["containers"][0]["env"]
+    assert (own["name"], options["name"]) == ("A", "FUSEBOX_RUN_OPTIONS")
+    assert "fusebox.dev/run-options" in options["valueFrom"]["fieldRef"]["fieldPath"]
+    assert "--warm" not in commands(pod)[0]
+
+
+def test_only_container_with_a_device_is_wrapped_and_becomes_the_default(admit: Admission) -> None:
+    pod = admit(
+        WRAP, "containers: [{name: a, command: [ship]}, {name: b, command: [work], resources: {limits: {x.io/gpu: 8}}}]"
+    )
+    assert [command.startswith(RUN) for command in commands(pod)] == [False, True]
+    assert pod["metadata"]["annotations"]["kubectl.kubernetes.io/default-container"] == "b"
+
+
+@pytest.mark.parametrize(
+    ("spec", "wrapped"),
+    [
+        ("hostNetwork: true", False),
+        ("dnsPolicy: Default", False),
+        ("hostNetwork: true, dnsPolicy: ClusterFirstWithHostNet", True),
+        ("hostNetwork: true, dnsConfig: {nameservers: [10.0.0.10]}", True),
+    ],
+)
+def test_command_is_wrapped_only_where_its_agent_can_find_the_operator(
+    admit: Admission, spec: str, wrapped: bool
+) -> None:
+    assert commands(admit(WRAP, f"{APP}, {spec}"))[0].startswith(RUN) == wrapped
+
+
+@pytest.mark.parametrize(("labels", "timeout"), [("", 60), ("fusebox.dev/run: plain", 2)])
+def test_inherited_serving_makes_the_probe_strict_only_for_pods_that_need_each_other(
+    admit: Admission, labels: str, timeout: int
+) -> None:
+    owned = "ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: o, uid: u}]"
+    assert agent(admit(labels, metadata=owned, namespace="serving"))["readinessProbe"]["timeoutSeconds"] == timeout

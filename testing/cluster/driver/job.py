@@ -116,8 +116,10 @@ class Job(AbstractContextManager[Any]):
     def wait(self, condition: Callable[[], T | None], seconds: float) -> T | None:
         return waiting.wait(lambda: self._poll(condition), seconds)
 
-    def until(self, what: str, condition: Callable[[], T | None], seconds: float = WAIT_SECONDS) -> T:
-        return waiting.until(f"{what} in {self.namespace}", lambda: self._poll(condition), seconds)
+    def until(
+        self, what: str, condition: Callable[[], T | None], seconds: float = WAIT_SECONDS, poll_seconds: float = 0.25
+    ) -> T:
+        return waiting.until(f"{what} in {self.namespace}", lambda: self._poll(condition), seconds, poll_seconds)
 
     def _poll(self, condition: Callable[[], T | None]) -> T | None:
         self.logs.follow()
