@@ -62,6 +62,7 @@ _ALL = (
         Webhook("config/components/webhook/manifests.yaml", 19444),
         needs=("jobset",),
     ),
+    Controller("volcano", "volcano.sh/volcano", "./volcano", "config/crd/volcano/bases/*.yaml"),
 )
 CONTROLLERS = {controller.name: controller for controller in _ALL}
 

@@ -30,10 +30,10 @@ _WAIT_FOR_MASTER = {
 }
 
 
-def settings(controller: Controller, certificates: str) -> object:
-    """The content of the file behind --config. The webhook is the only port that it leaves open."""
+def settings(controller: Controller, certificates: str) -> object | None:
+    """The content of the file behind --config, if there is one. The webhook is the only port that it leaves open."""
     if controller.webhook is None:
-        return [_WAIT_FOR_MASTER]
+        return [_WAIT_FOR_MASTER] if controller.name == "pytorchjob" else None
     webhook = {"host": WEBHOOK_ADDRESS, "port": controller.webhook.port}
     if controller.name != "trainjob":  # Trainer has no such setting, and looks below TMPDIR.
         webhook["certDir"] = certificates

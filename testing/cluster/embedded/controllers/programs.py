@@ -31,6 +31,8 @@ def obtain(controller: Controller) -> Path:
         shutil.copyfile(source / controller.webhook.manifest, half / "webhooks.yaml")
     if controller.name in ("trainjob", "kueue"):
         _replace_trainer(go, module)
+    if controller.name == "volcano":
+        _replace_volcano(go, module, source)
     golang.build(go, module, "-ldflags", "-s -w", "-o", half / "bin" / controller.name, controller.package)
     shutil.rmtree(module)
     return half.rename(wanted)
@@ -47,6 +49,15 @@ def _replace_trainer(go: Path, module: Path) -> None:
     without_openapi = shutil.ignore_patterns("zz_generated.openapi.go")
     shutil.copytree(_download(go, module, trainer), module / "trainer", ignore=without_openapi)
     golang.call(go, module, "mod", "edit", f"-replace={trainer.module}=./trainer")
+
+
+def _replace_volcano(go: Path, module: Path, source: Path) -> None:
+    """A file of Volcano's scheduler, which the Job controller imports, names a type that Kubernetes has since moved."""
+    copy = shutil.copytree(source, module / "patched", ignore=shutil.ignore_patterns("docs"))
+    types = copy / "pkg/scheduler/api/types.go"
+    old, new = '"k8s.io/kubernetes/pkg/scheduler/framework"', '"k8s.io/kube-scheduler/framework"'
+    types.write_text(types.read_text().replace(old, new))
+    golang.call(go, module, "mod", "edit", f"-replace={CONTROLLERS['volcano'].module}=./patched")
 
 
 def _key(controller: Controller) -> str:

@@ -41,7 +41,8 @@ def _start_program(controller: Controller, built: Path) -> None:
     folder = STATE / "controllers" / controller.name
     certificates = folder / "k8s-webhook-server/serving-certs"
     _copy_certificate(certificates)
-    (folder / "config.json").write_text(json.dumps(configuration.settings(controller, str(certificates)), indent=1))
+    if settings := configuration.settings(controller, str(certificates)):
+        (folder / "config.json").write_text(json.dumps(settings, indent=1))
     launcher = [*cgroups.in_control_plane(), *_after(f"export TMPDIR={shlex.quote(str(folder))}")]
     if controller.name == "kueue":
         # Kueue reads a certificate from a fixed path, so it gets an /etc of its own.
@@ -50,7 +51,7 @@ def _start_program(controller: Controller, built: Path) -> None:
     processes.start(
         built / "bin" / controller.name,
         f"--kubeconfig={KUBECONFIG}",
-        f"--config={folder}/config.json",
+        *([f"--config={folder}/config.json"] if settings else []),
         *(["--zap-log-level=info"] if controller.webhook else []),
         log=controller.name,
         launcher=launcher,
