@@ -187,3 +187,16 @@ tests:
       exp_annotations:
         summary: "Too many nodes fail at once, so Fusebox has suspended all repairs."
         description: "Repairs resume when the nodes are back. Look for a shared cause, such as the network or the control plane."
+- name: a command that waits for a group fires an alert after five minutes
+  interval: 1m
+  input_series:
+  - {series: 'fusebox_commands_without_group{namespace="team"}', values: "2x7"}
+  - {series: 'fusebox_commands_without_group{namespace="brief"}', values: "1 1 stale"}
+  alert_rule_test:
+  - eval_time: 6m
+    alertname: FuseboxCommandWithoutGroup
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: team}
+      exp_annotations:
+        summary: "Commands in namespace team have waited for a group for five minutes, and hold their resources."
+        description: "Their logs and the events of their workload say why: kubectl get events -n team --field-selector type=Warning"
