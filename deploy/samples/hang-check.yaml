@@ -1,5 +1,6 @@
 # Checks on your GPUs whether Fusebox names a hung rank. Two pods with one GPU each train a small model, hang in three
 # ways, and print a table of what was named. That takes about two minutes, and the Job fails if a name is missing or wrong.
+# On GPUs it then captures a CUDA graph with a send, which must run undisturbed.
 # It has run only on CPUs with gloo, and not with the image below. Put your own image there: it needs only PyTorch.
 #   kubectl apply -f deploy/samples/hang-check.yaml
 #   kubectl logs -f job/hang-check --pod-running-timeout=20m
@@ -80,6 +81,20 @@ data:
         while rank == dist.get_rank() and not released:
             hang()
         train()
+
+    # The probe must not disturb the capture of a graph. The pause within it is long enough for a reading.
+    if backend == "nccl":
+        message, graph = torch.ones(8, device=device), torch.cuda.CUDAGraph()
+        exchange = (lambda: dist.send(message, 1)) if dist.get_rank() == 0 else (lambda: dist.recv(message, 0))
+        exchange()
+        torch.cuda.synchronize()
+        with torch.cuda.graph(graph):
+            exchange()
+            time.sleep(20)
+        graph.replay()
+        torch.cuda.synchronize()
+        del graph
+        print("a captured graph has run")
     dist.destroy_process_group()
   check.py: |
     # Starts train.py, asks this pod's agent who is named in each hang, and then ends that hang.

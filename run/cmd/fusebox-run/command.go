@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"fusebox.dev/run/internal/options"
 	"fusebox.dev/run/internal/process"
 	"fusebox.dev/run/internal/ranks"
 	"fusebox.dev/run/internal/rankwatch"
@@ -26,15 +27,21 @@ type command struct {
 	// warm and checkWarm are nil without --warm.
 	warm      *warm.Folder
 	checkWarm func()
-	// probes is nil without --watch-ranks.
+	// probes is nil unless an option needs them.
 	probes *rankwatch.Probes
+	// ranks and memory are those of the latest start.
+	ranks  *rankwatch.Run
+	memory process.Memory
 }
 
-// watchRanks gives the command's PyTorch processes a probe.
-func (c *command) watchRanks() {
-	probes, err := rankwatch.Listen(log)
+// watchRanks gives the command's ranks a probe.
+func (c *command) watchRanks(o options.Options) {
+	counts := func(pid int) bool {
+		return o.FailWithRank == options.AnyRank || o.FailWithRank == options.DirectRank && (c.RunsLauncher() || c.Runs(pid))
+	}
+	probes, err := rankwatch.Listen(o.WatchRanks, counts, log)
 	if err != nil {
-		log(fmt.Sprintf("--watch-ranks has no effect, so the command starts as without it: %v", err))
+		log(fmt.Sprintf("--watch-ranks and --fail-with-rank have no effect, so the command starts without a probe: %v", err))
 		return
 	}
 	c.probes, c.environment = probes, probes.Environment(c.environment)
@@ -74,8 +81,17 @@ func (c *command) Start(world ranks.World) (<-chan int, error) {
 	if c.warm != nil {
 		c.warm.BeginRun()
 	}
+	c.memory = process.ReadMemory("")
+	if c.probes != nil {
+		c.ranks = c.probes.BeginRun()
+		defer func() { c.ranks.Command.Store(int32(c.First())) }()
+	}
 	return c.Host.Start(c.file, c.words, world.Environment(c.environment, c.conventions))
 }
+
+func (c *command) Ranks() *rankwatch.Run { return c.ranks }
+
+func (c *command) OutOfMemory() string { return process.ReadMemory("").KilledSince(c.memory) }
 
 // logReplacements logs the given ranks and ports that the command does not get, unless its last start had the same.
 func (c *command) logReplacements(world ranks.World) {

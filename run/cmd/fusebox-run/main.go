@@ -138,8 +138,8 @@ func newCommand(o options.Options, file string) *command {
 		environment: withTorchrunGrace(os.Environ(), o.LongestGrace()),
 	}
 	// In this order, the probe is loaded before a successor is forked.
-	if o.WatchRanks {
-		cmd.watchRanks()
+	if o.WatchRanks || o.FailWithRank == options.AnyRank || o.FailWithRank == options.DirectRank && process.IsPython(o.Command) {
+		cmd.watchRanks(o)
 	}
 	if o.Warm {
 		cmd.keepWarm(o.WarmImports)

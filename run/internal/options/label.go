@@ -1,6 +1,7 @@
 package options
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -47,6 +48,7 @@ func ByLabel(label Options, words []string, environment func(string) string, log
 	}
 	o, _ := parse(valid...)
 	o.ByLabel, o.Server = true, !label.WaitForAll
+	o.FailWithRank = cmp.Or(o.FailWithRank, DirectRank)
 	o.Conventions.WrappedLine = strings.Join(o.Command, " ")
 	o.setLimit(slices.ContainsFunc(valid, isRestarts), environment, log)
 	return o

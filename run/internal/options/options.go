@@ -8,11 +8,24 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
 	"fusebox.dev/run/internal/ranks"
 	"fusebox.dev/run/internal/standalone"
+)
+
+// RankScope says which ranks fail the command at once.
+type RankScope int
+
+const (
+	// UnsetRank and NoRank leave every failure to the command's exit.
+	UnsetRank RankScope = iota
+	NoRank
+	// DirectRank is the label's choice. It leaves out the ranks behind a script, which may handle a failed run itself.
+	DirectRank
+	AnyRank
 )
 
 // Options is the validated command line.
@@ -33,6 +46,7 @@ type Options struct {
 	Warm           bool
 	WarmImports    []string
 	WatchRanks     bool
+	FailWithRank   RankScope
 	OnHang         string
 	ErrorLines     int
 	// PreStop is whether to tell the agent that the pod terminates, and to run no command.
@@ -82,6 +96,7 @@ in the next epoch.
   --warm-import LIST further packages for --warm to import ahead, besides well-known libraries such as torch
   --on-join WHAT     when a member joins late: burn starts all again with it (default), continue leaves them running
   --watch-ranks      load a probe into each PyTorch process, so that a hang names the rank, whatever the transport
+  --fail-with-rank   the command has failed as soon as a rank of PyTorch or JAX dies or raises, behind any launcher
   --on-hang COMMAND  run this shell command when the group waits for this pod; $FUSEBOX_PID is the process that hangs
   --error-lines N    how many last lines of standard error go into the report of a hang or failure (10, at most 1 KiB)
   --agent-wait TIME  how long to wait for the agent's first answer (5s)
@@ -132,6 +147,11 @@ func Parse(words []string, environment func(string) string, out io.Writer) (Opti
 	flags.BoolVar(&o.Warm, "warm", false, "")
 	flags.Func("warm-import", "", o.addWarmImports)
 	flags.BoolVar(&o.WatchRanks, "watch-ranks", false, "")
+	flags.BoolFunc("fail-with-rank", "", func(value string) error {
+		wanted, err := strconv.ParseBool(value)
+		o.FailWithRank = map[bool]RankScope{true: AnyRank, false: NoRank}[wanted]
+		return err
+	})
 	flags.StringVar(&o.OnHang, "on-hang", "", "")
 	flags.IntVar(&o.ErrorLines, "error-lines", 10, "")
 	flags.BoolVar(&o.PreStop, "prestop", false, "")

@@ -58,6 +58,16 @@ func (h *Host) Terminate() {
 // until none runs.
 func (h *Host) Kill() { h.signalAll(h.running(), syscall.SIGKILL) }
 
+// Unwarned returns the number of running processes to which this program has sent no SIGTERM.
+func (h *Host) Unwarned() int {
+	running := h.running()
+	h.mutex.Lock()
+	defer h.mutex.Unlock()
+	return len(slices.DeleteFunc(running, func(child descendant) bool {
+		return h.TerminateAll || h.terminated[child.identity] || h.HasProxy(child.pid) || h.isFilter(child)
+	}))
+}
+
 // Reaped receives a value after a process has ended. The command's last process always causes one.
 func (h *Host) Reaped() <-chan struct{} { return h.reaped }
 

@@ -90,7 +90,7 @@ func (t *tail) traceback(count int, now time.Time) (at time.Time, lines string) 
 	if found == nil {
 		return time.Time{}, ""
 	}
-	important := []line{found.exception, found.message}
+	important := found.important()
 	if found.isLaunchers() {
 		important = t.tracebacks.explaining(found.at)
 	}
@@ -102,6 +102,13 @@ func (t *tail) lines(count int) string {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
 	return excerpt(t.tracebacks.explaining(t.lastOutput), t.screen.lines(screenRows, math.MaxInt64), count)
+}
+
+// Excerpt returns the error lines for a traceback that did not come through standard error.
+func (h *Host) Excerpt(traceback string) string {
+	alone := &tail{}
+	alone.add([]byte(traceback+"\n"), time.Now())
+	return alone.lines(h.KeptErrorLines)
 }
 
 // outputIsMerged is whether standard output and standard error are one file, as after 2>&1.

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"fusebox.dev/run/internal/errorrow"
 )
 
 const (
@@ -26,7 +28,7 @@ var (
 	// crashHeaders name the error of a program in C++, Java or Go, or of the Python interpreter, before its stack.
 	crashHeaders = [][]byte{
 		[]byte("terminate called after throwing"), []byte(`Exception in thread "`), []byte("panic: "),
-		[]byte("Fatal Python error: "),
+		[]byte("Fatal Python error: "), []byte("Aborting process on rank "), []byte("Terminating process because"),
 	}
 
 	rankPrefix = regexp.MustCompile(`\[rank\d+\]: ?`)
@@ -51,6 +53,8 @@ type traceback struct {
 	namedAt time.Time
 	// exception is the line with the name, and message is the line after it.
 	exception, message line
+	// decisive is the first line from the exception on that shows whose fault it is, and peer the first with an address.
+	decisive, peer line
 	// last is the end of the output when the traceback was complete.
 	last []line
 }
@@ -76,10 +80,33 @@ func (b *traceback) add(next line, now time.Time) {
 	name := b.nameIn(next.text)
 	if name != "" && !b.crash && (b.name == "" || usualName.MatchString(name) && !usualName.MatchString(b.name)) {
 		b.name, b.namedAt, b.exception, b.message = name, now, next, line{}
+		b.decisive, b.peer = line{}, line{}
 	} else if b.exception.row != 0 && b.message.row == 0 && next.row > b.exception.row {
 		b.message = next
 	}
+	if b.exception.row != 0 && next.row-b.exception.row < maxTracebackLines {
+		b.read(next)
+	}
 }
+
+func (b *traceback) read(next line) {
+	if end, _ := errorrow.Decides(next.text); end > 0 && b.decisive.row == 0 {
+		b.decisive = showing(next, end)
+	}
+	if end := errorrow.NamesPeer(next.text); end > 0 && b.peer.row == 0 {
+		b.peer = showing(next, end)
+	}
+}
+
+// showing cuts the line's beginning if an excerpt would otherwise lose the words that end there.
+func showing(whole line, end int) line {
+	if over := end - (maxLineBytes - 2*len(cutMark)); over > 0 {
+		whole.text = cutMark + whole.text[over:]
+	}
+	return whole
+}
+
+func (b *traceback) important() []line { return []line{b.exception, b.decisive, b.peer, b.message} }
 
 func (b *traceback) nameIn(text string) string {
 	margin := max(0, b.margin)
@@ -167,7 +194,7 @@ func (all tracebacks) explaining(output time.Time) []line {
 		case past.isLaunchers():
 			launchers = []line{past.exception}
 		default:
-			return append([]line{past.exception, past.message}, launchers...)
+			return append(past.important(), launchers...)
 		}
 	}
 	return launchers

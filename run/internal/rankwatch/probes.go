@@ -1,15 +1,16 @@
-// Package rankwatch tells the agent which of the command's PyTorch processes wait for other ranks. The probe in
-// python/ runs in each of them; this package provides its folder and its socket, and forwards its reports.
+// Package rankwatch tells the agent which of the command's PyTorch processes wait for other ranks, and the
+// supervisor which of them have failed. The probe in python/ runs in each of them; this package provides its folder
+// and its sockets.
 package rankwatch
 
 import (
 	"embed"
 	"encoding/json"
+	"errors"
 	"net"
 	"os"
 	"path/filepath"
-	"slices"
-	"strings"
+	"sync"
 	"time"
 
 	"fusebox.dev/run/internal/agent"
@@ -28,56 +29,63 @@ var sources embed.FS
 // Probes are those of one command, across its runs.
 type Probes struct {
 	*table
-	folder   string
-	listener net.Listener
+	*Lives
+	folder    string
+	listeners []net.Listener
+	noted     sync.Once
 }
 
-// Listen makes the probes' folder, and takes their reports until Close.
-func Listen(log func(string)) (*Probes, error) {
+// Listen makes the probes' folder, and takes their messages until Close. Without forHangs, a probe only says how its
+// rank ends. counts returns whether the failure of the rank with that pid is a failure of the command.
+func Listen(forHangs bool, counts func(pid int) bool, log func(string)) (*Probes, error) {
 	folder, err := pyfolder.Create("fusebox-probe", sources)
 	if err != nil {
 		return nil, err
 	}
-	listener, err := net.Listen("unixpacket", filepath.Join(folder, "reports"))
+	p := &Probes{table: newTable(process.State, log), Lives: &Lives{folder: folder, counts: counts}, folder: folder}
+	err = errors.Join(p.listen("reports", p.read), p.listen("lives", p.follow))
+	if err == nil && !forHangs {
+		err = os.WriteFile(filepath.Join(folder, "only-lives"), nil, 0o644)
+	}
 	if err != nil {
-		os.RemoveAll(folder)
+		p.Close()
 		return nil, err
 	}
-	p := &Probes{table: newTable(process.State, log), folder: folder, listener: listener}
-	go p.accept()
 	return p, nil
 }
 
-// Environment returns the given one with the probe. It switches PyTorch's flight recorder on, unless that has a size.
-func (p *Probes) Environment(given []string) []string {
-	environment := pyfolder.Environment(p.folder, given)
-	if slices.ContainsFunc(given, func(variable string) bool {
-		name, _, _ := strings.Cut(variable, "=")
-		return name == "TORCH_FR_BUFFER_SIZE" || name == "TORCH_NCCL_TRACE_BUFFER_SIZE"
-	}) {
-		return environment
-	}
-	return append(environment, "TORCH_FR_BUFFER_SIZE=2000")
-}
+// Environment returns the given one with the probe.
+func (p *Probes) Environment(given []string) []string { return pyfolder.Environment(p.folder, given) }
 
 // Close removes the folder. It may be called twice.
 func (p *Probes) Close() {
-	p.listener.Close()
+	for _, listener := range p.listeners {
+		listener.Close()
+	}
 	os.RemoveAll(p.folder)
 }
 
-func (p *Probes) accept() {
+func (p *Probes) listen(name string, read func(id int, conn net.Conn)) error {
+	listener, err := net.Listen("unixpacket", filepath.Join(p.folder, name))
+	if err == nil {
+		p.listeners = append(p.listeners, listener)
+		go accept(listener, read)
+	}
+	return err
+}
+
+func accept(listener net.Listener, read func(id int, conn net.Conn)) {
 	// After an error, a new probe is refused, and says so.
-	defer p.listener.Close()
+	defer listener.Close()
 	slots := make(chan struct{}, maxConnections)
 	for id := 0; ; id++ {
 		slots <- struct{}{}
-		conn, err := p.listener.Accept()
+		conn, err := listener.Accept()
 		if err != nil {
 			return
 		}
 		go func() {
-			p.read(id, conn)
+			read(id, conn)
 			<-slots
 		}()
 	}
@@ -90,7 +98,7 @@ func (p *Probes) read(id int, conn net.Conn) {
 	for packet := make([]byte, maxReportBytes); ; {
 		var report struct {
 			agent.Rank
-			Log string
+			Log, Note string
 		}
 		n, err := conn.Read(packet)
 		if err != nil || json.Unmarshal(packet[:n], &report) != nil {
@@ -99,6 +107,9 @@ func (p *Probes) read(id int, conn net.Conn) {
 		if report.Log != "" {
 			p.logOnce(report.Log)
 			return
+		}
+		if report.Note != "" {
+			p.noted.Do(func() { p.log(report.Note) })
 		}
 		p.put(id, report.Rank, time.Now())
 	}

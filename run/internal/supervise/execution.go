@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"fusebox.dev/run/internal/agent"
+	"fusebox.dev/run/internal/rankwatch"
 )
 
 // interruptDelay is how much later than the command this program may see a Ctrl-C, which a terminal sends to both.
@@ -19,6 +20,7 @@ type execution struct {
 	state     machine
 	begunAt   time.Time
 	exitCodes <-chan int
+	ranks     *rankwatch.Run
 	// report arrives some time after the machine has a cause.
 	report   report
 	reported bool
@@ -38,6 +40,7 @@ func (s *Supervisor) start() (*execution, error) {
 		return nil, err
 	}
 	x := &execution{Supervisor: s, begunAt: time.Now(), exitCodes: exitCodes, fromAgent: make(chan any)}
+	x.ranks = s.Command.Ranks()
 	x.state = machine{grace: s.Grace, saveWithin: s.SaveWithin, wait: s.Wait, world: s.world}
 	x.state.lease.grace = max(s.Grace, s.SaveWithin)
 	x.renewals = make(chan func(), 256)
@@ -94,7 +97,11 @@ func (x *execution) awaitEvent() {
 		// An exit counts before the burn that it may have caused.
 		if len(x.exitCodes) > 0 {
 			x.onExit(<-x.exitCodes)
+		} else if len(x.ranks.Failed()) > 0 {
+			x.onRankFailure(<-x.ranks.Failed())
 		}
+	case failure := <-x.ranks.Failed():
+		x.onRankFailure(failure)
 	case code := <-x.exitCodes:
 		x.onExit(code)
 	case renew := <-x.renewals:
@@ -109,6 +116,9 @@ func (x *execution) awaitEvent() {
 }
 
 func (x *execution) onExit(code int) {
+	if code == 0 && x.state.cause == none && x.state.endSignal == 0 {
+		x.checkRanksAtSuccess()
+	}
 	var event any = exitedWith(code)
 	switch {
 	case x.state.cause != none || x.state.endSignal != 0:
@@ -144,6 +154,11 @@ func (x *execution) stepAt(event any, now time.Time) error {
 	next, out := x.state.step(event, now)
 	if out.forward != 0 {
 		x.Command.Signal(out.forward)
+	}
+	if out.kill && !x.state.killed && x.state.terminated && !x.Command.RunsLauncher() {
+		if count := x.Command.Unwarned(); count > 0 {
+			out.logs = append(out.logs, processes(count)+" got no SIGTERM from fusebox-run: if the program does not pass it on, add --sigterm-all")
+		}
 	}
 	if out.kill {
 		x.Command.Kill()

@@ -42,6 +42,8 @@ type (
 	exitedWith int
 	// exitedUnasked is a server's exit with 0 that nothing in its pod has asked for.
 	exitedUnasked struct{}
+	// rankFailed is the exit code that counts for a command whose rank has failed, whatever its own will be.
+	rankFailed int
 	// announced says that the agent knows that the command's lifelines may close.
 	announced struct{}
 	// processesLeft follows every other event once there is a cause.
@@ -68,6 +70,7 @@ type machine struct {
 	ending
 	exited   bool
 	exitCode int
+	byRank   bool
 	// saves is whether the command has saveWithin to end, in place of grace.
 	saves bool
 	// fenced is whether no SIGTERM from outside lifts the deadline: the pod was deleted by force, or may be, unheard.
@@ -98,6 +101,11 @@ func (m machine) step(event any, now time.Time) (machine, actions) {
 		m.onExit(int(e), e == 0)
 	case exitedUnasked:
 		m.onExit(0, m.lease.isTerminating())
+	case rankFailed:
+		if m.cause == none && m.endSignal == 0 && !m.lease.isTerminating() {
+			m.exitCode, m.byRank = int(e), true
+			m.end(failed)
+		}
 	case announced:
 		m.announced = true
 	case processesLeft:
@@ -167,7 +175,9 @@ func (m *machine) depart(why string) {
 }
 
 func (m *machine) onExit(code int, succeeds bool) {
-	m.exited, m.exitCode = true, code
+	if m.exited = true; !m.byRank {
+		m.exitCode = code
+	}
 	switch {
 	case m.cause != none:
 	case m.endSignal != 0:

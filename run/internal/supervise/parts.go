@@ -35,6 +35,7 @@ type Lifeline interface {
 
 // Command can run once at a time. process.Host describes its methods.
 type Command interface {
+	Inspector
 	Start(world ranks.World) (exitCode <-chan int, err error)
 	Signal(os.Signal)
 	Terminate()

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"strings"
 	"time"
 
 	"fusebox.dev/run/internal/agent"
@@ -118,7 +119,17 @@ func (x *execution) burn(ctx context.Context, trigger agent.Trigger, code int) (
 func (x *execution) diagnose(code int, at time.Time) diagnosis {
 	seen := output{lastLines: x.Command.ErrorLines()}
 	seen.tracebackAt, seen.traceback = x.Command.Traceback()
-	return diagnose(code, at, seen)
+	found := x.diagnoseRanks(seen)
+	if found.symptom == "" {
+		found = diagnose(code, at, seen)
+	}
+	// A program names a killed worker in an exception, and a script only exits.
+	if found.symptom == agent.Killed || found.symptom == agent.Exited || strings.Contains(found.lines, "Killed") {
+		if line := x.Command.OutOfMemory(); line != "" {
+			found.lines = withLine(found.lines, line)
+		}
+	}
+	return found
 }
 
 func (x *execution) sendFailure(found diagnosis, code int, burntFuse bool) {

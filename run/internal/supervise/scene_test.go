@@ -14,6 +14,7 @@ import (
 
 	"fusebox.dev/run/internal/agent"
 	"fusebox.dev/run/internal/ranks"
+	"fusebox.dev/run/internal/rankwatch"
 	"fusebox.dev/run/internal/rendezvous"
 )
 
@@ -377,6 +378,16 @@ func (p *stage) Running() (count int) {
 func (p *stage) Reaped() <-chan struct{} { return p.reaped }
 
 func (p *stage) AwaitOutput() {}
+
+func (p *stage) Ranks() *rankwatch.Run { return nil }
+
+func (p *stage) OutOfMemory() string { return "" }
+
+func (p *stage) Excerpt(text string) string { return text }
+
+func (p *stage) RunsLauncher() bool { return false }
+
+func (p *stage) Unwarned() int { return 0 }
 
 func (p *stage) DrainOutput() {}
 

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"fusebox.dev/run/internal/agent"
+	"fusebox.dev/run/internal/errorrow"
 )
 
 const (
@@ -23,15 +24,18 @@ const (
 
 var (
 	// exceptionLine is the last line of a Python traceback, also behind PyTorch's prefix.
-	exceptionLine = regexp.MustCompile(`(?m)^(?:\[\w+\]: ?)?[\w.]*(?:Error|Exception|Interrupt)\b(?::.*)?$`)
+	exceptionLine = regexp.MustCompile(`(?m)^(?:\[\w+\]: ?)*[\w.]*(?:Error|Exception|Interrupt)\b(?::.*)?$`)
 	// launcherException only says that a launcher's child has ended.
 	launcherException = regexp.MustCompile(`ChildFailedError|CalledProcessError|SignalException|ProcessExitedException`)
-	// lostPeer matches the errors of gloo, NCCL, PyTorch's store, JAX, Horovod and plain sockets.
-	lostPeer = regexp.MustCompile(`(?i)connection (closed|reset) by (remote )?peer|broken pipe|` +
-		`gloo.*(timed out|timeout|socket closed|connection refused|connectFullMesh)|` +
-		`ncclRemoteError|remote process exited|collective operation timeout|NCCL communicator was aborted|` +
-		`DistStoreError|connection was likely closed|client socket has timed out|Rendezvous(Connection|Timeout)Error|` +
-		`another task died|distributed service detected fatal errors|Horovod has been shut down`)
+	// explainedBelow matches the exceptions of communication libraries, which give their reason on a later line.
+	explainedBelow = regexp.MustCompile(`NCCL|Dist\w*Error|(Xla|Jax)RuntimeError|Horovod`)
+	// socketError is Python's own exception for any socket or pipe.
+	socketError = regexp.MustCompile(`\[Errno \d+\]|Connection(Reset|Aborted)Error|BrokenPipeError`)
+	// peersFrame matches a frame of a library that connects ranks, libraryFrame one of any library, and socketCall a
+	// line that uses a socket.
+	peersFrame   = regexp.MustCompile(`torch/distributed|deepspeed/comm|horovod|mpi4py`)
+	libraryFrame = regexp.MustCompile(`(site|dist)-packages/|python3[\d.]*/(http|urllib|multiprocessing|ssl|subprocess)`)
+	socketCall   = regexp.MustCompile(`\.(send|sendall|recv\w*)\(|/socket\.py`)
 	// workerEnded matches what torchrun prints from the end of a worker until its own exit.
 	workerEnded = regexp.MustCompile(`Sending process \d+ closing signal|failed \(exitcode: |exitcode +: `)
 	// workerExitCode is negative for a signal. The last one in torchrun's summary is that of the root cause.
@@ -70,7 +74,7 @@ func diagnose(code int, at time.Time, seen output) diagnosis {
 	exception := firstException(found.lines)
 	switch {
 	case !hasTraceback && !processEnded:
-	case lostPeer.MatchString(exception), exception == "" && lostPeer.MatchString(found.lines):
+	case isVictim(exception, found.lines):
 		found.symptom = agent.LostPeer
 	case !processEnded:
 		found.symptom = agent.Printed
@@ -80,6 +84,25 @@ func diagnose(code int, at time.Time, seen output) diagnosis {
 		found.symptom = agent.Exited
 	}
 	return found
+}
+
+// isVictim returns whether the first decisive row of the error only shows a lost peer. The exception may be empty.
+func isVictim(exception, lines string) bool {
+	frames, below, _ := strings.Cut(lines, exception)
+	if socketError.MatchString(exception) && strings.Contains(frames, `File "`) && !peersFrame.MatchString(frames) &&
+		(libraryFrame.MatchString(frames) || !socketCall.MatchString(frames)) {
+		return false
+	}
+	if exception != "" && !explainedBelow.MatchString(exception) {
+		// Such rows may be those of another rank.
+		below = ""
+	}
+	for row := range strings.Lines(exception + below) {
+		if end, victim := errorrow.Decides(row); end > 0 {
+			return victim
+		}
+	}
+	return false
 }
 
 func wasKilled(code int, lastLines string) bool {

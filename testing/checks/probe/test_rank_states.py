@@ -6,7 +6,7 @@ from types import SimpleNamespace
 
 import pytest
 from fusebox_probe.rank import Rank
-from fusebox_probe.recorder import Recorder
+from fusebox_probe.recorder import Captures, Recorder
 from fusebox_probe.stack import Place
 
 MAIN, OTHER_THREAD = 1, 2
@@ -41,7 +41,9 @@ class Process:
         names = {group: name for name, group in self.groups.items()}
         world = SimpleNamespace(pg_names=names, default_pg=self.groups["0"], pg_backend_config={0: f"cuda:{backend}"})
         c10d = SimpleNamespace(_world=world, get_rank=lambda: 2, get_world_size=lambda: 4)
-        self._rank = Rank(Recorder(c10d, made_at_nanos=100), self)
+        self.captures = Captures()
+        self.recorder = Recorder(c10d, 100, self.captures)
+        self._rank = Rank(self.recorder, self)
 
     def _dump(self, entries):
         self.readings += entries
@@ -167,3 +169,25 @@ def test_count_of_unrecorded_sends_tells_which_collective_a_rank_has_left_out(pr
         process.groups["0"].count += following
     process.at = Place(waits_in="recv")
     assert process.after(2).get("usual") == usual
+
+
+@pytest.mark.parametrize(("recorder", "state", "readings"), [("legacy", "moving", 0), ("nccl2", "waiting", 1)])
+def test_entries_of_the_older_backend_are_not_read_after_the_capture_of_a_graph(native, recorder, state, readings):
+    process = Process(native, "nccl", recorder)
+    process.captures.begin()
+    process.call("send 0->1", is_p2p=True, retired=False)
+    report = process.after(5)
+    assert (report["state"], process.readings, "CUDA graphs" in report.get("note", "")) == (
+        state,
+        readings,
+        not readings,
+    )
+
+
+def test_costly_reading_is_not_repeated_in_a_familiar_pause_but_is_in_a_longer_one(process):
+    process.call("barrier")
+    process.after(5)
+    process.recorder.entry_seconds = 0.6
+    process.after(55, lambda: process.call("barrier"))
+    assert (process.after(5)["state"], process.readings) == ("moving", 1)
+    assert (process.after(5)["state"], process.readings) == ("working", 2)

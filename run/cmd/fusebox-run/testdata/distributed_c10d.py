@@ -31,12 +31,16 @@ def destroy_process_group():
     _world.pg_backend_config.clear()
 
 
+def is_initialized():
+    return _world.default_pg is not None
+
+
 def get_rank():
     return 1
 
 
 def get_world_size():
-    return 3
+    return int(os.getenv("SIZE", "3"))
 
 
 def recv():

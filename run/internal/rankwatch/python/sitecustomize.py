@@ -13,7 +13,7 @@ def _install(folder):
     try:
         from fusebox_probe import hooks
 
-        hooks.install(folder + "/reports")
+        hooks.install(folder)
     except Exception as error:
         sys.stderr.write("fusebox-run: --watch-ranks cannot load its probe; the program goes on: " + repr(error) + "\n")
     sys.dont_write_bytecode, sys.pycache_prefix = settings

@@ -1,4 +1,4 @@
-"""Starts and stops the reporter. This is the only code of the probe that runs in the program's own threads."""
+"""Starts and stops the reporter. Only this module and `life` run in the program's own threads."""
 
 from __future__ import annotations
 
@@ -6,8 +6,9 @@ import os
 import sys
 import time
 
+from .life import Life
 from .rank import Rank
-from .recorder import Recorder
+from .recorder import Captures, Recorder, switch_on
 from .reporter import Reporter
 from .stack import MainThread
 
@@ -19,14 +20,57 @@ if TYPE_CHECKING:
     from .reporter import Sampler
 
 
-def install(address: str) -> None:
-    """Waits for PyTorch's import. Reports go to the Unix socket at that address."""
-    hooks = _Hooks(address)
+def install(folder: str) -> None:
+    """Waits for the import of a framework. Reports go to the Unix sockets in the folder."""
+    life, hooks = Life(folder), _Hooks(f"{folder}/reports")
+    watches = not os.path.exists(f"{folder}/only-lives")
+
+    def patch_torch(c10d: Any) -> None:
+        if watches:
+            hooks.patch_process_groups(c10d)
+        _after(c10d, "init_process_group", lambda: _join_torch(c10d, life))
+        _after(c10d, "destroy_process_group", lambda: None if c10d.is_initialized() else life.leave())
+
+    def patch_jax(distributed: Any) -> None:
+        state = getattr(distributed, "global_state", None)
+        _after(
+            state, "initialize", lambda: life.join(getattr(state, "process_id", 0), getattr(state, "num_processes", 0))
+        )
+
     patches: dict[str, Callable[[Any], None]] = {
-        "torch.distributed.distributed_c10d": hooks.patch_process_groups,
-        "torch.distributed.elastic.agent.server.api": hooks.patch_torchrun,
+        "torch.distributed.distributed_c10d": patch_torch,
+        "jax._src.distributed": patch_jax,
     }
+    if watches:
+        patches["torch.distributed.elastic.agent.server.api"] = hooks.patch_torchrun
+        patches["torch.cuda.graphs"] = hooks.patch_graphs
     sys.meta_path.insert(0, _Finder(patches))
+
+
+def _join_torch(c10d: Any, life: Life) -> None:
+    if c10d.is_initialized():
+        life.join(c10d.get_rank(), c10d.get_world_size())
+
+
+def _after(owner: object, name: str, action: Callable[[], None]) -> None:
+    _around(owner, name, lambda: None, action)
+
+
+def _around(owner: object, name: str, before: Callable[[], None], after: Callable[[], None] = lambda: None) -> None:
+    import functools
+
+    original = getattr(owner, name, None)
+    if original is None:
+        return
+
+    @functools.wraps(original)
+    def patched(*arguments: object, **keywords: object) -> object:
+        before()
+        result = original(*arguments, **keywords)
+        after()
+        return result
+
+    setattr(owner, name, patched)
 
 
 class _Finder:
@@ -72,6 +116,7 @@ class _Hooks:
     def __init__(self, address: str) -> None:
         self._address = address
         self._reporter: Reporter | None = None
+        self._captures = Captures()
         self._has_started = self._has_failed = False
 
     def patch_process_groups(self, c10d: Any) -> None:
@@ -89,11 +134,15 @@ class _Hooks:
             result = original(*arguments, **keywords)
             if any(group is not None for group in (*arguments, *keywords.values())):
                 made_at, main = time.time_ns(), threading.main_thread().ident
-                self._start(lambda: Rank(Recorder(c10d, made_at), MainThread(main)).sample)
+                self._start(lambda: Rank(Recorder(c10d, made_at, self._captures), MainThread(main)).sample)
             return result
 
         c10d._update_default_pg = update_default_group
         self._report_during(c10d, "init_process_group", _joining)
+        _around(c10d, "init_process_group", switch_on)
+
+    def patch_graphs(self, graphs: Any) -> None:
+        _around(getattr(graphs, "CUDAGraph", None), "capture_begin", self._captures.begin)
 
     def patch_torchrun(self, api: Any) -> None:
         self._report_during(getattr(api, "SimpleElasticAgent", None), "_rendezvous", _joining)

@@ -28,5 +28,7 @@ class Pauses:
         self._limit = _MARGIN * lengths[-_USUAL_COUNT] if len(lengths) >= _USUAL_COUNT else SHORTEST_SECONDS
         self.began = at
 
-    def is_unusual(self, now: float) -> bool:
-        return now - self.began >= self._limit
+    def is_unusual(self, now: float, thrifty: bool) -> bool:
+        """While the probe is `thrifty`, one pause is enough to make its length usual."""
+        longest = max((length for _, length in self._recent if thrifty), default=0.0)
+        return now - self.began >= max(self._limit, _MARGIN * longest)

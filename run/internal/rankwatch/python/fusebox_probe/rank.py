@@ -16,6 +16,10 @@ if TYPE_CHECKING:
     from .stack import MainThread
 
 _MAX_GROUPS = 12
+# The share of a rank's time for readings in pauses of a familiar length.
+_READING_SHARE = 0.004
+# The statuses list every member of every group, so they take longer in a large job.
+_CHEAP_SECONDS = 0.001
 
 
 class _Reading:
@@ -67,11 +71,14 @@ class Rank:
             ],
             "mainStillMilliseconds": int(1000 * main_still),
             **state,
+            **({"note": self._recorder.note} if self._recorder.note else {}),
         }
 
     def _note_movement(self, now: float) -> None:
-        statuses, counts = self._recorder.statuses(), self._recorder.counts()
+        counts = self._recorder.counts()
         moved = {group for group, count in counts.items() if count != self._counts.get(group)}
+        needless = moved - self._side_groups and self._recorder.status_seconds > _CHEAP_SECONDS
+        statuses = self._statuses if needless else self._recorder.statuses()
         # A status of an unknown group counts for the default group, unless a count explains its change.
         unknown = "" if moved else self._recorder.default_group
         for source, status in statuses.items():
@@ -101,7 +108,7 @@ class Rank:
         self._reading = _Reading(now, entries, self._counts, self._side_groups)
 
     def _state(self, now: float, main_still: float) -> dict[str, object]:
-        pause = next((each for each in (self._all_pauses, self._main_pauses) if each.is_unusual(now)), None)
+        pause = next((each for each in (self._all_pauses, self._main_pauses) if self._is_unusual(each, now)), None)
         if pause is None:
             return {"state": "moving"}
         if self._reading.at <= pause.began:
@@ -121,6 +128,10 @@ class Rank:
         if reading.skipped:
             state["usual"] = {"name": reading.skipped.name, "group": reading.skipped.group}
         return state
+
+    def _is_unusual(self, pauses: Pauses, now: float) -> bool:
+        is_paid_off = (now - self._reading.at) * _READING_SHARE >= self._recorder.entry_seconds
+        return pauses.is_unusual(now, thrifty=self._reading.at <= pauses.began and not is_paid_off)
 
     def _describe(self, entry: Entry) -> dict[str, object]:
         if not entry.is_collective:

@@ -1,0 +1,103 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"fusebox.dev/run/internal/agenttest"
+)
+
+const losesExitCode = "python3 job.py; echo finished"
+
+// runRank runs the shell script to its end. job.py joins a group, and then runs the lines.
+func runRank(t *testing.T, option, script, lines string, variables ...string) (*invocation, int) {
+	t.Parallel()
+	r := prepare(t, agenttest.Start(t, agenttest.GroupOfThree(1)).Endpoint, option, "--restarts=0", "--grace=1m", "--", "sh", "-c", script)
+	r.Dir = t.TempDir()
+	for name, text := range fakeTorch {
+		writeBelow(t, r.Dir, name, text)
+	}
+	writeBelow(t, r.Dir, "job.py", "from os import _exit\nimport atexit, ctypes, os, sys, threading, time\n"+
+		"import torch.distributed as dist\ndist.init_process_group()\ndef die(): os.kill(os.getpid(), 9)\n"+lines)
+	r.Env = append(append(r.Env, "PYTHONPATH="+filepath.Join(r.Dir, "site-packages")), variables...)
+	return r, r.start(t).exitCode(t)
+}
+
+func TestHealthyEndOfARankIsNoFailure(t *testing.T) {
+	for name, words := range map[string][]string{
+		"the end of the file":        {""},
+		"sys.exit":                   {"sys.exit()"},
+		"SystemExit":                 {"raise SystemExit(0)"},
+		"a caught exit":              {"try: sys.exit(2)\nexcept SystemExit: pass"},
+		"os._exit":                   {"_exit(0)"},
+		"exit in native code":        {"ctypes.CDLL(None).exit(0)"},
+		"exec":                       {"os.execlp('true', 'true')"},
+		"a death in an exit handler": {"atexit.register(die)"},
+		"a death after sys.exit":     {"atexit.register(die); sys.exit(0)"},
+		"a death in a late thread":   {"threading.Timer(0.3, die).start()"},
+		"an exception in a thread":   {"threading.Thread(target=lambda: 1/0).start()"},
+		"a printed exception":        {"sys.excepthook(KeyError, KeyError(), None)"},
+		"forked helpers that fail":   {"for end in die, lambda: 1/0, lambda: _exit(3):\n  os.wait() if os.fork() else end()"},
+		"SIGTERM after its group":    {"dist.destroy_process_group(); os.kill(os.getpid(), 15)"},
+		"closed descriptors":         {"os.closerange(3, 100); time.sleep(0.2)"},
+		"a group of one":             {"die()", "SIZE=1"},
+		"a restart by torchrun":      {"die()", "TORCHELASTIC_MAX_RESTARTS=2", "TORCHELASTIC_RESTART_COUNT=1"},
+		"a probe that gives up":      {"time.sleep(0.5)", "DUMP=no JSON", "FUSEBOX_RUN_OPTIONS=--watch-ranks"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r, code := runRank(t, "--fail-with-rank", "python3 job.py; "+losesExitCode, words[0], words[1:]...)
+			if code != 0 || r.out.String() != "finished\n" || strings.Contains(r.err.String(), "(process ") {
+				t.Errorf("exit code %d after two stages, with %q", code, r.out.String())
+			}
+		})
+	}
+}
+
+func TestFailureOfARankEndsAScriptThatWouldHideIt(t *testing.T) {
+	for lines, want := range map[string]int{
+		"die()": 137, "1/0": 1, "sys.exit(42)": 42, "_exit(3)": 3,
+		"sys.excepthook = print; 1/0":                     1,
+		"try: 1/0\nfinally: dist.destroy_process_group()": 1,
+		"die() if os.fork() else time.sleep(1000)":        137,
+	} {
+		for _, script := range []string{losesExitCode, "python3 job.py; sleep 1000"} {
+			t.Run(lines, func(t *testing.T) {
+				if _, code := runRank(t, "--fail-with-rank", script, lines); code != want {
+					t.Errorf("%s: exit code %d, wanted %d", script, code, want)
+				}
+			})
+		}
+	}
+}
+
+func TestRankThatRaisesStillPrintsItsTracebackAndSaves(t *testing.T) {
+	r, code := runRank(t, "--fail-with-rank", "trap ': >told' TERM; python3 job.py & wait", `@atexit.register
+def save():
+    while not os.path.exists("told"): time.sleep(0.05)
+    time.sleep(0.3); open("saved", "w").close()
+time.sleep(1); 1/0`)
+	if _, err := os.Stat(filepath.Join(r.Dir, "saved")); code != 1 || err != nil || !strings.Contains(r.err.String(), "ZeroDivisionError") {
+		t.Errorf("exit code %d, %v", code, err)
+	}
+}
+
+func TestLabelFailsTheProgramItselfAndOnlyWarnsBehindAScript(t *testing.T) {
+	for script, logs := range map[string]string{
+		losesExitCode: "add the option --fail-with-rank", "exec python3 job.py": "raised an exception: the command has failed",
+	} {
+		t.Run(script, func(t *testing.T) {
+			if r, _ := runRank(t, "--watch-ranks", script, "atexit.register(time.sleep, 1); 1/0", "FUSEBOX_RUN_OPTIONS="); !strings.Contains(r.err.String(), logs) {
+				t.Errorf("the log lacks %q", logs)
+			}
+		})
+	}
+}
+
+func TestKillOfAWorkerThatGotNoSIGTERMNamesTheOption(t *testing.T) {
+	r, _ := runRank(t, "--fail-with-rank", losesExitCode, "atexit.register(os.wait) if os.fork() else time.sleep(1000)\ntime.sleep(1); 1/0", "FUSEBOX_RUN_OPTIONS=--grace=1s")
+	if !strings.Contains(r.err.String(), "add --sigterm-all") {
+		t.Error("the log does not name it")
+	}
+}

@@ -1,0 +1,170 @@
+package rankwatch
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net"
+	"os"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"syscall"
+	"time"
+
+	"fusebox.dev/run/internal/process"
+)
+
+const (
+	maxMessageBytes = 128 << 10
+	// lastWordsTime is how long the end of a command waits for the messages of ranks that have ended before it.
+	lastWordsTime = 200 * time.Millisecond
+)
+
+// The states that life.py reports. After "ended", which is a normal end, nothing is a failure.
+const (
+	// joined is a rank on which others depend.
+	joined = "joined"
+	// left is one that its parent may end with SIGTERM, because it has left its group, or is a daemon.
+	left = "left"
+	// exits is one whose main module has ended with an unknown exit code.
+	exits = "exits"
+	// failed is one whose main module has ended with an exception, or with an exit code other than 0.
+	failed = "failed"
+)
+
+// Failure is the end of a rank that did not end normally.
+type Failure struct {
+	Rank, PID int
+	// Code is 128 + n after signal n, and 0 after an unknown signal.
+	Code int
+	// Error is the traceback of an uncaught exception.
+	Error string
+	At    time.Time `json:"-"`
+	// Counts is whether the command has failed with it.
+	Counts bool `json:"-"`
+}
+
+func (f Failure) String() string {
+	how := fmt.Sprintf("ended with exit code %d", f.Code)
+	switch {
+	case f.Error != "":
+		how = "raised an exception"
+	case f.Code == 0:
+		how = "was killed by a signal"
+	case f.Code > 128:
+		how = fmt.Sprintf("was killed by signal %d", f.Code-128)
+	}
+	return fmt.Sprintf("rank %d (process %d) %s", f.Rank, f.PID, how)
+}
+
+// Lives follows how ranks end. It is safe for concurrent use.
+type Lives struct {
+	folder string
+	counts func(pid int) bool
+	run    atomic.Pointer[Run]
+}
+
+// Run is the ranks of one run of the command. A nil Run has none.
+type Run struct {
+	// Command is the pid of the command's first process.
+	Command  atomic.Int32
+	first    chan Failure
+	open     atomic.Int32
+	mutex    sync.Mutex
+	failures []Failure
+}
+
+// BeginRun is called before each start of the command.
+func (l *Lives) BeginRun() *Run {
+	run := &Run{first: make(chan Failure, 1)}
+	l.run.Store(run)
+	return run
+}
+
+// Failed receives a failure that counts.
+func (r *Run) Failed() <-chan Failure {
+	if r == nil {
+		return nil
+	}
+	return r.first
+}
+
+// Failures returns those so far, oldest first.
+func (r *Run) Failures() []Failure {
+	if r == nil {
+		return nil
+	}
+	r.mutex.Lock()
+	defer r.mutex.Unlock()
+	return slices.Clone(r.failures)
+}
+
+// AwaitLastWords returns when the end of every rank is judged, or soon if one lives on.
+func (r *Run) AwaitLastWords() {
+	for began := time.Now(); r != nil && r.open.Load() > 0 && time.Since(began) < lastWordsTime; {
+		time.Sleep(time.Millisecond)
+	}
+}
+
+func (r *Run) add(failure Failure) {
+	r.mutex.Lock()
+	defer r.mutex.Unlock()
+	if len(r.failures) < maxConnections {
+		r.failures = append(r.failures, failure)
+	}
+	if failure.Counts && len(r.first) == 0 {
+		r.first <- failure
+	}
+}
+
+// follow reads one rank's messages. Each adds its fields to those of the earlier ones.
+func (l *Lives) follow(_ int, conn net.Conn) {
+	defer conn.Close()
+	run := l.run.Load()
+	if run == nil {
+		return
+	}
+	run.open.Add(1)
+	defer run.open.Add(-1)
+	var rank struct {
+		Failure
+		State string
+	}
+	for packet := make([]byte, maxMessageBytes); rank.State != failed; {
+		n, err := conn.Read(packet)
+		if errors.Is(err, syscall.ECONNRESET) {
+			// The rank has left the byte below unread. Its last messages follow this error.
+			continue
+		}
+		if err != nil || json.Unmarshal(packet[:n], &rank) != nil {
+			break
+		}
+		if !rank.Counts && l.counts(rank.PID) {
+			rank.Counts = true
+			conn.Write([]byte{1})
+		}
+	}
+	end := process.EndOf(rank.PID)
+	skippedExit := os.Remove(fmt.Sprintf("%s/%d.runs", l.folder, rank.PID)) == nil
+	if rank.State != failed {
+		rank.Code = end.Code
+	}
+	// This program reaps the command itself, and so learns its exact exit code.
+	if rank.At = time.Now(); isFailure(rank.State, end, skippedExit) && (rank.State == failed || rank.PID != int(run.Command.Load())) {
+		run.add(rank.Failure)
+	}
+}
+
+// isFailure takes positive evidence. A process that is gone without a message, and without a call of exit(), was killed.
+func isFailure(state string, end process.End, skippedExit bool) bool {
+	switch state {
+	case joined:
+		return end.Code != 0 || end.Reaped && skippedExit
+	case left:
+		return end.Code != 0 && end.Code != 128+int(syscall.SIGTERM)
+	case exits:
+		return end.Code != 0 && end.Code < 128
+	}
+	return state == failed
+}

@@ -1,0 +1,164 @@
+"""Tells fusebox-run how a rank ends, on a connection that closes with the process. lives.go judges the messages."""
+
+from __future__ import annotations
+
+import os
+import sys
+
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from collections.abc import Callable
+    from types import FrameType
+    from typing import Any
+
+_MAX_ERROR_CHARACTERS = 4000
+
+
+class Life:
+    """Does nothing until the process joins other ranks. It runs in the program's threads, and never waits."""
+
+    def __init__(self, folder: str) -> None:
+        self._folder = folder
+        self._socket: Any = None
+        self._pid = self._inode = self._exit_code = 0
+        self._main_frame: FrameType | None = None
+        # A program may import these names before it imports its framework.
+        _Observed(sys, "exit", self._note_exit)
+        _Observed(os, "_exit", self._on_immediate_exit)
+        for name in ("execv", "execve"):
+            _Observed(os, name, lambda *_: self._send("ended"))
+
+    def join(self, rank: int, size: int) -> None:
+        own_restarts = os.environ.get("TORCHELASTIC_MAX_RESTARTS") != os.environ.get("TORCHELASTIC_RESTART_COUNT")
+        if size < 2 or own_restarts:
+            return
+        if self._pid != os.getpid():
+            try:
+                self._begin()
+            except (OSError, ImportError, AttributeError, RuntimeError):
+                # The command's exit still shows a failure.
+                self._disconnect()
+        # The parent of a daemon ends it with SIGTERM.
+        pool = sys.modules.get("multiprocessing")
+        self._send("left" if pool and pool.current_process().daemon else "joined", rank=rank)
+
+    def leave(self) -> None:
+        self._send("left")
+
+    def _begin(self) -> None:
+        import _socket
+        import threading
+
+        self._pid = os.getpid()
+        self._socket = _socket.socket(_socket.AF_UNIX, _socket.SOCK_SEQPACKET)
+        self._inode = os.fstat(self._socket.fileno()).st_ino
+        self._socket.setblocking(False)
+        self._socket.connect(f"{self._folder}/lives")
+        os.register_at_fork(after_in_child=self._disconnect)
+        _keep_until_exit(f"{self._folder}/{self._pid}.runs")
+        # This runs before Python waits for other threads, and before JAX's exit handler waits for its peers.
+        threading._register_atexit(self._on_end_of_main)  # type: ignore[attr-defined]
+        frame = sys._current_frames().get(threading.main_thread().ident or 0)
+        while frame:
+            self._main_frame, frame = frame, frame.f_back
+        _Observed(sys, "excepthook", self._on_exception)
+
+    def _note_exit(self, code: object = None, *_: object) -> None:
+        self._exit_code = code & 255 if isinstance(code, int) else int(code is not None)
+
+    def _on_immediate_exit(self, code: object = 0, *_: object) -> None:
+        self._note_exit(code)
+        self._send("failed" if self._exit_code else "ended", code=self._exit_code)
+
+    def _on_exception(self, _: object = None, error: object = None, *__: object) -> None:
+        # Python sets last_value only for an exception that has ended the main module.
+        if isinstance(error, Exception) and error is getattr(sys, "last_value", None):
+            import traceback
+
+            frames = "".join(traceback.format_tb(error.__traceback__, -4))[-_MAX_ERROR_CHARACTERS:]
+            message = "".join(traceback.format_exception_only(type(error), error))[:_MAX_ERROR_CHARACTERS]
+            self._fail(1, f"Traceback (most recent call last):\n{frames}{message}")
+
+    def _on_end_of_main(self) -> None:
+        import opcode
+
+        frame, self._main_frame = self._main_frame, None
+        if frame is None or opcode.opname[frame.f_code.co_code[frame.f_lasti]].startswith("RETURN"):
+            self._send("ended")
+            return
+        # The program may have replaced sys.excepthook.
+        error = getattr(sys, "last_value", None)
+        if error is not None and error.__traceback__ and error.__traceback__.tb_frame is frame:
+            self._on_exception(type(error), error)
+        elif self._exit_code:
+            self._fail(self._exit_code, "")
+        self._send("exits")
+
+    def _fail(self, code: int, error: str) -> None:
+        import signal
+
+        try:
+            # fusebox-run has sent a byte if it ends the command now. That must not cut an emergency checkpoint short.
+            if self._is_connected() and self._socket.recv(1) and signal.getsignal(signal.SIGTERM) == signal.SIG_DFL:
+                signal.signal(signal.SIGTERM, signal.SIG_IGN)
+        except (OSError, ValueError):
+            pass
+        self._send("failed", code=code, error=error)
+
+    def _send(self, state: str, **fields: object) -> None:
+        if self._is_connected():
+            import _socket
+            import json
+
+            try:
+                self._socket.send(
+                    json.dumps({"pid": self._pid, "state": state, **fields}).encode(), _socket.MSG_NOSIGNAL
+                )
+            except OSError:
+                return
+            # No later message could change the outcome, and the interpreter may be unable to send one.
+            if state in ("ended", "failed"):
+                self._disconnect()
+
+    def _is_connected(self) -> bool:
+        return self._pid == os.getpid() and self._owns_descriptor()
+
+    def _owns_descriptor(self) -> bool:
+        """A program that has closed all descriptors may use the number for a file of its own."""
+        try:
+            return self._socket is not None and os.fstat(self._socket.fileno()).st_ino == self._inode
+        except OSError:
+            return False
+
+    def _disconnect(self) -> None:
+        if self._owns_descriptor():
+            self._socket.close()
+
+
+class _Observed:
+    """Takes the place of a module's function, and calls the observer first. Like a built-in, it binds to no class."""
+
+    def __init__(self, module: Any, name: str, observer: Callable[..., None]) -> None:
+        self.__wrapped__, self._observer = getattr(module, name), observer
+        self.__module__, self.__name__, self.__qualname__ = module.__name__, name, name
+        setattr(module, name, self)
+
+    def __call__(self, *arguments: object, **keywords: object) -> object:
+        try:
+            self._observer(*arguments, *keywords.values())
+        finally:
+            result = self.__wrapped__(*arguments, **keywords)
+        return result
+
+    def __reduce__(self) -> str:
+        return self.__name__
+
+
+def _keep_until_exit(path: str) -> None:
+    """Makes a file that the C library's exit() removes, so that an exit in native code does not look like a kill."""
+    import ctypes
+
+    os.close(os.open(path, os.O_CREAT, 0o600))
+    libc = ctypes.CDLL(None)
+    libc.strdup.restype = ctypes.c_void_p
+    libc["__cxa_atexit"](libc.unlink, ctypes.c_void_p(libc.strdup(os.fsencode(path))), None)

@@ -1,0 +1,35 @@
+package supervise
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"fusebox.dev/run/internal/agent"
+	"fusebox.dev/run/internal/process"
+)
+
+func TestFirstDecisiveRowAndThePeersAddressSurviveALongError(t *testing.T) {
+	in := func(file, call string) string {
+		return "Traceback (most recent call last):\n  File \"" + file + "\", line 1, in f\n    " + call + "\n"
+	}
+	nccl := in("train.py", "step()") + "DistBackendError: NCCL error in: a.cpp:1\nncclSystemError: failed\nLast error:\n"
+	stack := strings.Repeat("\nframe #1: <unknown function>", 30)
+	for name, c := range map[string]struct {
+		text, keeps string
+		victim      bool
+	}{
+		"a reason on the fourth row": {nccl + "Connect to 192.0.2.7<5> failed" + stack, "192.0.2.7<5>", true},
+		"a reason late in its row":   {nccl + strings.Repeat("x", 300) + " Connection closed by peer" + stack, "closed by peer", true},
+		"an own fault before a loss": {nccl + "Cuda failure 2\nConnection closed by peer", "Cuda failure", false},
+		"an abort without a throw":   {"[rank3]: Aborting process on rank 3 due to timeout" + stack, "Aborting", true},
+		"a sibling's row":            {in("train.py", "step()") + "KeyError: 3\nConnection closed by peer", "KeyError", false},
+		"the program's own socket":   {in("train.py", "peer.sendall(a)") + "BrokenPipeError: [Errno 32] Broken pipe", "", true},
+		"a logger's socket":          {in("site-packages/log.py", "s.send(a)") + "BrokenPipeError: [Errno 32] Broken pipe", "", false},
+	} {
+		found := diagnose(1, time.Now(), output{lastLines: (&process.Host{KeptErrorLines: 10}).Excerpt(c.text)})
+		if (found.symptom == agent.LostPeer) != c.victim || !strings.Contains(found.lines, c.keeps) {
+			t.Errorf("%s: %s, from\n%s", name, found.symptom, found.lines)
+		}
+	}
+}
