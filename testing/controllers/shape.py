@@ -85,6 +85,7 @@ class Shape:
 
     def _has_said(self, job: Job) -> bool:
         events = [f"{each['reason']}: {each['message']}" for each in job.items("v1", "events")]
-        stalls = [f"Stalled: {stall['message']}" for each in job.groups() if (stall := true_condition(each, "Stalled"))]
-        text = "\n".join(events + stalls + [line.text for line in job.logs.lines("fusebox-run: ")])
+        found = [true_condition(group, name) for group in job.groups() for name in ("Stalled", "Ready")]
+        conditions = [f"{each['type']}: {each['message']}" for each in found if each]
+        text = "\n".join(events + conditions + [line.text for line in job.logs.lines("fusebox-run: ")])
         return all(part in text for part in self.says)

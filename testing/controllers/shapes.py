@@ -39,7 +39,7 @@ def rank_1(fails: str, then: str = "once end") -> str:
 
 
 CRASHES_ONCE = rank_1("once crash && exit 1")
-SIGNAL = "wget -qO- --post-data= http://127.0.0.1:7117/v1/groups/${FUSEBOX_GROUP#*/}/signal"
+SIGNAL = "wget -qO/dev/null --post-data= http://127.0.0.1:7117/v1/groups/${FUSEBOX_GROUP#*/}/signal"
 
 
 def scale_to_two(running: Job) -> None:
@@ -88,7 +88,7 @@ JOBS = {
     "shard that fails for good": Shape(
         job(
             pod("if [ $me = 1 ]; then pause 3; once failed; exit 42; fi; after failed; pause 5; echo done", PLAIN),
-            backoffLimitPerIndex=1,
+            backoffLimitPerIndex=0,
             podFailurePolicy=on_exit(42, "FailIndex"),
         ),
         "Fails",
@@ -150,7 +150,10 @@ JOB_SETS = {
 SERVERS = {
     "deployment": Shape(apps("Deployment", server("serve"), 1), "Serves", {"serves": 1}, says=(ASIDE,)),
     "statefulset in order with a probe": Shape(
-        apps("StatefulSet", server(PROBED)), "Serves", {"serves": 2}, says=("holds other pods back", "FuseIntact")
+        apps("StatefulSet", server(PROBED)),
+        "Serves",
+        {"serves": 2},
+        says=("holds other pods back", "Ready: All 2 members"),
     ),
     "statefulset in order that forms": Shape(
         apps("StatefulSet", server(ALWAYS_READY)), "Serves", {"serves": 2}, says=("rank 1 of 2",)

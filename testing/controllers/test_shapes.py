@@ -8,7 +8,7 @@ from shapes import SHAPES, SLOW
 
 SHORT = {"job of one pod", "fatal exit code", "driver and servers", "server that crashes with 0"}
 # All agents share one machine. The slow shapes mostly wait, so they do not count.
-AT_ONCE = 8
+AT_ONCE = 6
 
 
 @pytest.fixture(scope="class")

@@ -30,7 +30,7 @@ public final class ReleasedPhrases {
         Trigger trigger =
                 switch (cause.getVerdict()) {
                     case APPLICATION_FAILED ->
-                        detail.equals("lifeline closed") ? Trigger.PROCESS_ENDED : Trigger.UNHEALTHY;
+                        detail.matches("lifeline closed(; container .*)?") ? Trigger.PROCESS_ENDED : Trigger.UNHEALTHY;
                     case REPORTED ->
                         detail.matches("its (pod is gone|node .*)") ? Trigger.POD_REMOVED : Trigger.PROCESS_ENDED;
                     default -> cause.getKind() == Cause.Kind.SIGNAL ? ofSignal(detail) : Trigger.NONE;

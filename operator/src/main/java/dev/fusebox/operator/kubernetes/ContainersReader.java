@@ -1,6 +1,7 @@
 package dev.fusebox.operator.kubernetes;
 
 import dev.fusebox.operator.roster.CommandFact;
+import dev.fusebox.operator.roster.PodDiagnosis;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RunRules;
 import io.fabric8.kubernetes.api.model.Container;
@@ -116,6 +117,30 @@ final class ContainersReader {
         return Optional.ofNullable(
                         LabelsAndAnnotations.annotations(pod.getMetadata()).get(APPLICATION))
                 .or(() -> workers.stream().map(Container::getName).findFirst());
+    }
+
+    /** Returns the kubelet's word on each container that has ended, also if it runs again. Sidecars come last. */
+    List<PodDiagnosis> ends() {
+        return Stream.concat(pod.getSpec().getContainers().stream(), pod.getSpec().getInitContainers().stream())
+                .flatMap(container -> status(container.getName()).flatMap(its -> describeEnd(container, its)).stream())
+                .map(text -> new PodDiagnosis(PodDiagnosis.Kind.CONTAINER_ENDED, text))
+                .toList();
+    }
+
+    private Optional<String> describeEnd(Container container, ContainerStatus its) {
+        int run = restarts(Optional.of(its)) + (end(its).isPresent() ? 1 : 0);
+        String limit = Stream.of(container.getResources(), pod.getSpec().getResources())
+                .filter(Objects::nonNull)
+                .flatMap(resources -> Stream.ofNullable(resources.getLimits().get("memory")))
+                .map(memory -> ", memory limit " + memory)
+                .findFirst()
+                .orElse(", no memory limit");
+        return end(its).or(() -> Optional.ofNullable(its.getLastState()).map(ContainerState::getTerminated))
+                .filter(end -> !"RestartingAllContainers".equals(end.getReason())
+                        && (exitCode(end) != 0 || workers.contains(container)))
+                .map(end -> "container " + container.getName() + " ended in run " + run + ": "
+                        + Objects.requireNonNullElse(end.getReason(), "Error") + ", exit code " + exitCode(end)
+                        + ("OOMKilled".equals(end.getReason()) ? limit : ""));
     }
 
     /** Returns whether the pod's work has ended. The phase shows this only after the sidecars have ended too. */

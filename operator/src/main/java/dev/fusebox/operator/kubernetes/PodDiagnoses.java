@@ -112,6 +112,7 @@ final class PodDiagnoses {
         if ("serving".equals(labels.get("fusebox.dev/group")) && agent.getReadinessProbe() == null) {
             found.add(NO_READINESS_PROBE);
         }
+        found.addAll(new ContainersReader(pod).ends());
         return List.copyOf(found);
     }
 

@@ -16,6 +16,8 @@ public record PodDiagnosis(Kind kind, String text) {
         AGENT_NOT_RUNNING,
         /** The pod takes no part in its group's intact epoch. */
         NOT_PRESENT,
+        /** The latest end of one container. Its text differs from that of the end before. */
+        CONTAINER_ENDED,
         /** The pod fits no node. */
         UNSCHEDULABLE,
         /** A scheduling gate holds the pod back, as while it waits for Kueue. */

@@ -11,6 +11,7 @@ import java.util.Set;
  * @param watchedOnly whether Fusebox restarts no commands of this kind of workload
  * @param holdsUpPeers whether the controller lets other pods wait until this one is ready
  * @param endsAlone whether the controller acts on this pod's success while other members still run
+ * @param failsAlone whether the workload lets the other pods finish after this one has failed for good
  * @param fatalCodes the exit codes after which the workload wants no retry
  * @param recreatesAllPods whether the controller answers a failure of this pod with new pods for all members
  */
@@ -21,11 +22,12 @@ public record RunRules(
         boolean watchedOnly,
         boolean holdsUpPeers,
         boolean endsAlone,
+        boolean failsAlone,
         Set<Integer> fatalCodes,
         boolean recreatesAllPods) {
     /** The rules of a pod whose workload was not read. */
     public static final RunRules NONE =
-            new RunRules(Optional.empty(), 0, WorkloadState.UNKNOWN, false, false, false, Set.of(), false);
+            new RunRules(Optional.empty(), 0, WorkloadState.UNKNOWN, false, false, false, false, Set.of(), false);
 
     /**
      * Why a pod gets no group.
@@ -40,6 +42,7 @@ public record RunRules(
     }
 
     public RunRules with(Optional<NoGroup> reason) {
-        return new RunRules(reason, size, state, watchedOnly, holdsUpPeers, endsAlone, fatalCodes, recreatesAllPods);
+        return new RunRules(
+                reason, size, state, watchedOnly, holdsUpPeers, endsAlone, failsAlone, fatalCodes, recreatesAllPods);
     }
 }

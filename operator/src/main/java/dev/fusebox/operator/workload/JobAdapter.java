@@ -50,6 +50,11 @@ record JobAdapter(JsonNode object) implements WorkloadAdapter {
     }
 
     @Override
+    public boolean failsAlone(String role) {
+        return spec().has("backoffLimitPerIndex") && !isZero("maxFailedIndexes");
+    }
+
+    @Override
     public boolean isFatal(String role, String container, int exitCode) {
         return List.of("FailJob", "FailIndex")
                 .contains(ruleFor(container, exitCode).path("action").asText());

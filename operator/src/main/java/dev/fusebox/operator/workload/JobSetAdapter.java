@@ -70,6 +70,11 @@ record JobSetAdapter(JsonNode object) implements WorkloadAdapter {
                                 .equals("Complete")));
     }
 
+    @Override
+    public boolean failsAlone(String role) {
+        return job(role).failsAlone(role);
+    }
+
     private boolean needsOnlySome(String role, Predicate<String> needs) {
         return needs.test(role) && !members().stream().map(Role::name).allMatch(needs);
     }

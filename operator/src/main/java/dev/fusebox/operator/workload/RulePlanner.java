@@ -63,6 +63,7 @@ record RulePlanner(Workload workload, NamespaceView view, WorkloadAdapter adapte
                 adapter.isWatchedOnly(),
                 adapter.holdsUpPeers(role, workload),
                 adapter.endsAlone(role),
+                adapter.failsAlone(role),
                 fatal,
                 adapter.recreatesAllPods(role));
     }

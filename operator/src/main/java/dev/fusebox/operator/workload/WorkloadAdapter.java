@@ -23,6 +23,11 @@ interface WorkloadAdapter {
         return false;
     }
 
+    /** Returns whether the other pods may finish after such a pod has failed for good. */
+    default boolean failsAlone(String role) {
+        return false;
+    }
+
     /** Returns whether the workload wants no retry after this exit code, which is not 0. */
     default boolean isFatal(String role, String container, int exitCode) {
         return false;

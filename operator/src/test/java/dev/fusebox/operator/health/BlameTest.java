@@ -25,6 +25,8 @@ import dev.fusebox.operator.status.GroupEvent;
 import dev.fusebox.operator.status.StatusComposer;
 import dev.fusebox.proto.v1.Blame;
 import dev.fusebox.proto.v1.CommandFailure;
+import dev.fusebox.proto.v1.GroupEpoch;
+import dev.fusebox.proto.v1.ProgressReport;
 import dev.fusebox.proto.v1.Roster;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,6 +37,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that an incident names the cause of an epoch's failures, and that only the cause is charged. */
@@ -343,5 +346,35 @@ class BlameTest {
             return orders(rest).map(order -> Stream.concat(Stream.of(first), order.stream())
                     .toList());
         });
+    }
+
+    private static Consumer<FailingEpoch> progress(ProgressReport.State state, int thenMilliseconds) {
+        return e -> {
+            e.cluster.controller.progressReported(
+                    ProgressReport.newBuilder()
+                            .setGroupEpoch(GroupEpoch.newBuilder().setEpoch(1))
+                            .setState(state)
+                            .addHungMembers(uid(2))
+                            .build(),
+                    e.cluster.nowNanos);
+            e.cluster.run(thenMilliseconds);
+        };
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "MEMBER_HANGS, 0, MemberHangs cart-2, Hung",
+        "PROGRESSING, 0, Signal cart-0, Crashed",
+        "MEMBER_HANGS, 2, Signal cart-2, Crashed"
+    })
+    void hangIsTheCauseIfItIsStillReportedWhenAnotherMemberFails(
+            ProgressReport.State latest, int failing, String cause, String how) {
+        FailingEpoch epoch =
+                after(List.of(progress(ProgressReport.State.MEMBER_HANGS, 60_000), progress(latest, 5_000)));
+        new FailingEpoch(epoch.cluster)
+                .after(List.of(burnsAndReports(failing, failure(RAISED, 1, 50, "MeshError: late"))));
+
+        assertThat(epoch.incident().cause).startsWith(cause);
+        assertThat(epoch.incident().how).isEqualTo(how);
     }
 }

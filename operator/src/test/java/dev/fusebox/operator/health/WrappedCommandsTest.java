@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class WrappedCommandsTest extends SupervisedGroupFixture {
     private static final RunRules RULES =
-            new RunRules(Optional.empty(), 3, WorkloadState.RUNNING, false, false, false, Set.of(42), false);
+            new RunRules(Optional.empty(), 3, WorkloadState.RUNNING, false, false, false, false, Set.of(42), false);
 
     private void wrap(boolean needsRanks, int... numbers) {
         Optional<WrappedCommand> wrapped =

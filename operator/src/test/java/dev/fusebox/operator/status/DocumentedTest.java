@@ -26,6 +26,7 @@ class DocumentedTest {
             "MemberRecovered",
             "MemberFailed",
             "MemberLeft",
+            "SteppedAside",
             "WaitsForMembers",
             "LinkDegraded",
             "FuseBurnt",

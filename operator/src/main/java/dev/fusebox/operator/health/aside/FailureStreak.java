@@ -42,6 +42,11 @@ final class FailureStreak {
         members.forEach((uid, ran) -> starts.put(uid, ran ? before.getOrDefault(uid, 2) + 1 : 1));
     }
 
+    /** The commands start only when the epoch has formed. */
+    void stillForms(long nowNanos) {
+        beganNanos = beganNanos.map(began -> nowNanos);
+    }
+
     /** Records how the current epoch has run until its burn, or until now. */
     void update(Optional<ProgramFailure> failure, long untilNanos) {
         current = new Run(failure, beganNanos.map(began -> untilNanos - began).orElse(LONG_RUN_NANOS));

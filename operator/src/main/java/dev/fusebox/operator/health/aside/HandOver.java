@@ -2,6 +2,8 @@ package dev.fusebox.operator.health.aside;
 
 import dev.fusebox.operator.health.incident.ProgramFailure;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.WrappedCommand;
+import dev.fusebox.proto.v1.RunAdvice;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -74,6 +76,14 @@ record HandOver(Kind kind, String why, Optional<ProgramFailure> failure) {
     boolean isCausedBy(PodFact pod) {
         return failure.filter(known -> known.podName().equals(pod.name()) && known.exitCode() > 0)
                 .isPresent();
+    }
+
+    /** An independent shard goes on by itself, because an exit would spend its own retries. */
+    RunAdvice.Action action(PodFact pod) {
+        boolean goesOn = pod.command().rules().failsAlone()
+                && !isCausedBy(pod)
+                && pod.command().wrapped().filter(WrappedCommand::needsRanks).isEmpty();
+        return goesOn ? RunAdvice.Action.STEP_ASIDE : RunAdvice.Action.EXIT;
     }
 
     /** Only the cause exits with its command's code. A victim's could end a job that its controller would retry. */

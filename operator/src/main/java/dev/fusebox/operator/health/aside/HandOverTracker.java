@@ -43,6 +43,9 @@ final class HandOverTracker {
 
     /** Weighs the failure, which late reports may revise until all commands have ended. Returns whether no epoch may begin. */
     boolean weigh(Optional<ProgramFailure> failure, Evaluation now) {
+        if (epoch.fuse() == Fuse.FORMING) {
+            streak.stillForms(now.nowNanos());
+        }
         streak.update(failure, epoch.fuse() == Fuse.BURNT ? epoch.burntNanos() : now.nowNanos());
         List<PodFact> selected = now.pods().selected();
         boolean applies = applies(selected);
@@ -102,7 +105,7 @@ final class HandOverTracker {
         reason.filter(found -> decided.hasLasted(
                         found.kind() == HandOver.Kind.FATAL_CODE && !found.isCausedBy(pod) ? LEAD_SECONDS : 0,
                         nowNanos))
-                .ifPresent(found -> advice.setAction(RunAdvice.Action.EXIT)
+                .ifPresent(found -> advice.setAction(found.action(pod))
                         .setExitCode(found.exitCode(pod))
                         .setExitEpoch(epoch.number())
                         .setReason(found.why()));

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * <ol>
  *   <li>a process that was killed by a signal, in a pod that was not lost;
  *   <li>a pod that was lost shortly before the first command failed;
+ *   <li>a hang that was still reported when a rank that waited for it failed;
  *   <li>a process that ended for a reason other than a lost peer;
  *   <li>a pod whose loss was seen just after that failure;
  *   <li>the pod whose connections the victims lost;
@@ -49,6 +50,9 @@ final class CauseRule {
     /** A member of the epoch, whose pod may be gone. */
     record Member(String uid, String name, String address) {}
 
+    /** The members that a report has named as hung, from the first such report until one that names none. */
+    record NamedHang(List<String> uids, String because, long fromNanos, Optional<Long> untilNanos) {}
+
     private final List<CommandReport> reports;
     private final List<PodLoss> losses;
     private final Optional<Member> lostPeer;
@@ -74,10 +78,15 @@ final class CauseRule {
     }
 
     /** Returns the cause. There must be a report. */
-    static Finding find(Collection<CommandReport> reports, Collection<PodLoss> losses, Collection<Member> members) {
+    static Finding find(
+            Collection<CommandReport> reports,
+            Collection<PodLoss> losses,
+            Collection<Member> members,
+            Optional<NamedHang> hang) {
         CauseRule rule = new CauseRule(reports, losses, members);
         return rule.killedProcess()
                 .or(() -> rule.lostPod(rule::isJustBefore))
+                .or(() -> hang.flatMap(rule::ofHang))
                 .or(rule::failedProcess)
                 .or(() -> rule.lostPod(rule::isNear))
                 .or(() -> rule.lostPeer.map(rule::ofLostPeer))
@@ -108,6 +117,21 @@ final class CauseRule {
                 .filter(counts)
                 .min(Comparator.comparing(loss -> !isLostPeer(loss.uid())))
                 .map(CauseRule::ofLoss);
+    }
+
+    /** A timeout needs no known text. A slow member that fails by itself, as in a save, is an ordinary cause. */
+    private Optional<Finding> ofHang(NamedHang hang) {
+        boolean reported = earliest.beganNanos() - hang.fromNanos() >= 0
+                && hang.untilNanos()
+                        .filter(until -> earliest.beganNanos() - until > LEAD_NANOS)
+                        .isEmpty();
+        boolean failedItself = first(report -> report.isFatal()
+                        && hang.uids().contains(report.uid())
+                        && report.beganNanos() - earliest.beganNanos() < LEAD_NANOS)
+                .isPresent();
+        return Optional.of(new Finding(
+                        Kind.HUNG, hang.uids(), Optional.empty(), Optional.of(earliest), false, hang.uids(), false))
+                .filter(found -> reported && !failedItself);
     }
 
     private Optional<Finding> failedProcess() {

@@ -5,6 +5,7 @@ import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.proto.v1.Cause;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes an incident's cause for people, after everything is decided. Pure. */
@@ -32,6 +33,12 @@ record CauseText(EpochEvidence known) {
                 text("CommandFailed", pods, "it " + reports.getFirst().describe());
             case CONNECTIONS_CLOSED ->
                 text("ConnectionsClosed", pods, "other commands failed because its connections closed");
+            case HUNG ->
+                text(
+                        "MemberHangs",
+                        pods,
+                        "a rank that waited for it has failed. "
+                                + known.namedHang.orElseThrow().because());
             case POD_LOST -> of(found.loss().orElseThrow());
             case UNCLEAR -> text("Unclear", List.of(), join("; ", reports, one -> one.name() + " " + one.describe()));
         };
@@ -48,7 +55,11 @@ record CauseText(EpochEvidence known) {
         return text(Case.word(loss.verdict()), List.of(loss.uid()), what + ", and other commands failed with it");
     }
 
-    private String text(String word, List<String> uids, String detail) {
+    private String text(String word, List<String> uids, String what) {
+        String detail = Stream.concat(
+                        Stream.of(what), uids.stream().flatMap(uid -> Stream.ofNullable(known.containerEnds.get(uid))))
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("; "));
         String names =
                 join(", ", uids, uid -> known.names.get(uid) instanceof IncidentDetails.Member pod ? pod.name() : uid);
         String text = word + (names.isEmpty() ? "" : " " + names) + (detail.isEmpty() ? "" : " (" + detail + ")");

@@ -23,10 +23,11 @@ record CommandReport(
         long beganNanos,
         String headline,
         Optional<String> peerAddress) {
-    private static final Pattern EXCEPTION = Pattern.compile("^(?:\\[\\w+\\]: ?)?[\\w.]*(?:Error|Exception)\\b");
+    private static final Pattern EXCEPTION = Pattern.compile("^(?:\\[\\w+\\]: ?)*[\\w.]*(?:Error|Exception)\\b");
 
     /** As gloo and NCCL write it. */
-    private static final Pattern PEER = Pattern.compile("(?:peer|Read error) \\[?([0-9a-f.:]+)[\\]<]");
+    private static final Pattern PEER =
+            Pattern.compile("(?:peer|Read error|recv from|send to|[Cc]onnect to) \\[?([0-9a-f.:]+)[\\]<]");
 
     static CommandReport of(PodFact pod, CommandFailure failure, long nowNanos) {
         List<String> lines = failure.getError().getLinesList();

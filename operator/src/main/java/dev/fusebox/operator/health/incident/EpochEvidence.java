@@ -5,6 +5,7 @@ import dev.fusebox.operator.health.input.ReceivedBurn;
 import dev.fusebox.operator.health.input.ReportedValues;
 import dev.fusebox.operator.health.suspicion.Suspicion;
 import dev.fusebox.operator.health.suspicion.SuspicionAggregator;
+import dev.fusebox.operator.roster.PodDiagnosis;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.LostContact;
 import dev.fusebox.proto.v1.MemberReport;
@@ -13,6 +14,7 @@ import dev.fusebox.proto.v1.VerdictKind;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +38,12 @@ final class EpochEvidence {
 
     final Set<String> isolated = new HashSet<>();
     Optional<Hang> hang = Optional.empty();
+    Optional<CauseRule.NamedHang> namedHang = Optional.empty();
+
+    /** What the kubelet says about the first container of each member that has ended in the epoch, for display. */
+    final Map<String, String> containerEnds = new HashMap<>();
+
+    private final Map<String, List<PodDiagnosis>> diagnosesAtStart = new HashMap<>();
     boolean changed = true;
     private final Set<String> completed = new HashSet<>();
 
@@ -49,6 +57,7 @@ final class EpochEvidence {
     void add(PodFact pod, boolean member) {
         if (member && !members.containsKey(pod.uid())) {
             members.put(pod.uid(), new CauseRule.Member(pod.uid(), pod.name(), pod.address()));
+            diagnosesAtStart.put(pod.uid(), pod.diagnoses());
         }
         names.computeIfAbsent(pod.uid(), uid -> new IncidentDetails.Member(pod.name(), pod.node()));
     }
@@ -67,6 +76,7 @@ final class EpochEvidence {
 
     /** Remembers when a hang began and was reported, in case it burns the fuse. */
     void add(ProgressReport report, long nowNanos) {
+        addNames(report, nowNanos);
         if (report.getHangMilliseconds() > 0) {
             hang = hang.or(() -> ReportedValues.before(nowNanos, report.getHangMilliseconds())
                     .map(progressNanos -> new Hang(progressNanos, nowNanos)));
@@ -76,6 +86,38 @@ final class EpochEvidence {
                         || report.getState() == ProgressReport.State.LEARNING)) {
             hang = Optional.empty();
         }
+    }
+
+    private void addNames(ProgressReport report, long nowNanos) {
+        Optional<CauseRule.NamedHang> open =
+                namedHang.filter(known -> known.untilNanos().isEmpty());
+        List<String> hung = report.getHungMembersList().stream()
+                .filter(members::containsKey)
+                .toList();
+        switch (report.getState()) {
+            case MEMBER_HANGS -> {
+                if (!hung.isEmpty()
+                        && open.filter(known -> known.uids().equals(hung)).isEmpty()) {
+                    namedHang =
+                            Optional.of(new CauseRule.NamedHang(hung, report.getBecause(), nowNanos, Optional.empty()));
+                }
+            }
+            case NO_TRAFFIC, LEARNING, PROGRESSING, NO_MEMBER_NAMED ->
+                open.ifPresent(known -> namedHang = Optional.of(new CauseRule.NamedHang(
+                        known.uids(), known.because(), known.fromNanos(), Optional.of(nowNanos))));
+            // Any member may say that it cannot read connections.
+            default -> {}
+        }
+    }
+
+    void addContainerEnd(PodFact pod) {
+        pod.diagnoses().stream()
+                .filter(end -> end.kind() == PodDiagnosis.Kind.CONTAINER_ENDED && !pod.ending())
+                .filter(end -> !diagnosesAtStart
+                        .getOrDefault(pod.uid(), pod.diagnoses())
+                        .contains(end))
+                .findFirst()
+                .ifPresent(end -> containerEnds.putIfAbsent(pod.uid(), end.text()));
     }
 
     void addEndedPods(Map<String, PodFact> pods, long nowNanos) {

@@ -69,7 +69,8 @@ record Explanation(
                 .removeIf(loss -> known.reports.get(loss.uid()) instanceof CommandReport own
                         && (own.isFatal() || loss.verdict() == VerdictKind.APPLICATION_FAILED));
         losses.putAll(known.endedPods);
-        return Optional.of(CauseRule.find(known.reports.values(), losses.values(), known.members.values()))
+        return Optional.of(CauseRule.find(
+                        known.reports.values(), losses.values(), known.members.values(), known.namedHang))
                 .filter(found -> !byJoin || found.error().isEmpty());
     }
 

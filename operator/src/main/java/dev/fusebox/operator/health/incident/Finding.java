@@ -26,6 +26,7 @@ record Finding(
         COMMAND_FAILED,
         CONNECTIONS_CLOSED,
         POD_LOST,
+        HUNG,
         UNCLEAR
     }
 
@@ -38,7 +39,7 @@ record Finding(
                     .filter(v -> v != VerdictKind.UNRECOGNIZED)
                     .ifPresent(cause::setVerdict);
         } else if (kind != Kind.UNCLEAR) {
-            cause.setKind(Cause.Kind.SIGNAL);
+            cause.setKind(Cause.Kind.SIGNAL).setTrigger(kind == Kind.HUNG ? Cause.Trigger.HANG : Cause.Trigger.NONE);
         }
         return cause.build();
     }

@@ -143,6 +143,11 @@ public final class IncidentTracker {
                     .finding()
                     .ifPresent(found -> incident.firstError = errors.update(incident.epoch, found));
         });
+        // The kubelet reports a container's end within seconds. A later one is a consequence.
+        newest.filter(incident -> incident.firstError.isEmpty() && now.nowNanos() - epoch.burntNanos() <= STOP_NANOS)
+                .ifPresent(incident -> incident.explanation.members().stream()
+                        .flatMap(uid -> Stream.ofNullable(now.byUid().get(uid)))
+                        .forEach(incident.evidence::addContainerEnd));
         // The whole job was stopped. Under reform Manual the group waits for a person, who needs the incident.
         if (epoch.spec().reformsAutomatically() && now.nowNanos() - epoch.burntNanos() <= STOP_NANOS) {
             of(epoch.number())

@@ -24,7 +24,7 @@ class FirstErrorTrackerTest {
                 new TestingPod("b").fact(),
                 CommandFailure.newBuilder().setError(error).build(),
                 0);
-        Finding finding = CauseRule.find(List.of(report), List.of(), List.of());
+        Finding finding = CauseRule.find(List.of(report), List.of(), List.of(), Optional.empty());
 
         assertThat(tracker.update(1, finding)).contains(stored);
         assertThat(tracker.update(2, finding).orElseThrow().getRepeats()).isEqualTo(2);
