@@ -1,0 +1,150 @@
+"""A rank's failure is known at once and named, behind real launchers and in JAX."""
+
+import os
+import re
+import signal
+import time
+
+import pytest
+from driver import ROOT
+from driver.host import free_port, tool
+from driver.host_pods import ONE_THREAD, host_spec
+from driver.manifests import TRAINING, batch_job
+
+GRACE_SECONDS = 10
+PROGRAMS = ROOT / "testing/training/job"
+TORCHRUN = "torchrun --nproc-per-node=$RANKS $PROGRAM"
+ACCELERATE = """python3 -m accelerate.commands.launch --multi_gpu --num_machines=2 --num_processes=8 \
+    --machine_rank=$NODE_RANK --main_process_ip=$MASTER_ADDR --main_process_port=$MASTER_PORT $PROGRAM"""
+# Each is a script, and the annotation that it needs beside the label.
+LAUNCHERS = {
+    "torchrun": (f"exec {TORCHRUN}", ""),
+    "script": (f"{TORCHRUN}; echo finished", "--fail-with-rank"),
+    "accelerate": (f"exec {ACCELERATE}", ""),
+}
+FAULTS = {"killed": signal.SIGKILL, "raises": signal.SIGUSR1}
+
+
+@pytest.fixture(scope="module")
+def launchers(pytestconfig):
+    return tool("tools/frameworks-packages", pytestconfig.getoption("torch"))
+
+
+def start_pair(local, agent_home, python, command, **variables):
+    path = f"{python}/bin:{os.environ['PATH']}"
+    variables |= ONE_THREAD | {"PATH": path, "GLOO_SOCKET_IFNAME": "lo", "PET_LOCAL_ADDR": "127.0.0.1"}
+    return [
+        agent.start(command, f"run-{number}", RANKS=1 + 3 * number, **variables)
+        for number, agent in enumerate(local.start([agent_home] * 2))
+    ]
+
+
+def break_and_restart(local, runs, pid, number):
+    """Returns the seconds until the first member is notified, and until both commands have started again."""
+    began = time.monotonic()
+    os.kill(pid, number)
+    local.until("the burn", lambda: local.agents[0].group()["fuse"] == "Burnt")
+    notified = time.monotonic() - began
+    local.begin_epoch()
+    local.until("the restart", lambda: all(f"trainer, epoch {local.epoch}" in run.output() for run in runs))
+    return notified, time.monotonic() - began
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("launcher", LAUNCHERS)
+def test_failure_of_one_of_four_ranks_is_known_within_a_second_and_costs_one_grace(
+    launcher, local, agent_home, fusebox_run, torch_environment, launchers, report
+):
+    script, annotation = LAUNCHERS[launcher]
+    options = ["--torchrun", "--watch-ranks", f"--grace={GRACE_SECONDS}s", f"--master-port={free_port()}"]
+    runs = start_pair(
+        local,
+        agent_home,
+        torch_environment,
+        [fusebox_run, *options, "--", "sh", "-c", script],
+        FUSEBOX_RUN_OPTIONS=annotation,
+        PROGRAM=PROGRAMS / "blocking_ranks.py",
+        PYTHONPATH=launchers,
+    )
+    for fault, number in FAULTS.items():
+        local.until("four ranks", lambda: runs[1].output().count(" trains as") == 4 * local.epoch)
+        pid = re.findall(r"trains as process (\d+)", runs[1].output())[-1]
+        notified, restarted = break_and_restart(local, runs, int(pid), number)
+        report(f"| {launcher} | {fault} | notified after {notified:.2f} s | restarted after {restarted:.1f} s |")
+        assert f"(process {pid})" in runs[1].output()
+        assert notified < 1
+        assert restarted < 1.5 * GRACE_SECONDS
+    assert "ValueError: a bad batch" in runs[1].output()
+
+
+@pytest.mark.long
+def test_jax_sample_resumes_after_a_kill_and_an_exception(
+    local, agent_home, fusebox_run, torch_environment, launchers, report
+):
+    sample = ROOT / "deploy/samples/frameworks/jax/train.py"
+    program = "import os, runpy, signal; signal.signal(signal.SIGUSR1, lambda *_: 1 / 0)"
+    program += f"; print('process', os.getpid()); runpy.run_path('{sample}')"
+    command = [fusebox_run, "--fail-with-rank", f"--grace={GRACE_SECONDS}s", "--", "python3", "-c", program]
+    port = free_port()
+    runs = start_pair(
+        local,
+        agent_home,
+        torch_environment,
+        command,
+        PYTHONPATH=launchers,
+        JAX_PLATFORMS="cpu",
+        PORT=port,
+        JAX_COORDINATOR_BIND_ADDRESS=f"127.0.0.1:{port}",
+    )
+    for fault, number in FAULTS.items():
+        local.until("a checkpoint", lambda: f"saved step {20 * local.epoch}" in runs[0].output())
+        pid = re.findall(r"(?m)^process (\d+)", runs[1].output())[-1]
+        notified, restarted = break_and_restart(local, runs, int(pid), number)
+        report(f"| JAX | {fault} | notified after {notified:.2f} s | restarted after {restarted:.1f} s |")
+        assert notified < 1
+    assert [run.wait() for run in runs] == [0, 0]
+    assert re.findall(r"starts at step (\d+)", runs[1].output()) == ["0", "20", "40"]
+    # Each step shrinks the error by the mean of 0.02 x * x over both ranks.
+    assert float(re.search(r"weight (\S+)", runs[0].output())[1]) == pytest.approx(3 - 3 * 0.9675**100, abs=1e-4)
+
+
+@pytest.mark.long
+def test_script_that_loses_the_exit_code_restarts_with_the_ranks_own_error(job, injection, torch_environment):
+    script, annotation = LAUNCHERS["script"]
+    workload = batch_job("train", 2, "", TRAINING)
+    template = workload["spec"]["template"]
+    template["metadata"]["annotations"] = {"fusebox.dev/run-options": annotation}
+    variables = {"RANKS": 2, "PROGRAM": "/job/blocking_ranks.py"}
+    template["spec"] |= host_spec(["sh", "-c", script], {"/job": PROGRAMS}, torch_environment, variables)
+    template["spec"]["terminationGracePeriodSeconds"] = 3
+    job.apply([workload])
+    for epoch, (number, error) in enumerate([(signal.SIGKILL, "was killed by"), (signal.SIGUSR1, "a bad batch")], 1):
+        job.until("all ranks", lambda epoch=epoch: len(job.logs.lines("trains as")) == 4 * epoch)
+        rank = job.logs.lines("rank 3 trains")[-1]
+        job.shell(rank.pod, f"kill -{number} {rank.text.split()[-1]}")
+        job.until("the next epoch", lambda epoch=epoch: job.status()["epoch"] > epoch)
+        first = job.incidents()[0]["firstError"]
+        assert first["pod"] == rank.pod
+        assert error in str(first)
+
+
+def test_incident_names_the_memory_limit_whether_a_process_or_the_container_is_killed(job, injection):
+    grow = "exec busybox dd if=/dev/zero of=/dev/null bs=200M count=1"
+    script = f"until rm /grow 2>/dev/null; do sleep 1; done; {grow}"
+    watched = {"fusebox.dev/group": "training"}
+    workloads = [batch_job("process", 2, script, TRAINING), batch_job("container", 2, script, watched, backoffLimit=1)]
+    for each in workloads:
+        each["spec"]["template"]["spec"]["containers"][0]["resources"] = {"limits": {"memory": "64Mi"}}
+    job.apply(workloads)
+
+    def statuses():
+        return [group.get("status", {}) for group in job.groups()]
+
+    job.until("two groups", lambda: [status.get("fuse") for status in statuses()] == ["Intact"] * 2)
+    job.until("running pods", lambda: all(pod["status"]["phase"] == "Running" for pod in job.pods()))
+    for pod in (name for name in job.nodes() if "-1-" in name):
+        job.shell(pod, ": >/grow")
+    job.until(
+        "both incidents",
+        lambda: all(re.search("OOMKilled.*memory limit.*64Mi", str(each.get("incidents"))) for each in statuses()),
+    )
