@@ -103,7 +103,7 @@ nav:
     - reference/failuregroup.md
     - reference/profiles.md
     - reference/pod-labels.md
-  - reference/stepping-aside.md
+    - reference/stepping-aside.md
     - reference/status.md
     - reference/incidents.md
     - reference/judgement.md

@@ -29,6 +29,11 @@ READY = {"exec": {"command": ["sh", "-c", "[ -e /ready ]"]}, "periodSeconds": 1,
 PROBED = container("serve", readinessProbe=READY)
 ALWAYS_READY = container("serve", readinessProbe=READY | {"exec": {"command": ["sh", "-c", ":"]}})
 WITHOUT_COMMAND = {"name": "worker", "image": IMAGE, "args": ["-c", "once worker; serve"]}
+HOOKED = container(
+    "[ $me = 0 ] && serve; once sick || { echo recovers; serve; }; : >/sick; after stop; echo stops",
+    livenessProbe=READY | {"exec": {"command": ["sh", "-c", "[ ! -e /sick ]"]}},
+    lifecycle={"preStop": {"exec": {"command": ["sh", "-c", ": >/shared/stop; sleep 4"]}}},
+)
 INDEX = "metadata.annotations['batch.kubernetes.io/job-completion-index']"
 OWN_WORLD = [field_variable("RANK", INDEX), *variables(MASTER_ADDR="w-ranks-0-0.w", WORLD_SIZE="2")]
 
@@ -93,6 +98,18 @@ JOBS = {
         ),
         "Fails",
         {"done": 1},
+    ),
+    "last shard that fails once": Shape(
+        job(
+            pod(
+                "[ $me = 0 ] && after up && exit; pause 20; once up; pause 15; once crash && exit 1; serve",
+                {GROUP: "training"},
+            ),
+            backoffLimitPerIndex=1,
+        ),
+        "Waits",
+        {"serves": 1},
+        says=("Ready: All 1 members",),
     ),
     "world size that counts devices": Shape(
         job(pod(container("echo size $WORLD_SIZE", env=variables(WORLD_SIZE="16")))), "Completes", {"size 16": 2}
@@ -164,6 +181,15 @@ SERVERS = {
         {"serves": 2},
         says=("runs without a group",),
         fault=scale_to_two,
+    ),
+    "server that its hook stops": Shape(
+        apps("StatefulSet", server(HOOKED, PLAIN), podManagementPolicy="Parallel"),
+        "Serves",
+        {
+            "stops": 1,
+            "recovers": 1,
+            "fusebox-run: the command ended with exit code 0: restart 1 of 3, with the group": 0,
+        },
     ),
     "replica of one pod": Shape(replica(server("serve"), server("serve"), 1), "Serves", {"serves": 1}),
     "workers after a ready leader": Shape(

@@ -39,13 +39,10 @@ valueFrom: {fieldRef: {fieldPath: "metadata.annotations['fusebox.dev/run-options
 - name: asksForWrap
   expression: "'fusebox.dev/run' in variables.labels && !variables.supervised"
 # Only the application's container is wrapped: the end of a log shipper must not end the job.
-- name: withDevices
-  expression: >-
-    object.spec.containers.filter(c, c.?resources.?limits.orValue({}).exists(name, name.contains('/'))).map(c, string(c.name))
 - name: applicationIndex
   expression: >-
-    [0, object.spec.containers.map(c, string(c.name)).indexOf(string(variables.annotations[?'kubectl.kubernetes.io/default-container'].orValue(
-      size(variables.withDevices) == 1 ? variables.withDevices[0] : '')))].max()
+    [0, object.spec.containers.map(c, string(c.name)).indexOf(
+      string(variables.annotations[?'kubectl.kubernetes.io/default-container'].orValue('')))].max()
 - name: application
   expression: "object.spec.containers[variables.applicationIndex]"
 # Why the command is not wrapped, or ''. The condition MembersInjected shows the text.
@@ -98,9 +95,7 @@ for its group, so its pod is not ready without one, unless its profile is known 
       value: variables.wrapper + variables.application.command}] +
     (has(variables.application.env) ? [] : [JSONPatch{op: "add", path: "/spec/containers/" + string(variables.applicationIndex) + "/env", value: []}]) +
     [JSONPatch{op: "add", path: "/spec/containers/" + string(variables.applicationIndex) + "/env/-",
-      value: {{ include "fusebox.cel" (fromYaml (include "fusebox.runOptions" .)) }}}] +
-    (variables.applicationIndex == 0 ? [] :
-      [JSONPatch{op: "add", path: "/metadata/annotations/kubectl.kubernetes.io~1default-container", value: variables.application.name}])
+      value: {{ include "fusebox.cel" (fromYaml (include "fusebox.runOptions" .)) }}}]
   : [JSONPatch{op: "add", path: "/metadata/annotations/fusebox.dev~1not-wrapped", value: variables.notWrappedReason}]) +
 {{- if include "fusebox.agentHasReadiness" . }}
 (variables.profile == '' ? [] : [JSONPatch{op: "add", path: variables.agentPath + "/readinessProbe", value: variables.profile == 'serving' &&

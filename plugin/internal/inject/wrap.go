@@ -12,9 +12,8 @@ import (
 )
 
 const (
-	runProgram       = "/var/run/fusebox/bin/fusebox-run"
-	maxGraceSeconds  = 86400
-	defaultContainer = "kubectl.kubernetes.io/default-container"
+	runProgram      = "/var/run/fusebox/bin/fusebox-run"
+	maxGraceSeconds = 86400
 )
 
 var namesRunProgram = regexp.MustCompile(`(^|[\s/"'])fusebox-run($|[\s"'])`)
@@ -27,20 +26,9 @@ func (p *pod) isSupervised() bool {
 
 // Only the application's container is wrapped: the end of a log shipper must not end the job.
 func (p *pod) application() *corev1.Container {
-	name, chosen := p.Annotations[defaultContainer]
-	if withDevices := slices.DeleteFunc(slices.Clone(p.Spec.Containers), hasNoDevice); !chosen && len(withDevices) == 1 {
-		name = withDevices[0].Name
-	}
-	return &p.Spec.Containers[max(0, slices.IndexFunc(p.Spec.Containers, func(c corev1.Container) bool { return c.Name == name }))]
-}
-
-func hasNoDevice(c corev1.Container) bool {
-	for name := range c.Resources.Limits {
-		if strings.Contains(string(name), "/") {
-			return false
-		}
-	}
-	return true
+	return &p.Spec.Containers[max(0, slices.IndexFunc(p.Spec.Containers, func(c corev1.Container) bool {
+		return c.Name == p.Annotations["kubectl.kubernetes.io/default-container"]
+	}))]
 }
 
 // A pod with name servers or hosts of its own, or with the label inject, is trusted to find the operator.
@@ -72,9 +60,6 @@ func (p *pod) wrap() {
 	// The variable also tells fusebox-run that a label has wrapped the command.
 	options := object{"fieldRef": object{"fieldPath": "metadata.annotations['fusebox.dev/run-options']"}}
 	addByName(p.container(application.Name), "env", []any{object{"name": "FUSEBOX_RUN_OPTIONS", "valueFrom": options}})
-	if application != &p.Spec.Containers[0] {
-		p.annotations()[defaultContainer] = application.Name
-	}
 	p.changes = append(p.changes, "wrapped the command of "+application.Name)
 	if p.profile() == "" {
 		p.remarks = append(p.remarks, "the command waits for a group, so write a FailureGroup or add --group")

@@ -30,7 +30,8 @@ func TestHealthyEndOfARankIsNoFailure(t *testing.T) {
 		"the end of the file":        {""},
 		"sys.exit":                   {"sys.exit()"},
 		"SystemExit":                 {"raise SystemExit(0)"},
-		"a caught exit":              {"try: sys.exit(2)\nexcept SystemExit: pass"},
+		"a caught exit":              {"try: sys.exit(2)\nexcept SystemExit: pass\nexit(0)"},
+		"an exit in a thread":        {"t = threading.Thread(target=sys.exit, args=[1]); t.start(); t.join(); exit(0)"},
 		"os._exit":                   {"_exit(0)"},
 		"exit in native code":        {"ctypes.CDLL(None).exit(0)"},
 		"exec":                       {"os.execlp('true', 'true')"},
@@ -58,6 +59,7 @@ func TestHealthyEndOfARankIsNoFailure(t *testing.T) {
 func TestFailureOfARankEndsAScriptThatWouldHideIt(t *testing.T) {
 	for lines, want := range map[string]int{
 		"die()": 137, "1/0": 1, "sys.exit(42)": 42, "_exit(3)": 3,
+		"try: sys.exit(4)\nfinally: print()":              4,
 		"sys.excepthook = print; 1/0":                     1,
 		"try: 1/0\nfinally: dist.destroy_process_group()": 1,
 		"die() if os.fork() else time.sleep(1000)":        137,

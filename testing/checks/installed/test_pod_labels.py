@@ -155,14 +155,6 @@ def test_wrapped_container_gets_the_annotations_options_beside_its_own_variables
     assert "--warm" not in commands(pod)[0]
 
 
-def test_only_container_with_a_device_is_wrapped_and_becomes_the_default(admit: Admission) -> None:
-    pod = admit(
-        WRAP, "containers: [{name: a, command: [ship]}, {name: b, command: [work], resources: {limits: {x.io/gpu: 8}}}]"
-    )
-    assert [command.startswith(RUN) for command in commands(pod)] == [False, True]
-    assert pod["metadata"]["annotations"]["kubectl.kubernetes.io/default-container"] == "b"
-
-
 @pytest.mark.parametrize(
     ("spec", "wrapped"),
     [

@@ -22,6 +22,8 @@ class Life:
         self._socket: Any = None
         self._pid = self._inode = self._exit_code = 0
         self._main_frame: FrameType | None = None
+        # The frames at the last sys.exit with an error, each with its instruction then.
+        self._exit_stack: dict[FrameType, int] = {}
         # A program may import these names before it imports its framework.
         _Observed(sys, "exit", self._note_exit)
         _Observed(os, "_exit", self._on_immediate_exit)
@@ -65,6 +67,10 @@ class Life:
 
     def _note_exit(self, code: object = None, *_: object) -> None:
         self._exit_code = code & 255 if isinstance(code, int) else int(code is not None)
+        frame = sys._getframe(1).f_back if self._exit_code and self._is_connected() else None
+        self._exit_stack = {}
+        while frame:
+            self._exit_stack[frame], frame = frame.f_lasti, frame.f_back
 
     def _on_immediate_exit(self, code: object = 0, *_: object) -> None:
         self._note_exit(code)
@@ -72,7 +78,7 @@ class Life:
 
     def _on_exception(self, _: object = None, error: object = None, *__: object) -> None:
         # Python sets last_value only for an exception that has ended the main module.
-        if isinstance(error, Exception) and error is getattr(sys, "last_value", None):
+        if error is getattr(sys, "last_value", None) and isinstance(error, Exception):
             import traceback
 
             frames = "".join(traceback.format_tb(error.__traceback__, -4))[-_MAX_ERROR_CHARACTERS:]
@@ -80,17 +86,19 @@ class Life:
             self._fail(1, f"Traceback (most recent call last):\n{frames}{message}")
 
     def _on_end_of_main(self) -> None:
-        import opcode
-
         frame, self._main_frame = self._main_frame, None
-        if frame is None or opcode.opname[frame.f_code.co_code[frame.f_lasti]].startswith("RETURN"):
+        stack, self._exit_stack = self._exit_stack, {}
+        if frame is None or _last_instruction(frame).startswith("RETURN"):
             self._send("ended")
             return
         # The program may have replaced sys.excepthook.
         error = getattr(sys, "last_value", None)
         if error is not None and error.__traceback__ and error.__traceback__.tb_frame is frame:
             self._on_exception(type(error), error)
-        elif self._exit_code:
+        elif frame in stack and all(
+            each.f_lasti == at or _last_instruction(each) == "RERAISE" for each, at in stack.items()
+        ):
+            # No frame has caught that exit.
             self._fail(self._exit_code, "")
         self._send("exits")
 
@@ -152,6 +160,12 @@ class _Observed:
 
     def __reduce__(self) -> str:
         return self.__name__
+
+
+def _last_instruction(frame: FrameType) -> str:
+    import opcode
+
+    return opcode.opname[frame.f_code.co_code[frame.f_lasti]]
 
 
 def _keep_until_exit(path: str) -> None:

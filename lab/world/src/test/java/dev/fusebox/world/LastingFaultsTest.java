@@ -55,6 +55,21 @@ class LastingFaultsTest {
         IntStream.range(0, 500).parallel().forEach(LastingFaultsTest::run);
     }
 
+    @Test
+    void commandsOfAPausedGroupKeepWaitingForAFrozenPod() {
+        try (World world = new World(1, 4)) {
+            SimGroup group = world.addGroup("job", 3, "'podAction':'None','pauseRequests':['debugging']");
+            SimJob job = new SimJob(world, group, new JobSettings(3, 10, 10, false, false, false));
+            job.labelled = true;
+            world.warmUp();
+            group.pod(0).setFrozen(true);
+            world.run(700);
+
+            assertThat(world.timeline()).doesNotContain("hands over");
+            assertThat(group.reason("Stalled")).isEqualTo("MembersCannotStart");
+        }
+    }
+
     private static void run(int seed) {
         try (World world = new World(seed, 5)) {
             SimGroup group = world.addGroup("job", 3, "'podAction':'None'");

@@ -102,7 +102,8 @@ final class HandOverTracker {
 
     /** Adds the order to exit, if it is due for this pod. */
     void advise(PodFact pod, RunAdvice.Builder advice, long nowNanos) {
-        reason.filter(found -> decided.hasLasted(
+        reason.filter(found -> hasRun(pod))
+                .filter(found -> decided.hasLasted(
                         found.kind() == HandOver.Kind.FATAL_CODE && !found.isCausedBy(pod) ? LEAD_SECONDS : 0,
                         nowNanos))
                 .ifPresent(found -> advice.setAction(found.action(pod))

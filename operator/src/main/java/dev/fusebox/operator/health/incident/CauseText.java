@@ -56,10 +56,13 @@ record CauseText(EpochEvidence known) {
     }
 
     private String text(String word, List<String> uids, String what) {
-        String detail = Stream.concat(
-                        Stream.of(what), uids.stream().flatMap(uid -> Stream.ofNullable(known.containerEnds.get(uid))))
-                .filter(part -> !part.isEmpty())
+        String ends = uids.stream()
+                .flatMap(uid -> Stream.ofNullable(known.containerEnds.get(uid)))
                 .collect(Collectors.joining("; "));
+        // The text of a failed pod has the exit code too.
+        String detail = ends.isEmpty() || what.isEmpty()
+                ? what + ends
+                : what.replaceFirst(": \\S+ \\S+, exit code \\d+", "") + "; " + ends;
         String names =
                 join(", ", uids, uid -> known.names.get(uid) instanceof IncidentDetails.Member pod ? pod.name() : uid);
         String text = word + (names.isEmpty() ? "" : " " + names) + (detail.isEmpty() ? "" : " (" + detail + ")");
