@@ -68,6 +68,14 @@ class PairSeedsTest {
     }
 
     @Test
+    void noRankRunsTwiceWhenAPodIsDeletedByForceAndItsAgentCannotHearOfIt() {
+        PairSeed run = PairSeed.run(5964);
+
+        assertThat(run.timeline()).contains("PodForceDeleted").doesNotContain("a known limit");
+        assertThat(run.violations()).isEmpty();
+    }
+
+    @Test
     void noRankRunsTwiceWhenTheAgentOfACutOffPodStalls() {
         PairSeed run = PairSeed.run(1395);
 

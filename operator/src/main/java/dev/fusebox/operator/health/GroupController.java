@@ -72,7 +72,8 @@ public final class GroupController {
     public GroupController(GroupSpec spec, RestoredStatus stored, AgentStates agentStates, long nowNanos) {
         OpenFailureCases cases = new OpenFailureCases(stored.cases());
         this.agentStates = agentStates;
-        this.barrier = new CommandBarrier(spec.key(), stored.life().epoch(), agentStates, nowNanos);
+        this.barrier = new CommandBarrier(
+                spec.key(), stored.life().epoch(), agentStates, node -> isNodeReady.test(node), nowNanos);
         this.epoch = new CurrentEpoch(spec, stored.life(), agentStates, cases, nowNanos);
         TimeLostTracker timeLost = new TimeLostTracker(stored.timeLost(), stored.hasStep() ? epoch.number() : 0);
         this.incidents = new IncidentTracker(epoch, agentStates, stored.incidents(), timeLost);

@@ -88,6 +88,7 @@ final class ContainersReader {
                         .map(ContainerState::getRunning)
                         .isPresent(),
                 container.flatMap(ContainersReader::end).isPresent(),
+                Objects.requireNonNullElse(pod.getSpec().getTerminationGracePeriodSeconds(), 0L),
                 Optional.ofNullable(metadata.getDeletionTimestamp())
                         .flatMap(ContainersReader::instant)
                         .map(deadline -> new CommandFact.Deletion(deadline, graceSeconds)),

@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param supervised whether the container's command line names {@code fusebox-run}
  * @param running whether the container runs
  * @param terminated whether the container has ended and is not running again
+ * @param gracePeriodSeconds how long the kubelet may let it run after SIGTERM, also in a deletion by force
  * @param deletion present once the pod's deletion has begun
  * @param wrapped present if a label has wrapped the command, and it has not stepped aside
  * @param aside whether {@code fusebox-run} has replaced itself with the command, as its agent reports
@@ -18,6 +19,7 @@ public record CommandFact(
         boolean supervised,
         boolean running,
         boolean terminated,
+        long gracePeriodSeconds,
         Optional<Deletion> deletion,
         Optional<WrappedCommand> wrapped,
         RunRules rules,
@@ -33,16 +35,16 @@ public record CommandFact(
      */
     public record Deletion(Instant deadline, long graceSeconds) {}
 
-    /** Creates the fact for a command that no label has wrapped. */
+    /** Creates the fact for a command that no label has wrapped, in a pod without a grace period. */
     public CommandFact(boolean supervised, boolean running, boolean terminated, Optional<Deletion> deletion) {
-        this(supervised, running, terminated, deletion, Optional.empty(), RunRules.NONE, false);
+        this(supervised, running, terminated, 0, deletion, Optional.empty(), RunRules.NONE, false);
     }
 
     public CommandFact with(RunRules newer) {
-        return new CommandFact(supervised, running, terminated, deletion, wrapped, newer, aside);
+        return new CommandFact(supervised, running, terminated, gracePeriodSeconds, deletion, wrapped, newer, aside);
     }
 
     public CommandFact steppedAside() {
-        return new CommandFact(false, running, terminated, deletion, Optional.empty(), rules, true);
+        return new CommandFact(false, running, terminated, gracePeriodSeconds, deletion, Optional.empty(), rules, true);
     }
 }

@@ -10,6 +10,7 @@ import dev.fusebox.operator.health.barrier.CommandDeadlines;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.roster.CommandFact;
+import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.proto.v1.FuseState;
 import java.util.Objects;
 import java.util.Optional;
@@ -118,6 +119,48 @@ class FenceTimeTest extends SupervisedGroupFixture {
         assertThat(epochAfter(6_800)).isEqualTo(1);
         assertThat(cluster.state().waitingFor()).startsWith("cart-2 (");
         assertThat(epochAfter(300)).isEqualTo(2);
+    }
+
+    @Test
+    void epochWaitsForTheGracePeriodOfAnUnheardPodThatWasDeletedByForceOnAReadyNode() {
+        deleteByForceWithAGracePeriodOf30Seconds();
+
+        assertThat(epochAfter(31_800)).isEqualTo(1);
+        assertThat(epochAfter(300)).isEqualTo(2);
+    }
+
+    @Test
+    void epochStopsWaitingForThatGracePeriodWhenTheNodeIsNotReady() {
+        deleteByForceWithAGracePeriodOf30Seconds();
+        assertThat(epochAfter(10_000)).isEqualTo(1);
+
+        cluster.controller.nodes(node -> false);
+
+        assertThat(epochAfter(200)).isEqualTo(2);
+    }
+
+    @Test
+    void epochBeginsAtOnceWhenTheSupervisorOfAPodThatWasDeletedByForceHasEnded() {
+        deleteByForceWithAGracePeriodOf30Seconds();
+        assertThat(epochAfter(2_000, 2)).isEqualTo(1);
+
+        supervisors(ENDED, 2);
+
+        assertThat(epochAfter(200)).isEqualTo(2);
+    }
+
+    private void deleteByForceWithAGracePeriodOf30Seconds() {
+        training(2);
+        cluster.controller.nodes(node -> true);
+        CommandFact saves =
+                new CommandFact(true, true, false, 30, Optional.empty(), Optional.empty(), RunRules.NONE, false);
+        change(2, pod -> pod.command(saves));
+        cluster.run(100);
+        cluster.pods.remove(uid(2));
+        cluster.agentStates.forget(uid(2));
+        cluster.run(100);
+        agents(FuseState.BURNT, 0, 1);
+        supervisors(WAITING, 0, 1);
     }
 
     @Test

@@ -34,7 +34,7 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
                 Optional.of(new WrappedCommand("app", needsRanks, true, OptionalLong.empty()));
         for (int number : numbers) {
             change(number, pod -> pod.running(true)
-                    .command(new CommandFact(true, true, false, Optional.empty(), wrapped, RULES, false)));
+                    .command(new CommandFact(true, true, false, 0, Optional.empty(), wrapped, RULES, false)));
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -33,10 +34,11 @@ public final class CommandBarrier {
     private final Map<String, Long> expectedSinceNanos = new HashMap<>();
     private long nowNanos;
 
-    public CommandBarrier(String group, long storedEpoch, AgentStates agentStates, long nowNanos) {
+    public CommandBarrier(
+            String group, long storedEpoch, AgentStates agentStates, Predicate<String> isNodeReady, long nowNanos) {
         this.group = group;
         this.agentStates = agentStates;
-        this.deadlines = new CommandDeadlines(group, storedEpoch, agentStates, nowNanos);
+        this.deadlines = new CommandDeadlines(group, storedEpoch, agentStates, isNodeReady, nowNanos);
     }
 
     public CommandDeadlines deadlines() {

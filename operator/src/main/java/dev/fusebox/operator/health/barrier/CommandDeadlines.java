@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Answers until when each pod's command may run, for the barrier, its messages and forced deletions. The argument is in
@@ -36,6 +37,7 @@ public final class CommandDeadlines {
 
     private final String group;
     private final AgentStates agentStates;
+    private final Predicate<String> isNodeReady;
     private final Map<String, Command> commands = new HashMap<>();
     private final Map<String, OnDeadNode> onDeadNodes = new HashMap<>();
     private FenceTime fence = FenceTime.NONE;
@@ -50,8 +52,12 @@ public final class CommandDeadlines {
     private boolean rosterRestored;
 
     private static final class Command {
-        private final String podName;
         private final long epoch;
+
+        /** The pod as it was last seen. */
+        private PodFact pod;
+
+        private boolean podIsGone;
 
         /** When the fence time began; empty while the pod is a member. */
         private Optional<Long> overNanos = Optional.empty();
@@ -61,8 +67,8 @@ public final class CommandDeadlines {
         /** Whether the container ran when the epoch ended, or later. An earlier end may precede an unseen restart. */
         private boolean containerRan;
 
-        Command(String podName, long epoch) {
-            this.podName = podName;
+        Command(PodFact pod, long epoch) {
+            this.pod = pod;
             this.epoch = epoch;
         }
     }
@@ -76,9 +82,11 @@ public final class CommandDeadlines {
 
     private record OnDeadNode(long leaseEndNanos, long saveEndNanos) {}
 
-    CommandDeadlines(String group, long storedEpoch, AgentStates agentStates, long nowNanos) {
+    CommandDeadlines(
+            String group, long storedEpoch, AgentStates agentStates, Predicate<String> isNodeReady, long nowNanos) {
         this.group = group;
         this.agentStates = agentStates;
+        this.isNodeReady = isNodeReady;
         this.takeoverNanos = storedEpoch == 0 ? Optional.empty() : Optional.of(nowNanos);
     }
 
@@ -119,7 +127,7 @@ public final class CommandDeadlines {
         List<AwaitedPod> awaited = new ArrayList<>();
         commands.forEach((uid, command) -> {
             if (!next.contains(uid) && nowNanos < mayRunUntilNanos(uid)) {
-                awaited.add(new AwaitedPod(command.podName, whyItMayRun(uid)));
+                awaited.add(new AwaitedPod(command.pod.name(), whyItMayRun(uid)));
             }
         });
         if (takeoverNanos.filter(since -> nowNanos - since < fence.nanos()).isPresent()) {
@@ -153,8 +161,8 @@ public final class CommandDeadlines {
             rosterRestored = true;
         }
         now.pods().all().forEach(pod -> update(pod, epoch, members.contains(pod.uid()), now.wall()));
-        commands.entrySet()
-                .removeIf(one -> !now.byUid().containsKey(one.getKey()) && isGoneForLong(one.getKey(), one.getValue()));
+        commands.values()
+                .removeIf(command -> !now.byUid().containsKey(command.pod.uid()) && hasEndedWithoutPod(command));
         onDeadNodes.keySet().retainAll(now.byUid().keySet());
     }
 
@@ -166,12 +174,13 @@ public final class CommandDeadlines {
                 ? (command == null || command.overNanos.isPresent()) && mayStartCommand(supervisor, pod)
                 : command == null && (isReportedRunning(supervisor, pod) || terminatesUnheard(pod));
         if (begins) {
-            command = new Command(pod.name(), epoch);
+            command = new Command(pod, epoch);
             commands.put(uid, command);
         }
         if (command == null) {
             return;
         }
+        command.pod = pod;
         command.containerRan = pod.command().running() || (command.containerRan && !member);
         if (member) {
             return;
@@ -217,14 +226,36 @@ public final class CommandDeadlines {
         };
     }
 
-    /** A forced deletion ends the pod's grace period, and its supervisor then needs the fence time once more. */
-    private boolean isGoneForLong(String uid, Command command) {
-        if (nowNanos < saveEndNanos(uid) || command.overNanos.isEmpty()) {
+    /** On a node that is not ready, no kubelet lets a command save after a deletion by force. */
+    private boolean hasEndedWithoutPod(Command command) {
+        PodFact pod = command.pod;
+        if (!command.podIsGone) {
+            onPodGone(command);
+        }
+        if (!isNodeReady.test(pod.node()) || pod.command().terminated()) {
+            command.deletionDeadlineNanos = PAST;
+        }
+        return agentStates.supervisors(pod.uid()).state(pod, group) == Supervisor.ENDED
+                || nowNanos >= mayRunUntilNanos(pod.uid());
+    }
+
+    /**
+     * A supervisor that hears of a deletion by force needs the fence time once more. One that does not hear of it takes
+     * the kubelet's SIGTERM for an ordinary deletion, and lets its command save for the pod's grace period.
+     */
+    private void onPodGone(Command command) {
+        String uid = command.pod.uid();
+        command.podIsGone = true;
+        command.deletionDeadlineNanos = saveEndNanos(uid);
+        if (nowNanos < command.deletionDeadlineNanos || command.overNanos.isEmpty()) {
             command.overNanos = Optional.of(nowNanos);
             suspectedSinceNanos.remove(uid);
         }
-        command.deletionDeadlineNanos = PAST;
-        return nowNanos >= leaseEndNanos(uid);
+        if (command.deletionDeadlineNanos == PAST && nowNanos < leaseEndNanos(uid)) {
+            long seconds = Math.clamp(command.pod.command().gracePeriodSeconds(), 0, MAX_GRACE_SECONDS);
+            command.deletionDeadlineNanos =
+                    nowNanos + KUBELET_DELAY.plusSeconds(seconds).toNanos();
+        }
     }
 
     /** Counts on the operator's own clock. The deadline serves only a new leader, which did not see the deletion. */

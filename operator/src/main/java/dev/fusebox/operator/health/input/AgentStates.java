@@ -40,7 +40,12 @@ public final class AgentStates {
     /** Maximum number of burn reports kept per agent; the oldest are dropped. */
     static final int MAX_BURNS = 128;
 
+    private static final int MAX_DELETED_PODS = 1_024;
+
     private final Map<String, AgentState> agents = new HashMap<>();
+
+    /** A command outlives a pod that is deleted by force, and its agent still reports the command's end. */
+    private final Map<String, ReportedSupervisors> ofDeletedPods = new BoundedMap<>(MAX_DELETED_PODS);
 
     /** By group, the attached agents whose hello named the group and that {@link #drainArrivals} has not returned yet. */
     private final Map<String, Set<String>> arrivals = new HashMap<>();
@@ -294,16 +299,18 @@ public final class AgentStates {
     public boolean supervisors(String uid, SupervisorReports reports) {
         ReportedSupervisors before = supervisors(uid);
         agent(uid).ifPresent(a -> a.supervisors = before.with(reports));
+        ofDeletedPods.replace(uid, before.with(reports));
         return !supervisors(uid).equals(before);
     }
 
     public ReportedSupervisors supervisors(String uid) {
         AgentState agent = agents.get(uid);
-        return agent == null ? ReportedSupervisors.UNSUPPORTED : agent.supervisors;
+        return agent == null ? ofDeletedPods.getOrDefault(uid, ReportedSupervisors.UNSUPPORTED) : agent.supervisors;
     }
 
-    /** Removes the state of a deleted pod. */
+    /** Removes the state of a deleted pod, except that of its supervisors. */
     public void forget(String uid) {
+        agent(uid).filter(a -> !a.supervisors.reports().isEmpty()).ifPresent(a -> ofDeletedPods.put(uid, a.supervisors));
         attachedCount -= isAttached(uid) ? 1 : 0;
         agents.remove(uid);
     }
