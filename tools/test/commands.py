@@ -31,13 +31,15 @@ def maven(name: str, options: str, needs: set[str], stamps: str = "") -> Suite:
 
 def junit(name: str, module: str, needs: set[str], set_up: str = "", tags: str = "!long", suffix: str = "IT") -> Suite:
     """Runs the module's classes with that suffix. JUnit's own launcher saves a second Maven build."""
+    # The optimising compiler pays only in a simulation. An integration test mostly waits.
+    compiler = "-XX:TieredStopAtLevel=1" if suffix == "IT" else ""
     command = f"""
         tools/test/build
         {set_up}
         root=$PWD
         cd {module}
         [ $# -gt 0 ] || set -- --scan-classpath=target/test-classes
-        "$JAVA_HOME/bin/java" -ea -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "-Dfusebox.root=$root" \
+        "$JAVA_HOME/bin/java" -ea -XX:+UseSerialGC {compiler} "-Dfusebox.root=$root" \
             -cp "$PWD/target/test-classes:$PWD/target/classes:$(cat target/test-classpath)" \
             org.junit.platform.console.ConsoleLauncher execute --disable-banner --disable-ansi-colors \
             --details=testfeed --include-engine=junit-jupiter --include-classname='.*{suffix}' \

@@ -22,13 +22,12 @@ def modules(with_images: bool) -> Suite:
     return maven("modules", f"-Pall-tests{',images' * with_images} -Dfusebox.simulations.skip verify", set(), stamps)
 
 
-def simulation(name: str, module: str) -> Suite:
-    """Runs in virtual time, so it can do with the processor time that other suites leave.
+def in_idle_time(suite: Suite) -> Suite:
+    """For a suite without real timeouts, which can do with the processor time that other suites leave.
 
     Linux may share that time among sessions first, and each suite has a session of its own.
     """
-    last_in_line = "renice -n 19 -p $$; echo 19 >/proc/self/autogroup || true"
-    return junit(name, module, set(), last_in_line, suffix="Test")
+    return replace(suite, command=f"renice -n 19 -p $$; echo 19 >/proc/self/autogroup || true; {suite.command}")
 
 
 def on_new_cluster(name: str, needs: set[str], options: str = "") -> Suite:
@@ -45,11 +44,11 @@ SHORT = [
     pytest("browser", BROWSER),
     go("fusebox-run", "run", AGENT, "-skip=SimulatorsTraces ./..."),
     pytest("clients", AGENT | BROWSER | {"curl", "wget"}),
-    simulation("simulator", "lab"),
-    simulation("simulated-cluster", "lab/world"),
-    go("traces", "run", {"Linux"}, "-run=SimulatorsTraces ./internal/supervise"),
+    in_idle_time(junit("simulator", "lab", set(), suffix="Test")),
+    in_idle_time(junit("simulated-cluster", "lab/world", set(), suffix="Test")),
+    in_idle_time(go("traces", "run", {"Linux"}, "-run=SimulatorsTraces ./internal/supervise")),
     junit("six-agents", "agent", NETWORKS),
-    pytest("images", AGENT | NODE | {"root", "namespaces", "docker-registry", "skopeo"}),
+    in_idle_time(pytest("images", AGENT | NODE | {"root", "namespaces", "docker-registry", "skopeo"})),
     Suite("build-kubernetes", "./fusebox cluster build --controllers jobset,lws", frozenset(CLUSTER), has_tests=False),
     pytest("embedded-cluster", CLUSTER),
     junit("operator", "operator", CLUSTER, NEW_CLUSTER),
@@ -78,13 +77,13 @@ LINTERS_AND_UNIT_TESTS = ["modules", "lint sources plugin kubectl browser"]
 # A machine has one cluster. These of its suites mostly wait, and watch no pod with tight timeouts.
 BESIDE_LOOPBACK = ["fusebox-run clients", "embedded-cluster operator control-plane six-agents"]
 # Any work of normal priority would starve the agents of these suites.
-WITH_AGENTS_IN_PODS = ["end-to-end installed", "simulated-cluster simulator"]
+WITH_AGENTS_IN_PODS = ["end-to-end installed", "simulated-cluster simulator traces images"]
 
 
 def run_in_stages(runner: Runner, chosen: dict[str, Suite]) -> None:
     """Cheap suites run first, and a failure before the cluster has started ends the run."""
-    gates = [LINTERS_AND_UNIT_TESTS, ["images", "build-kubernetes"]]
-    for stage in [*gates, BESIDE_LOOPBACK, WITH_AGENTS_IN_PODS, ["traces"]]:
+    gates = [LINTERS_AND_UNIT_TESTS, ["build-kubernetes"]]
+    for stage in [*gates, BESIDE_LOOPBACK, WITH_AGENTS_IN_PODS]:
         runner.run(*([chosen[name] for name in lane.split() if name in chosen] for lane in stage))
         if stage in gates and runner.total.failed:
             later = [name for name in chosen if name not in runner.outcomes]

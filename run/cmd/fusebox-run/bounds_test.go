@@ -27,6 +27,7 @@ func TestProgramIsSmallerThan6MB(t *testing.T) {
 }
 
 func TestIdleSupervisorUsesAlmostNoCPUAndAtMost10MB(t *testing.T) {
+	t.Parallel()
 	large := agenttest.GroupOfThree(4)
 	for i := range 997 {
 		large.Members = append(large.Members, agent.Member{
@@ -39,6 +40,7 @@ func TestIdleSupervisorUsesAlmostNoCPUAndAtMost10MB(t *testing.T) {
 		"in a group of 1000": large,
 	} {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
 			fake := agenttest.Start(t, group)
 			out := filepath.Join(t.TempDir(), "out")
 			r := prepare(t, fake.Endpoint, "sh", "-c", "echo ready >"+out+"; exec sleep 1000").start(t)

@@ -7,6 +7,7 @@ import dev.fusebox.harness.cluster.SampleWorkload;
 import dev.fusebox.harness.observe.GroupState;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Order;
@@ -26,8 +27,9 @@ class HungApplicationIT {
     private final Remediation remediation;
 
     HungApplicationIT(ClusterFixture fixture) {
-        Consumer<HasMetadata> restart =
-                Remediation.spec(spec -> spec.put("remediation", Remediation.enforce("Restart", "None")));
+        Map<String, Object> settings = Remediation.enforce("Restart", "None");
+        settings.put("patienceSeconds", 5);
+        Consumer<HasMetadata> restart = Remediation.spec(spec -> spec.put("remediation", settings));
         Consumer<HasMetadata> hanging = restart.andThen(SampleWorkload::allowHang);
         this.group = new TestGroup(fixture, "e2e-restart", MEMBERS, hanging.andThen(TestGroup::patient));
         this.remediation = new Remediation(group);

@@ -26,9 +26,6 @@ final class Remediation {
     /** A new leader takes no action for a minute. */
     private static final Duration LEADER_WARM_UP = Duration.ofSeconds(75);
 
-    /** Most agents must have been attached for this long before any action. */
-    private static final Duration ATTACHED = Duration.ofSeconds(35);
-
     private final TestGroup group;
 
     Remediation(TestGroup group) {
@@ -79,8 +76,9 @@ final class Remediation {
     /** Lets the operator's warm-up pass, which no status shows. If it takes longer, a repair only comes later. */
     void awaitWarmUp() {
         Duration leads = Duration.between(group.fixture.access().operatorsSince(), Instant.now());
-        Duration left = LEADER_WARM_UP.minus(leads);
-        Pause.sleep(left.compareTo(ATTACHED) > 0 ? left : ATTACHED);
+        if (leads.compareTo(LEADER_WARM_UP) < 0) {
+            Pause.sleep(LEADER_WARM_UP.minus(leads));
+        }
     }
 
     /** Kills the application's container, and leaves the agent running. */
