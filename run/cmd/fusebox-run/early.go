@@ -1,7 +1,6 @@
 package main
 
 import (
-	"context"
 	"errors"
 	"fmt"
 
@@ -23,10 +22,8 @@ func runBeforeAgent(o options.Options, file string) int {
 			log(fmt.Sprintf("--warm imports nothing while the agent starts: %v", err))
 		}
 	}
-	group, err := groupAt(o.Endpoint, o)
-	if err == nil {
-		err = group.Begin(context.Background())
-	}
+	signals := process.ForwardedSignals()
+	group, err := findGroup(o, signals)
 	if noAgent := (rendezvous.NoAgentError{}); errors.As(err, &noAgent) {
 		err = fmt.Errorf("this pod's agent has not answered within --wait (%w), so the command does not start: "+
 			"see the log of the container fusebox-agent", noAgent.Unwrap())
@@ -34,5 +31,5 @@ func runBeforeAgent(o options.Options, file string) int {
 	if err != nil {
 		return logFailure(err)
 	}
-	return superviseCommand(o, cmd, group, group, process.ForwardedSignals())
+	return superviseCommand(o, cmd, group, group, signals)
 }

@@ -75,10 +75,8 @@ func preStop(o options.Options) int {
 }
 
 func runInPod(o options.Options, file string) int {
-	group, err := groupAt(o.Endpoint, o)
-	if err == nil {
-		err = group.Begin(context.Background())
-	}
+	signals := process.ForwardedSignals()
+	group, err := findGroup(o, signals)
 	if errors.As(err, new(rendezvous.AsideError)) {
 		log(err.Error())
 		return logFailure(process.Exec(file, o.Command, os.Environ()))
@@ -94,7 +92,23 @@ func runInPod(o options.Options, file string) int {
 	if err != nil {
 		return logFailure(err)
 	}
-	return superviseCommand(o, newCommand(o, file), group, group, process.ForwardedSignals())
+	return superviseCommand(o, newCommand(o, file), group, group, signals)
+}
+
+// findGroup waits for the pod's group, or for a signal that asks for the end. Without a handler, process 1 of a
+// container would answer that signal with exit code 2, which a workload may take for a fatal error of its program.
+func findGroup(o options.Options, signals <-chan os.Signal) (*rendezvous.Group, error) {
+	group, err := groupAt(o.Endpoint, o)
+	if err != nil {
+		return nil, err
+	}
+	ctx, release := supervise.SignalContext(signals)
+	err = group.Begin(ctx)
+	release()
+	if cause := context.Cause(ctx); !errors.Is(cause, context.Canceled) {
+		err = cause
+	}
+	return group, err
 }
 
 func runStandalone(o options.Options, file string) int {

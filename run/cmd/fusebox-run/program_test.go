@@ -135,6 +135,18 @@ func TestSignalsAreForwardedAndTheCommandsExitCodeAfterSIGTERMIsReturned(t *test
 	}
 }
 
+func TestSIGTERMDuringTheWaitForAGroupGivesExitCode143(t *testing.T) {
+	fake := agenttest.Start(t)
+	r := prepare(t, fake.Endpoint, "true").start(t)
+	fake.AwaitCall(t, "lifeline opened")
+
+	r.Process.Signal(syscall.SIGTERM)
+
+	if code := r.exitCode(t); code != 143 {
+		t.Errorf("%d, %s", code, r.err.String())
+	}
+}
+
 func TestScriptWithoutShebangRunsInAShellButABrokenBinaryExitsWith126(t *testing.T) {
 	for text, expected := range map[string]int{"exit $1\n": 7, "\x7fELF\x00": 126} {
 		file := filepath.Join(t.TempDir(), "script")
