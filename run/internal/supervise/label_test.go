@@ -43,3 +43,16 @@ func TestSecondSignalInARowIsFollowedByAPause(t *testing.T) {
 func TestVictimHandsOverWithTheAdvisedCodeAndNotWithItsOwn(t *testing.T) {
 	play(t, scene{runs: []run{{lasts: s, code: 42}}, otherFailedFirst: true, meetError: rendezvous.HandOverError{Code: 125}, code: 125})
 }
+
+func TestCommandThatIsDoneDoesNotRunAgainWhenItsGroupStepsAside(t *testing.T) {
+	aside := rendezvous.AsideError{}
+	playAll(t, map[string]scene{
+		"done": {
+			runs: []run{{lasts: s}}, waitForAll: true, othersDoneAt: forever, epochEnds: burnAt(5 * s), meetError: aside,
+			logs: "the command is done, so it does not start again",
+		},
+		"interrupted": {
+			waitForAll: true, epochEnds: burnAt(5 * s), meetError: aside, code: ExitOwn, logs: "runs as without the labels",
+		},
+	})
+}

@@ -80,6 +80,8 @@ type Supervisor struct {
 	code int
 	// lastCode is the exit code of the latest command, also if the supervisor has ended it.
 	lastCode int
+	// done is whether the latest command has succeeded.
+	done bool
 	// failures counts those that were charged to this pod, and unsettled the epochs whose failure was charged to none.
 	failures, unsettled int
 	// requests counts the epochs that the program's own signals have ended.
@@ -117,6 +119,11 @@ func (s *Supervisor) awaitEpoch() state {
 	if errors.Is(err, rendezvous.ErrTooManyFinished) && s.lastCode != 0 {
 		s.code = s.lastCode
 	}
+	if errors.As(err, new(rendezvous.AsideError)) && s.done {
+		s.Log("stepping aside: the command is done, so it does not start again without its group")
+		s.code = 0
+		return exited
+	}
 	if err != nil {
 		return s.exitOn(err)
 	}
@@ -140,6 +147,7 @@ func (s *Supervisor) runCommand() state {
 		return s.exitOn(err)
 	}
 	s.code, s.lastCode, s.nextEpoch = ExitOwn, x.state.exitCode, s.world.Epoch+1
+	s.done = x.state.cause == succeeded
 	if x.state.endSignal != 0 {
 		return s.exitAfterSignal(x)
 	}
