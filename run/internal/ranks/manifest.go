@@ -15,6 +15,7 @@ const ordersPerJob = 1_000_000
 var (
 	rankInLine = regexp.MustCompile(`--(node|machine)[-_]rank|\b(NODE_)?RANK=`)
 	launcher   = regexp.MustCompile(`torchrun|torch\.distributed\.|accelerate|deepspeed|WORLD_SIZE`)
+	jobSetPod  = regexp.MustCompile(`^([^-]+-).+-\d+-\d+$`)
 )
 
 // differsFromManifest returns whether the manifest of a wrapped command numbers other pods than the group has, as when
@@ -32,11 +33,18 @@ func (w World) differsFromManifest(given []string, line string) bool {
 	fits := nodes == len(w.Hosts) || nodes == 0 && processes%len(w.Hosts) == 0
 	switch slices.IndexFunc(w.names, func(name string) bool { return name == host || strings.HasPrefix(name, host+"-") }) {
 	case -1:
-		return !fits && cmp.Or(nodes, processes) > len(w.Hosts)
+		return w.isOfAnotherRole(host) || !fits && cmp.Or(nodes, processes) > len(w.Hosts)
 	case 0:
 		return !fits && w.spansJobs
 	}
 	return true
+}
+
+// isOfAnotherRole returns whether a host that is no member is named like a pod of the members' JobSet. Any other name
+// may be a Service in front of rank 0.
+func (w World) isOfAnotherRole(host string) bool {
+	parts := jobSetPod.FindStringSubmatch(host)
+	return parts != nil && strings.HasPrefix(w.names[0], parts[1])
 }
 
 // countsDevices returns whether the manifest's WORLD_SIZE is the number of processes in all members. That cannot hold
