@@ -25,14 +25,14 @@ final class FailureStreak {
     private Run current = new Run(Optional.empty(), 0);
     private Run previous = current;
 
-    /** Lost pods and drains leave these two as they are. */
+    /** Lost pods and drains leave these two as they are, unless the program had got further by then. */
     private Run lastFailed = current;
 
     private int earlierFailures;
 
     /** Takes the members of the new epoch, each with whether its supervisor has run a command before. */
     void epochBegins(Map<String, Boolean> members, long nowNanos) {
-        earlierFailures = length();
+        earlierFailures = current.failure().isEmpty() && outlastsLastFailure() ? 0 : length();
         lastFailed = current.failure().isPresent() ? current : lastFailed;
         previous = current;
         current = new Run(Optional.empty(), 0);

@@ -37,6 +37,7 @@ class FailureStreakTest {
         "1, 605:disk 1200:disk",
         "1, 3600:disk 3600:disk",
         "2, 605:disk 605 605:disk",
+        "1, 20:nccl 36000 20:nccl",
         "0, 605 605",
         "2, 9000:disk:7 20:nan:7",
         "1, 605:disk:7 605:disk:8"
