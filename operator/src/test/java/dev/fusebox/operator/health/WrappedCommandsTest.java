@@ -21,20 +21,23 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class WrappedCommandsTest extends SupervisedGroupFixture {
-    private static final RunRules RULES =
-            new RunRules(Optional.empty(), 3, WorkloadState.RUNNING, false, false, false, false, Set.of(42), false);
+    private Set<Integer> fatalCodes = Set.of(42);
 
     private void wrap(boolean needsRanks, int... numbers) {
+        RunRules rules =
+                new RunRules(Optional.empty(), 3, WorkloadState.RUNNING, false, false, false, false, fatalCodes, false);
         Optional<WrappedCommand> wrapped =
                 Optional.of(new WrappedCommand("app", needsRanks, true, OptionalLong.empty()));
         for (int number : numbers) {
             change(number, pod -> pod.running(true)
-                    .command(new CommandFact(true, true, false, Optional.empty(), wrapped, RULES, false)));
+                    .command(new CommandFact(true, true, false, Optional.empty(), wrapped, rules, false)));
         }
     }
 
@@ -125,6 +128,17 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
         epochAfter(2_000);
         assertThat(advice(0).getAction()).isEqualTo(action);
         assertThat(cluster.state().remediation().stall()).isPresent();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"42, 42, 125", "125, 125, 1", "1, 127, 134", "1, 255, 125"})
+    void survivorsExitWithACodeThatTheirControllerRetries(int firstFatal, int lastFatal, int code) {
+        fatalCodes = IntStream.rangeClosed(firstFatal, lastFatal).boxed().collect(Collectors.toSet());
+        labelledTraining();
+        losePod1();
+        epochAfter(599_000);
+        epochAfter(2_000);
+        assertThat(advice(0).getExitCode()).isEqualTo(code);
     }
 
     @ParameterizedTest

@@ -16,8 +16,8 @@ import java.util.function.BiFunction;
 record HandOver(Kind kind, String why, Optional<ProgramFailure> failure) {
     private static final int DEFAULT_FAILURE_LIMIT = 5;
 
-    /** The exit code of a failure of fusebox-run itself. */
-    private static final int OWN_CODE = 125;
+    /** The exit codes of a failure of fusebox-run itself, of an exception, and of an abort by NCCL's watchdog. */
+    private static final List<Integer> NEUTRAL_CODES = List.of(125, 1, 134);
 
     enum Kind {
         FATAL_CODE,
@@ -91,7 +91,11 @@ record HandOver(Kind kind, String why, Optional<ProgramFailure> failure) {
         return isCausedBy(pod) ? Math.min(failure.orElseThrow().exitCode(), 255) : neutralCode(pod);
     }
 
+    /** Returns a code that the workload does not declare fatal, if there is one. */
     static int neutralCode(PodFact pod) {
-        return pod.command().rules().fatalCodes().contains(OWN_CODE) ? 1 : OWN_CODE;
+        return NEUTRAL_CODES.stream()
+                .filter(code -> !pod.command().rules().fatalCodes().contains(code))
+                .findFirst()
+                .orElse(NEUTRAL_CODES.getFirst());
     }
 }
