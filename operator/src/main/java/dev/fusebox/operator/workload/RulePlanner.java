@@ -2,7 +2,6 @@ package dev.fusebox.operator.workload;
 
 import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.operator.roster.RunRules.NoGroup;
-import dev.fusebox.operator.roster.WrappedCommand;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +82,7 @@ record RulePlanner(Workload workload, NamespaceView view, WorkloadAdapter adapte
 
     /** Returns whether the pod is one of several that would each take themselves for the only rank. */
     boolean needsRanks(WorkloadPod pod) {
-        if (membership.kind() == Membership.Obstacle.NOT_TOGETHER || adapter.isWatchedOnly() || !hasNoRank(pod)) {
+        if (membership.kind() == Membership.Obstacle.NOT_TOGETHER || adapter.isWatchedOnly() || !pod.needsRanks()) {
             return false;
         }
         Stream<WorkloadPod> peers = isBare(pod)
@@ -92,11 +91,7 @@ record RulePlanner(Workload workload, NamespaceView view, WorkloadAdapter adapte
                 : workload.pods().stream()
                         .filter(other -> membership.obstacle().isPresent()
                                 || workload.roleOf(other).equals(workload.roleOf(pod)));
-        return peers.filter(RulePlanner::hasNoRank).count() > 1;
-    }
-
-    private static boolean hasNoRank(WorkloadPod pod) {
-        return pod.wrapped().filter(WrappedCommand::needsRanks).isPresent();
+        return peers.filter(WorkloadPod::needsRanks).count() > 1;
     }
 
     private static boolean isBare(WorkloadPod pod) {

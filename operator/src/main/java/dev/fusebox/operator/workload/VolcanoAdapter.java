@@ -26,12 +26,17 @@ record VolcanoAdapter(JsonNode object) implements WorkloadAdapter {
                     Membership.Obstacle.UNFIT,
                     "Its workers wait for the master's program, which would wait for them. Remove --wait-master-enabled from the plugin pytorch.");
         }
-        return object.at("/spec/minAvailable").asInt(all.size()) < all.size()
+        return object.at("/spec/minAvailable").asInt(all.size()) < all.size() && !needsRanks(workload)
                 ? Membership.impossible(
                         all.selector(),
                         Membership.Obstacle.UNFIT,
                         "It may start with only some of its pods. Raise minAvailable to their number.")
                 : all;
+    }
+
+    /** Such commands cannot step aside, so a group is their only way to start. */
+    private static boolean needsRanks(Workload workload) {
+        return workload.pods().stream().filter(WorkloadPod::needsRanks).count() > 1;
     }
 
     private List<Role> members() {
@@ -74,9 +79,11 @@ record VolcanoAdapter(JsonNode object) implements WorkloadAdapter {
                 || object.at("/spec/minSuccess").asLong(Long.MAX_VALUE) < Role.size(members());
     }
 
+    /** A policy applies only to a pod that has failed, and not to a container that is restarted. */
     @Override
     public boolean isFatal(String role, String container, int exitCode) {
         return policies(role)
+                .filter(policy -> !restartsContainers(role))
                 .filter(policy ->
                         isFor("PodFailed", policy) || policy.path("exitCode").asInt() == exitCode)
                 .findFirst()

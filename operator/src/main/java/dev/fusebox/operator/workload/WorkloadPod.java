@@ -97,6 +97,11 @@ public record WorkloadPod(
         return labels.containsKey(GROUP) || labels.containsKey(RUN);
     }
 
+    /** Returns whether a label has wrapped its command, whose rank can come only from Fusebox. */
+    boolean needsRanks() {
+        return wrapped.filter(WrappedCommand::needsRanks).isPresent();
+    }
+
     boolean optsOut() {
         return "false".equals(labels.get(INJECT));
     }

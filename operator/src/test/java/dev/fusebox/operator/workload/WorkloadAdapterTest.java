@@ -28,6 +28,15 @@ class WorkloadAdapterTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"Never, true", "OnFailure, false"})
+    void exitCodeEndsAVolcanoJobOnlyIfItFailsThePod(String restartPolicy, boolean fatal) {
+        WorkloadAdapter job = adapter(WorkloadKind.VOLCANO_JOB, """
+        spec: {policies: [{exitCode: 42, action: TerminateJob}], tasks: [{name: a, template: {spec: {restartPolicy: %s}}}]}
+        """.formatted(restartPolicy));
+        assertThat(job.isFatal("a", "app", 42)).isEqualTo(fatal);
+    }
+
+    @ParameterizedTest
     @CsvSource({"0, true", "3, false"})
     void failJobForAllCodesIsFatalOnlyIfTheJobSetWouldNotRestart(int restarts, boolean fatal) {
         WorkloadAdapter jobSet = adapter(WorkloadKind.JOB_SET, """

@@ -112,6 +112,19 @@ class WrappedWorkloadTest {
         assertThat(ml.rules("pi-0").watchedOnly()).isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource({"RANK, 0", "OTHER, 1"})
+    void volcanoJobThatMayStartInPartGetsAGroupOnlyIfItNeedsRanks(String variable, int groups) {
+        String uid = ml.put("jobs", "train", "spec: {minAvailable: 1, tasks: [{name: a, replicas: 2}]}");
+        String labels = "volcano.sh/job-name: train, volcano.sh/task-spec: a, " + TRAINING;
+        new TestingWorkloads.Template(ml, new Owner("batch.volcano.sh/v1alpha1", "Job", "train", uid), labels, "")
+                .start(2);
+        wrap("--torchrun, --, python, train.py", variable);
+        ml.run(20);
+        assertThat(ml.groups()).hasSize(groups);
+        assertThat(ml.stepsAside("train-0")).isEqualTo(groups == 0);
+    }
+
     @Test
     void jobIsAskedForItsStateWhenAPodTerminates() {
         workloads.train(TRAINING);
