@@ -16,7 +16,8 @@ var (
 	lostPeer = anyOf(
 		// Sockets, and gloo.
 		`connection (closed|reset) by (remote )?peer`, `broken pipe`,
-		`gloo.*(timed out|timeout|socket closed|connection refused|connectFullMesh)`, `failed to pass monitoredBarrier`,
+		`gloo.*(timed out|timeout|socket closed|connection refused|connectFullMesh)`, `caused pair closure`,
+		`failed to pass monitoredBarrier`,
 		// NCCL, its watchdogs, and DeepEP.
 		`ncclRemoteError`, `remote process exited`, `collective operation timeout`, `NCCL communicator was aborted`,
 		`connect to \S+<\d+> failed`, `got completion from peer`, `aborting process on rank \d+ due to timeout`,

@@ -113,6 +113,7 @@ func TestExceptionNameIsInEveryReportWhenItsTraceback(t *testing.T) {
 		"precedes torchrun's":        prefixed("[rank0]: ", tall) + torchrunSummary,
 		"precedes it without a rank": long + torchrunSummary,
 		"ends a chain":               other + "\nDuring handling of the above exception, another exception occurred:\n\n" + tall,
+		"is raised again by spawn":   frames + "ProcessRaisedException: \n\n-- Process 1 terminated with the following error:\n" + tall,
 		"follows an unfinished line": strings.Repeat(".", 5000) + tall,
 		"is interrupted by a log":    strings.Replace(tall, "    load()\n", "loss: 0.3\nINFO: saved\n", 1),
 		"precedes nested bars":       tall + refreshes("\router %[1]d\n\rinner %[1]d\x1b[A"),

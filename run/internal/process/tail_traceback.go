@@ -31,6 +31,8 @@ var (
 		[]byte("Fatal Python error: "), []byte("Aborting process on rank "), []byte("Terminating process because"),
 	}
 
+	// chainLink precedes the next traceback of one error, in Python and in torch.multiprocessing.spawn.
+	chainLink  = regexp.MustCompile(`above exception|terminated with the following error`)
 	rankPrefix = regexp.MustCompile(`\[rank\d+\]: ?`)
 	// exceptionName needs a small letter, which a log level such as INFO lacks.
 	exceptionName = regexp.MustCompile(`^([A-Za-z_][\w.<>]*[a-z][\w.<>]*)(: |:?$)`)
@@ -130,7 +132,7 @@ func (all *tracebacks) onRow(shown *screen, row int64, text, ending []byte, now 
 		if python {
 			begun.last = shown.lines(maxTracebackLines, row)
 			begun.chained = len(begun.last) > 0 && slices.ContainsFunc(begun.last[max(0, len(begun.last)-3):],
-				func(before line) bool { return strings.Contains(before.text, "above exception") })
+				func(before line) bool { return chainLink.MatchString(before.text) })
 		} else {
 			begun.exception, begun.namedAt = line{row, string(text)}, now
 		}

@@ -15,6 +15,10 @@ func TestFirstDecisiveRowAndThePeersAddressSurviveALongError(t *testing.T) {
 	}
 	nccl := in("train.py", "step()") + "DistBackendError: NCCL error in: a.cpp:1\nncclSystemError: failed\nLast error:\n"
 	stack := strings.Repeat("\nframe #1: <unknown function>", 30)
+	spawn := in("spawn.py", "join()") + "ProcessRaisedException: \n\n-- Process 3 terminated with the following error:\n"
+	const cause = "\n\nThe above exception was the direct cause of the following exception:\n\n"
+	const during = "\n\nDuring handling of the above exception, another exception occurred:\n\n"
+	store := in("train.py", "meet()") + "RendezvousConnectionError: failed"
 	for name, c := range map[string]struct {
 		text, keeps string
 		victim      bool
@@ -23,6 +27,10 @@ func TestFirstDecisiveRowAndThePeersAddressSurviveALongError(t *testing.T) {
 		"a reason late in its row":   {nccl + strings.Repeat("x", 300) + " Connection closed by peer" + stack, "closed by peer", true},
 		"an own fault before a loss": {nccl + "Cuda failure 2\nConnection closed by peer", "Cuda failure", false},
 		"an abort without a throw":   {"[rank3]: Aborting process on rank 3 due to timeout" + stack, "Aborting", true},
+		"a victim inside spawn":      {spawn + in("train.py", "step()") + "RuntimeError: timeout caused pair closure", "closure", true},
+		"a cause inside spawn":       {spawn + in("train.py", "step()") + "KeyError: 3", "KeyError", false},
+		"a loss with an inner cause": {in("train.py", "open()") + "RuntimeError: too late" + cause + store, "Rendezvous", true},
+		"a loss during a clean-up":   {in("train.py", "step()") + "KeyError: 3" + during + store, "KeyError", false},
 		"a sibling's row":            {in("train.py", "step()") + "KeyError: 3\nConnection closed by peer", "KeyError", false},
 		"the program's own socket":   {in("train.py", "peer.sendall(a)") + "BrokenPipeError: [Errno 32] Broken pipe", "", true},
 		"a logger's socket":          {in("site-packages/log.py", "s.send(a)") + "BrokenPipeError: [Errno 32] Broken pipe", "", false},

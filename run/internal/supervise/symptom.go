@@ -29,6 +29,8 @@ var (
 	launcherException = regexp.MustCompile(`ChildFailedError|CalledProcessError|SignalException|ProcessExitedException`)
 	// explainedBelow matches the exceptions of communication libraries, which give their reason on a later line.
 	explainedBelow = regexp.MustCompile(`NCCL|Dist\w*Error|(Xla|Jax)RuntimeError|Horovod`)
+	// wrapped matches the line between an exception and another one that stands for the same error.
+	wrapped = regexp.MustCompile(`was the direct cause of|terminated with the following error`)
 	// socketError is Python's own exception for any socket or pipe.
 	socketError = regexp.MustCompile(`\[Errno \d+\]|Connection(Reset|Aborted)Error|BrokenPipeError`)
 	// peersFrame matches a frame of a library that connects ranks, libraryFrame one of any library, and socketCall a
@@ -93,16 +95,19 @@ func isVictim(exception, lines string) bool {
 		(libraryFrame.MatchString(frames) || !socketCall.MatchString(frames)) {
 		return false
 	}
-	if exception != "" && !explainedBelow.MatchString(exception) {
-		// Such rows may be those of another rank.
-		below = ""
+	rows := exception
+	// Otherwise the rows below may be those of another rank.
+	if exception == "" || explainedBelow.MatchString(exception) {
+		rows += below
 	}
-	for row := range strings.Lines(exception + below) {
+	for row := range strings.Lines(rows) {
 		if end, victim := errorrow.Decides(row); end > 0 {
 			return victim
 		}
 	}
-	return false
+	next := firstException(below)
+	between, _, _ := strings.Cut(below, next)
+	return wrapped.MatchString(between) && isVictim(next, below)
 }
 
 func wasKilled(code int, lastLines string) bool {
