@@ -37,7 +37,7 @@ type command struct {
 // watchRanks gives the command's ranks a probe.
 func (c *command) watchRanks(o options.Options) {
 	counts := func(pid int) bool {
-		return o.FailWithRank == options.AnyRank || o.FailWithRank == options.DirectRank && (c.RunsLauncher() || c.Runs(pid))
+		return o.FailWithRank == options.AnyRank || o.FailWithRank == options.DirectRank && c.FailsWith(pid)
 	}
 	probes, err := rankwatch.Listen(o.WatchRanks, counts, log)
 	if err != nil {

@@ -11,6 +11,19 @@ import (
 
 const losesExitCode = "python3 job.py; echo finished"
 
+// parent starts job.py in the way that its argument names, and ignores how that ends.
+const parent = `import multiprocessing, runpy, subprocess, sys
+if __name__ == "__main__":
+    if sys.argv[1] == "rank":
+        runpy.run_path("job.py")
+    elif sys.argv[1] == "itself":
+        subprocess.call([sys.executable, __file__, "rank"])
+    else:
+        child = multiprocessing.get_context(sys.argv[1]).Process(target=runpy.run_path, args=["job.py"])
+        child.start()
+        child.join()
+`
+
 // runRank runs the shell script to its end. job.py joins a group, and then runs the lines.
 func runRank(t *testing.T, option, script, lines string, variables ...string) (*invocation, int) {
 	t.Parallel()
@@ -19,6 +32,8 @@ func runRank(t *testing.T, option, script, lines string, variables ...string) (*
 	for name, text := range fakeTorch {
 		writeBelow(t, r.Dir, name, text)
 	}
+	writeBelow(t, r.Dir, "torchrun", "import subprocess, sys\nsubprocess.call(sys.argv[1:])")
+	writeBelow(t, r.Dir, "parent.py", parent)
 	writeBelow(t, r.Dir, "job.py", "from os import _exit\nimport atexit, ctypes, os, sys, threading, time\n"+
 		"import torch.distributed as dist\ndist.init_process_group()\ndef die(): os.kill(os.getpid(), 9)\n"+lines)
 	r.Env = append(append(r.Env, "PYTHONPATH="+filepath.Join(r.Dir, "site-packages")), variables...)
@@ -86,8 +101,14 @@ time.sleep(1); 1/0`)
 }
 
 func TestLabelFailsTheProgramItselfAndOnlyWarnsBehindAScript(t *testing.T) {
+	const warns, fails = "add the option --fail-with-rank", "raised an exception: the command has failed"
 	for script, logs := range map[string]string{
-		losesExitCode: "add the option --fail-with-rank", "exec python3 job.py": "raised an exception: the command has failed",
+		losesExitCode:                                         warns,
+		"exec python3 job.py":                                 fails,
+		"exec python3 torchrun python3 job.py":                fails,
+		"exec python3 parent.py itself":                       fails,
+		"exec python3 parent.py fork":                         "exit code 1, but the command has exited with 0",
+		"exec python3 torchrun sh -c '" + losesExitCode + "'": warns,
 	} {
 		t.Run(script, func(t *testing.T) {
 			if r, _ := runRank(t, "--watch-ranks", script, "atexit.register(time.sleep, 1); 1/0", "FUSEBOX_RUN_OPTIONS="); !strings.Contains(r.err.String(), logs) {

@@ -11,10 +11,10 @@ import (
 	"syscall"
 )
 
-// exitingFlag is PF_EXITING among the flags in /proc/PID/stat.
-const exitingFlag = 4
+// PF_EXITING and PF_FORKNOEXEC, among the flags in /proc/PID/stat.
+const exitingFlag, forkedFlag = 0x4, 0x40
 
-var launcher = regexp.MustCompile(`^(torchrun|accelerate(-launch|\.commands\.launch)?|deepspeed|tune|torch\.distributed\.(run|launch))$`)
+var launcher = regexp.MustCompile(`^(torchrun|accelerate(-launch|\.commands\.launch)?|deepspeed(\.launcher\.\w+)?|tune|torch\.distributed\.(run|launch))$`)
 
 // End is what /proc shows of the end of a process that is no child of this one.
 type End struct {
@@ -47,11 +47,24 @@ func IsPython(words []string) bool {
 // RunsLauncher returns whether the command is, or has become by exec, a launcher that fails with any of its ranks.
 func (h *Host) RunsLauncher() bool { return launcher.MatchString(pythonProgram(h.First())) }
 
-// Runs returns whether the process is the command, or another process of the same Python program.
-func (h *Host) Runs(pid int) bool {
-	first := h.First()
-	own := pythonProgram(first)
-	return pid == first || own != "" && own == pythonProgram(pid) && !launcher.MatchString(pythonProgram(parentOf(pid)))
+// FailsWith returns whether the command must fail with that process, because only launchers stand between them. A
+// Python program that starts itself again, as under Lightning, is one. A script, or a program that forks or starts
+// another, may handle the failure.
+func (h *Host) FailsWith(pid int) bool {
+	for first := h.First(); pid != first; {
+		process, _ := readProcess(pid)
+		parent, forked := process.parent, process.flags&forkedFlag != 0
+		if parent == os.Getpid() {
+			// A successor of --warm is an orphan.
+			parent, forked = first, false
+		}
+		starter := pythonProgram(parent)
+		if !launcher.MatchString(starter) && (forked || starter == "" || starter != pythonProgram(pid)) {
+			return false
+		}
+		pid = parent
+	}
+	return true
 }
 
 // First returns the pid of the command's first process; 0 once it is reaped.
@@ -59,11 +72,6 @@ func (h *Host) First() int {
 	h.mutex.Lock()
 	defer h.mutex.Unlock()
 	return h.pid
-}
-
-func parentOf(pid int) int {
-	process, _ := readProcess(pid)
-	return process.parent
 }
 
 // pythonProgram returns the name of the script or module that the process runs; empty if it is not Python.

@@ -18,6 +18,7 @@ const (
 type descendant struct {
 	identity
 	parent, group int
+	flags         int
 	name          string
 	ended         bool
 	stopped       bool
@@ -98,6 +99,7 @@ func readProcess(pid int) (process descendant, found bool) {
 	_, process.name, _ = strings.Cut(string(stat[:nameEnd]), "(")
 	process.parent, _ = strconv.Atoi(fields[1])
 	process.group, _ = strconv.Atoi(fields[2])
+	process.flags, _ = strconv.Atoi(fields[6])
 	// A process whose first thread has ended looks like a zombie while the others go on.
 	threads, _ := strconv.Atoi(fields[17])
 	process.ended = (fields[0] == "Z" || fields[0] == "X") && threads <= 1
