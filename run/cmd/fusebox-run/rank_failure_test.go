@@ -74,6 +74,8 @@ func TestHealthyEndOfARankIsNoFailure(t *testing.T) {
 func TestFailureOfARankEndsAScriptThatWouldHideIt(t *testing.T) {
 	for lines, want := range map[string]int{
 		"die()": 137, "1/0": 1, "sys.exit(42)": 42, "_exit(3)": 3,
+		"raise SystemExit(5)": 5, "exit(-1)": 255, "ctypes.CDLL(None).exit(6)": 6,
+		"(os.wait(), die()) if os.fork() else sys.exit()": 137,
 		"try: sys.exit(4)\nfinally: print()":              4,
 		"sys.excepthook = print; 1/0":                     1,
 		"try: 1/0\nfinally: dist.destroy_process_group()": 1,

@@ -17,12 +17,17 @@ import (
 
 const (
 	maxMessageBytes = 128 << 10
+	maxSignal       = 64
+	// modeBeforeExit is the mode of a rank's file until exit() replaces it by its status.
+	modeBeforeExit = 0o400
 	// lastWordsTime is how long the end of a command waits for the messages of ranks that have ended before it.
 	lastWordsTime = 200 * time.Millisecond
 )
 
-// The states that life.py reports. After "ended", which is a normal end, nothing is a failure.
+// The states that life.py reports.
 const (
+	// ended is a rank that has ended normally, after which nothing is a failure.
+	ended = "ended"
 	// joined is a rank on which others depend.
 	joined = "joined"
 	// left is one that its parent may end with SIGTERM, because it has left its group, or is a daemon.
@@ -52,7 +57,7 @@ func (f Failure) String() string {
 		how = "raised an exception"
 	case f.Code == 0:
 		how = "was killed by a signal"
-	case f.Code > 128:
+	case f.Code > 128 && f.Code <= 128+maxSignal:
 		how = fmt.Sprintf("was killed by signal %d", f.Code-128)
 	}
 	return fmt.Sprintf("rank %d (process %d) %s", f.Rank, f.PID, how)
@@ -145,26 +150,33 @@ func (l *Lives) follow(_ int, conn net.Conn) {
 			conn.Write([]byte{1})
 		}
 	}
-	end := process.EndOf(rank.PID)
-	skippedExit := os.Remove(fmt.Sprintf("%s/%d.runs", l.folder, rank.PID)) == nil
-	if rank.State != failed {
-		rank.Code = end.Code
+	end, path := process.EndOf(rank.PID), fmt.Sprintf("%s/%d.runs", l.folder, rank.PID)
+	record, err := os.Stat(path)
+	if os.Remove(path); err != nil {
+		return
+	}
+	rank.At = time.Now()
+	if rank.State == failed {
+		run.add(rank.Failure)
+		return
 	}
 	// This program reaps the command itself, and so learns its exact exit code.
-	if rank.At = time.Now(); isFailure(rank.State, end, skippedExit) && (rank.State == failed || rank.PID != int(run.Command.Load())) {
+	if code, fails := judge(rank.State, record.Mode(), end); fails && rank.PID != int(run.Command.Load()) {
+		rank.Code = code
 		run.add(rank.Failure)
 	}
 }
 
-// isFailure takes positive evidence. A process that is gone without a message, and without a call of exit(), was killed.
-func isFailure(state string, end process.End, skippedExit bool) bool {
-	switch state {
-	case joined:
-		return end.Code != 0 || end.Reaped && skippedExit
-	case left:
-		return end.Code != 0 && end.Code != 128+int(syscall.SIGTERM)
-	case exits:
-		return end.Code != 0 && end.Code < 128
+// judge takes positive evidence. A process that is gone without a message, and without a call of exit(), was killed.
+func judge(state string, recorded os.FileMode, end process.End) (code int, fails bool) {
+	switch {
+	case state == ended:
+		return 0, false
+	case recorded != modeBeforeExit:
+		code = int(recorded & 0xff)
+		return code, code != 0
+	case state == left:
+		return end.Code, end.Code != 0 && end.Code != 128+int(syscall.SIGTERM)
 	}
-	return state == failed
+	return end.Code, state == joined && (end.Code != 0 || end.Reaped)
 }

@@ -12,6 +12,7 @@ if TYPE_CHECKING:
     from typing import Any
 
 _MAX_ERROR_CHARACTERS = 4000
+_MODE_BEFORE_EXIT = 0o400
 
 
 class Life:
@@ -57,7 +58,7 @@ class Life:
         self._socket.setblocking(False)
         self._socket.connect(f"{self._folder}/lives")
         os.register_at_fork(after_in_child=self._disconnect)
-        _keep_until_exit(f"{self._folder}/{self._pid}.runs")
+        _record_exit(f"{self._folder}/{self._pid}.runs", self._socket)
         # This runs before Python waits for other threads, and before JAX's exit handler waits for its peers.
         threading._register_atexit(self._on_end_of_main)  # type: ignore[attr-defined]
         frame = sys._current_frames().get(threading.main_thread().ident or 0)
@@ -168,11 +169,17 @@ def _last_instruction(frame: FrameType) -> str:
     return opcode.opname[frame.f_code.co_code[frame.f_lasti]]
 
 
-def _keep_until_exit(path: str) -> None:
-    """Makes a file that the C library's exit() removes, so that an exit in native code does not look like a kill."""
+def _record_exit(path: str, connection: object) -> None:
+    """Makes a file whose mode becomes the status of exit(). Only a parent is sure to learn that in another way."""
     import ctypes
 
-    os.close(os.open(path, os.O_CREAT, 0o600))
     libc = ctypes.CDLL(None)
+    # Only glibc passes the status to an exit handler, as its second argument.
+    libc.gnu_get_libc_version()
+    os.close(os.open(path, os.O_CREAT, _MODE_BEFORE_EXIT))
     libc.strdup.restype = ctypes.c_void_p
-    libc["__cxa_atexit"](libc.unlink, ctypes.c_void_p(libc.strdup(os.fsencode(path))), None)
+    name = ctypes.c_void_p(libc.strdup(os.fsencode(path)))
+    libc["__cxa_atexit"](libc.chmod, name, None)
+    os.register_at_fork(after_in_child=lambda: ctypes.memset(name, 0, 1))
+    # The interpreter would close the connection before that handler has run.
+    ctypes.pythonapi.Py_IncRef(ctypes.py_object(connection))
