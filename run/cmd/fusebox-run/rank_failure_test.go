@@ -60,6 +60,7 @@ func TestHealthyEndOfARankIsNoFailure(t *testing.T) {
 		"closed descriptors":         {"os.closerange(3, 100); time.sleep(0.2)"},
 		"a group of one":             {"die()", "SIZE=1"},
 		"a restart by torchrun":      {"die()", "TORCHELASTIC_MAX_RESTARTS=2", "TORCHELASTIC_RESTART_COUNT=1"},
+		"a new node for torchrun":    {"import torch.distributed.elastic.agent.server.api as api\napi.SimpleElasticAgent()._restart_workers(die)"},
 		"a probe that gives up":      {"time.sleep(0.5)", "DUMP=no JSON", "FUSEBOX_RUN_OPTIONS=--watch-ranks"},
 	} {
 		t.Run(name, func(t *testing.T) {

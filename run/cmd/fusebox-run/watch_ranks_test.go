@@ -23,7 +23,7 @@ var fakeTorch = map[string]string{
 	"site-packages/torch/distributed/__init__.py":         "from .distributed_c10d import *",
 	"site-packages/torch/distributed/distributed_c10d.py": c10d,
 	"site-packages/torch/distributed/elastic/agent/server/api.py": "class SimpleElasticAgent:\n" +
-		"    def _rendezvous(self): input()",
+		"    def _rendezvous(self): input()\n    def _restart_workers(self, stop): stop()",
 }
 
 // watchedJob is fusebox-run --watch-ranks with a Python program, which stands at each input() until the test goes on.

@@ -153,6 +153,7 @@ func (l *Lives) follow(_ int, conn net.Conn) {
 	end, path := process.EndOf(rank.PID), fmt.Sprintf("%s/%d.runs", l.folder, rank.PID)
 	record, err := os.Stat(path)
 	if os.Remove(path); err != nil {
+		// Its torchrun has removed the file, and starts the rank again.
 		return
 	}
 	rank.At = time.Now()

@@ -37,12 +37,17 @@ def install(folder: str) -> None:
             state, "initialize", lambda: life.join(getattr(state, "process_id", 0), getattr(state, "num_processes", 0))
         )
 
+    def patch_torchrun(api: Any) -> None:
+        if watches:
+            hooks.patch_torchrun(api)
+        _around(getattr(api, "SimpleElasticAgent", None), "_restart_workers", life.excuse_ranks)
+
     patches: dict[str, Callable[[Any], None]] = {
+        "torch.distributed.elastic.agent.server.api": patch_torchrun,
         "torch.distributed.distributed_c10d": patch_torch,
         "jax._src.distributed": patch_jax,
     }
     if watches:
-        patches["torch.distributed.elastic.agent.server.api"] = hooks.patch_torchrun
         patches["torch.cuda.graphs"] = hooks.patch_graphs
     sys.meta_path.insert(0, _Finder(patches))
 

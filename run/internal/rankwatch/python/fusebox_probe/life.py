@@ -48,6 +48,15 @@ class Life:
     def leave(self) -> None:
         self._send("left")
 
+    def excuse_ranks(self) -> None:
+        """Is called in a torchrun that restarts its ranks. The end of a rank without a file is no failure."""
+        import contextlib
+        from pathlib import Path
+
+        with contextlib.suppress(OSError):
+            for file in Path(self._folder).glob("*.runs"):
+                file.unlink(missing_ok=True)
+
     def _begin(self) -> None:
         import _socket
         import threading
