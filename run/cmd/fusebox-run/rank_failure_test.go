@@ -93,13 +93,32 @@ func TestFailureOfARankEndsAScriptThatWouldHideIt(t *testing.T) {
 }
 
 func TestRankThatRaisesStillPrintsItsTracebackAndSaves(t *testing.T) {
-	r, code := runRank(t, "--fail-with-rank", "trap ': >told' TERM; python3 job.py & wait", `@atexit.register
+	const saves = `import signal
+@atexit.register
 def save():
     while not os.path.exists("told"): time.sleep(0.05)
-    time.sleep(0.3); open("saved", "w").close()
-time.sleep(1); 1/0`)
-	if _, err := os.Stat(filepath.Join(r.Dir, "saved")); code != 1 || err != nil || !strings.Contains(r.err.String(), "ZeroDivisionError") {
-		t.Errorf("exit code %d, %v", code, err)
+    for number in signal.SIGTERM, signal.SIGINT, signal.SIGCHLD: signal.raise_signal(number)
+    open("saved", "w").close()
+`
+	for name, lines := range map[string]string{
+		"no handler":           "1/0",
+		"a handler that exits": "signal.signal(signal.SIGTERM, lambda *_: _exit(143)); 1/0",
+		"a loader's handler":   "__name__ = 'torch.utils.data'; signal.signal(signal.SIGCHLD, lambda *_: [][0]); 1/0",
+		"a child of spawn":     "__name__ = 'torch.multiprocessing.spawn'\ntry: 1/0\nexcept Exception: sys.exit(1)",
+	} {
+		t.Run(name, func(t *testing.T) {
+			r, code := runRank(t, "--fail-with-rank", "trap ': >told' TERM; python3 job.py & wait", saves+lines)
+			if _, err := os.Stat(filepath.Join(r.Dir, "saved")); code != 1 || err != nil || !strings.Contains(r.err.String(), "ZeroDivisionError") {
+				t.Errorf("exit code %d, %v", code, err)
+			}
+		})
+	}
+}
+
+func TestChildOfMultiprocessingThatExitsWithAnErrorFailsBeforeItsProcessEnds(t *testing.T) {
+	lingers := "threading.Timer(1000, print).start(); sys.exit(7)"
+	if _, code := runRank(t, "--fail-with-rank", "python3 parent.py spawn", lingers, "FUSEBOX_RUN_OPTIONS=--grace=1s"); code != 7 {
+		t.Errorf("exit code %d", code)
 	}
 }
 
@@ -122,7 +141,7 @@ func TestLabelFailsTheProgramItselfAndOnlyWarnsBehindAScript(t *testing.T) {
 }
 
 func TestKillOfAWorkerThatGotNoSIGTERMNamesTheOption(t *testing.T) {
-	r, _ := runRank(t, "--fail-with-rank", losesExitCode, "atexit.register(os.wait) if os.fork() else time.sleep(1000)\ntime.sleep(1); 1/0", "FUSEBOX_RUN_OPTIONS=--grace=1s")
+	r, _ := runRank(t, "--fail-with-rank", losesExitCode, "atexit.register(os.wait) if os.fork() else time.sleep(1000)\n1/0", "FUSEBOX_RUN_OPTIONS=--grace=1s")
 	if !strings.Contains(r.err.String(), "add --sigterm-all") {
 		t.Error("the log does not name it")
 	}

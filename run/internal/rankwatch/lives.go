@@ -43,7 +43,7 @@ type Failure struct {
 	Rank, PID int
 	// Code is 128 + n after signal n, and 0 after an unknown signal.
 	Code int
-	// Error is the traceback of an uncaught exception.
+	// Error is the traceback of the exception that has ended it.
 	Error string
 	At    time.Time `json:"-"`
 	// Counts is whether the command has failed with it.
@@ -136,6 +136,7 @@ func (l *Lives) follow(_ int, conn net.Conn) {
 		Failure
 		State string
 	}
+	answered := false
 	for packet := make([]byte, maxMessageBytes); rank.State != failed; {
 		n, err := conn.Read(packet)
 		if errors.Is(err, syscall.ECONNRESET) {
@@ -145,9 +146,12 @@ func (l *Lives) follow(_ int, conn net.Conn) {
 		if err != nil || json.Unmarshal(packet[:n], &rank) != nil {
 			break
 		}
-		if !rank.Counts && l.counts(rank.PID) {
-			rank.Counts = true
-			conn.Write([]byte{1})
+		if !answered {
+			answer := []byte{0}
+			if answered, rank.Counts = true, l.counts(rank.PID); rank.Counts {
+				answer[0] = 1
+			}
+			conn.Write(answer)
 		}
 	}
 	end, path := process.EndOf(rank.PID), fmt.Sprintf("%s/%d.runs", l.folder, rank.PID)

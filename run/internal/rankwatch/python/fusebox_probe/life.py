@@ -13,10 +13,11 @@ if TYPE_CHECKING:
 
 _MAX_ERROR_CHARACTERS = 4000
 _MODE_BEFORE_EXIT = 0o400
+_ANSWER_SECONDS = 2
 
 
 class Life:
-    """Does nothing until the process joins other ranks. It runs in the program's threads, and never waits."""
+    """Does nothing until the process joins other ranks. It runs in the program's threads."""
 
     def __init__(self, folder: str) -> None:
         self._folder = folder
@@ -25,6 +26,8 @@ class Life:
         self._main_frame: FrameType | None = None
         # The frames at the last sys.exit with an error, each with its instruction then.
         self._exit_stack: dict[FrameType, int] = {}
+        # The exception that was handled at that exit, and its whole traceback if it is left to the parent to print.
+        self._exit_error = self._unprinted = ""
         # A program may import these names before it imports its framework.
         _Observed(sys, "exit", self._note_exit)
         _Observed(os, "_exit", self._on_immediate_exit)
@@ -78,22 +81,24 @@ class Life:
     def _note_exit(self, code: object = None, *_: object) -> None:
         self._exit_code = code & 255 if isinstance(code, int) else int(code is not None)
         frame = sys._getframe(1).f_back if self._exit_code and self._is_connected() else None
-        self._exit_stack = {}
+        self._exit_stack, self._exit_error, self._unprinted = {}, "", ""
+        if frame and isinstance(error := sys.exc_info()[1], Exception):
+            import traceback
+
+            self._exit_error = _describe(error)
+            if frame.f_globals.get("__name__") == "torch.multiprocessing.spawn":
+                self._unprinted = traceback.format_exc()
         while frame:
             self._exit_stack[frame], frame = frame.f_lasti, frame.f_back
 
     def _on_immediate_exit(self, code: object = 0, *_: object) -> None:
         self._note_exit(code)
-        self._send("failed" if self._exit_code else "ended", code=self._exit_code)
+        self._send("failed" if self._exit_code else "ended", code=self._exit_code, error=self._exit_error)
 
     def _on_exception(self, _: object = None, error: object = None, *__: object) -> None:
         # Python sets last_value only for an exception that has ended the main module.
         if error is getattr(sys, "last_value", None) and isinstance(error, Exception):
-            import traceback
-
-            frames = "".join(traceback.format_tb(error.__traceback__, -4))[-_MAX_ERROR_CHARACTERS:]
-            message = "".join(traceback.format_exception_only(type(error), error))[:_MAX_ERROR_CHARACTERS]
-            self._fail(1, f"Traceback (most recent call last):\n{frames}{message}")
+            self._fail(1, _describe(error))
 
     def _on_end_of_main(self) -> None:
         frame, self._main_frame = self._main_frame, None
@@ -105,20 +110,19 @@ class Life:
         error = getattr(sys, "last_value", None)
         if error is not None and error.__traceback__ and error.__traceback__.tb_frame is frame:
             self._on_exception(type(error), error)
-        elif frame in stack and all(
-            each.f_lasti == at or _last_instruction(each) == "RERAISE" for each, at in stack.items()
-        ):
-            # No frame has caught that exit.
-            self._fail(self._exit_code, "")
+        elif frame in stack and all(_passes_exit_on(each, at) for each, at in stack.items()):
+            self._fail(self._exit_code, self._exit_error, self._unprinted)
         self._send("exits")
 
-    def _fail(self, code: int, error: str) -> None:
-        import signal
-
+    def _fail(self, code: int, error: str, unprinted: str = "") -> None:
+        if not self._is_connected():
+            return
         try:
-            # fusebox-run has sent a byte if it ends the command now. That must not cut an emergency checkpoint short.
-            if self._is_connected() and self._socket.recv(1) and signal.getsignal(signal.SIGTERM) == signal.SIG_DFL:
-                signal.signal(signal.SIGTERM, signal.SIG_IGN)
+            # fusebox-run has answered the first message: 1 if it ends the command now.
+            self._socket.settimeout(_ANSWER_SECONDS)
+            if self._socket.recv(1) == b"\1":
+                _ignore_end_of_command()
+                os.write(2, unprinted.encode(errors="replace"))
         except (OSError, ValueError):
             pass
         self._send("failed", code=code, error=error)
@@ -170,6 +174,35 @@ class _Observed:
 
     def __reduce__(self) -> str:
         return self.__name__
+
+
+def _describe(error: BaseException) -> str:
+    import traceback
+
+    frames = "".join(traceback.format_tb(error.__traceback__, -4))[-_MAX_ERROR_CHARACTERS:]
+    message = "".join(traceback.format_exception_only(type(error), error))[:_MAX_ERROR_CHARACTERS]
+    return f"Traceback (most recent call last):\n{frames}{message}"
+
+
+def _ignore_end_of_command() -> None:
+    """The signals that follow from this rank's report must not cut its traceback or its emergency checkpoint short."""
+    import signal
+
+    # A child of torch.multiprocessing.spawn gets SIGINT at its parent's end.
+    for number in signal.SIGTERM, signal.SIGINT:
+        signal.signal(number, signal.SIG_IGN)
+    # torchrun also ends the workers of a DataLoader, whose handler would then raise.
+    if str(getattr(signal.getsignal(signal.SIGCHLD), "__module__", "")).startswith("torch."):
+        signal.signal(signal.SIGCHLD, signal.SIG_DFL)
+
+
+def _passes_exit_on(frame: FrameType, instruction_at_exit: int) -> bool:
+    """A child of multiprocessing catches SystemExit, but then exits with its code."""
+    return (
+        frame.f_lasti == instruction_at_exit
+        or _last_instruction(frame) == "RERAISE"
+        or frame.f_globals.get("__name__") == "multiprocessing.process"
+    )
 
 
 def _last_instruction(frame: FrameType) -> str:
