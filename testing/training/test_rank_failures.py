@@ -21,6 +21,21 @@ LAUNCHERS = {
     "torchrun": (f"exec {TORCHRUN}", ""),
     "script": (f"{TORCHRUN}; echo finished", "--fail-with-rank"),
     "accelerate": (f"exec {ACCELERATE}", ""),
+    "lightning": ("exec python3 $PROGRAM lightning", ""),
+    "spawn": ("exec python3 $PROGRAM spawn", "--fail-with-rank"),
+}
+# The ways of ending_ranks.py that need no special launcher.
+HEALTHY_ENDS = (
+    *("return", "destroy", "sys-exit", "system-exit", "caught-exit", "os-exit", "native-exit", "exec"),
+    *("late-death", "thread-fails", "helper-dies", "loader-runs", "group-of-one"),
+)
+ELASTIC = "torchrun --nnodes=1:2 --nproc-per-node=2 --rdzv-backend=c10d --rdzv-endpoint=127.0.0.1:$PORT"
+ELASTIC += " --rdzv-conf=last_call_timeout=1 $PROGRAM second-node"
+# Each is a script for one pod, and how many of its ranks complete a stage.
+OWN_LAUNCHES = {
+    "spawn": ("python3 $PROGRAM return --spawn", 2),
+    "max-restarts": ("torchrun --standalone --nproc-per-node=2 --max-restarts=1 $PROGRAM first-try", 4),
+    "elastic": (f"{ELASTIC} & until [ -e waits ]; do sleep 0.1; done; {ELASTIC}; wait", 6),
 }
 FAULTS = {"killed": signal.SIGKILL, "raises": signal.SIGUSR1}
 
@@ -30,13 +45,24 @@ def launchers(pytestconfig):
     return tool("tools/frameworks-packages", pytestconfig.getoption("torch"))
 
 
-def start_pair(local, agent_home, python, command, **variables):
+def environment(python):
     path = f"{python}/bin:{os.environ['PATH']}"
-    variables |= ONE_THREAD | {"PATH": path, "GLOO_SOCKET_IFNAME": "lo", "PET_LOCAL_ADDR": "127.0.0.1"}
+    return ONE_THREAD | {"PATH": path, "GLOO_SOCKET_IFNAME": "lo", "PET_LOCAL_ADDR": "127.0.0.1"}
+
+
+def start_pair(local, agent_home, python, command, **variables):
     return [
-        agent.start(command, f"run-{number}", RANKS=1 + 3 * number, **variables)
+        agent.start(command, f"run-{number}", RANKS=1 + 3 * number, **environment(python), **variables)
         for number, agent in enumerate(local.start([agent_home] * 2))
     ]
+
+
+def start_alone(local, agent_home, python, fusebox_run, script):
+    """Runs the script in one of two pods."""
+    agent, _ = local.start([agent_home] * 2)
+    command = [fusebox_run, "--fail-with-rank", "--watch-ranks", "--restarts=0", "--grace=1m", "--", "sh", "-c", script]
+    variables = {"PROGRAM": PROGRAMS / "ending_ranks.py", "PORT": free_port(), "MASTER_PORT": free_port()}
+    return agent.start(command, "run", **environment(python), **variables)
 
 
 def break_and_restart(local, runs, pid, number):
@@ -48,6 +74,11 @@ def break_and_restart(local, runs, pid, number):
     local.begin_epoch()
     local.until("the restart", lambda: all(f"trainer, epoch {local.epoch}" in run.output() for run in runs))
     return notified, time.monotonic() - began
+
+
+def row(launcher, fault, notified, restarted):
+    times = f"notified after {notified:.2f} s | restarted after {restarted:.1f} s"
+    return f"| {launcher} | {fault} | {times} | load {os.getloadavg()[0]:.1f} |"
 
 
 @pytest.mark.long
@@ -70,11 +101,48 @@ def test_failure_of_one_of_four_ranks_is_known_within_a_second_and_costs_one_gra
         local.until("four ranks", lambda: runs[1].output().count(" trains as") == 4 * local.epoch)
         pid = re.findall(r"trains as process (\d+)", runs[1].output())[-1]
         notified, restarted = break_and_restart(local, runs, int(pid), number)
-        report(f"| {launcher} | {fault} | notified after {notified:.2f} s | restarted after {restarted:.1f} s |")
+        report(row(launcher, fault, notified, restarted))
         assert f"(process {pid})" in runs[1].output()
         assert notified < 1
         assert restarted < 1.5 * GRACE_SECONDS
     assert "ValueError: a bad batch" in runs[1].output()
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("way", HEALTHY_ENDS)
+def test_healthy_end_burns_nothing_in_two_stages_of_a_script(way, local, agent_home, fusebox_run, torch_environment):
+    # A shell reaps its child at once, so the second stage leaves less evidence than the first.
+    script = f"torchrun --nproc-per-node=1 $PROGRAM {way}; MASTER_PORT=$PORT python3 $PROGRAM {way}; echo finished"
+    options = ["--torchrun", "--watch-ranks", "--fail-with-rank", "--restarts=0", f"--master-port={free_port()}"]
+    command = [fusebox_run, *options, "--", "sh", "-c", script]
+    runs = start_pair(
+        local, agent_home, torch_environment, command, PROGRAM=PROGRAMS / "ending_ranks.py", PORT=free_port()
+    )
+    assert local.agents[0].outcome() == "Left"
+    assert [(run.wait(), run.output().count("a stage is done")) for run in runs] == [(0, 2)] * 2
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("launch", OWN_LAUNCHES)
+def test_healthy_end_burns_nothing_under_a_launcher_that_spawns_or_restarts(
+    launch, local, agent_home, fusebox_run, torch_environment
+):
+    script, stages = OWN_LAUNCHES[launch]
+    run = start_alone(local, agent_home, torch_environment, fusebox_run, script)
+    assert local.agents[0].outcome() == "Left"
+    assert (run.wait(), run.output().count("a stage is done")) == (0, stages)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("launcher", ["torchrun --standalone --nproc-per-node=2", "python3"], ids=["torchrun", "spawn"])
+def test_rank_that_raises_writes_its_traceback_and_its_checkpoint_after_the_burn(
+    launcher, local, agent_home, fusebox_run, torch_environment
+):
+    script = f"{launcher} $PROGRAM raise-and-save {'--spawn' * (launcher == 'python3')}"
+    run = start_alone(local, agent_home, torch_environment, fusebox_run, script)
+    assert run.wait() == 1
+    assert "ValueError: a bad batch" in run.output()
+    assert "the checkpoint is saved" in run.output().partition("the command has failed")[2]
 
 
 @pytest.mark.long
@@ -100,7 +168,7 @@ def test_jax_sample_resumes_after_a_kill_and_an_exception(
         local.until("a checkpoint", lambda: f"saved step {20 * local.epoch}" in runs[0].output())
         pid = re.findall(r"(?m)^process (\d+)", runs[1].output())[-1]
         notified, restarted = break_and_restart(local, runs, int(pid), number)
-        report(f"| JAX | {fault} | notified after {notified:.2f} s | restarted after {restarted:.1f} s |")
+        report(row("JAX", fault, notified, restarted))
         assert notified < 1
     assert [run.wait() for run in runs] == [0, 0]
     assert re.findall(r"starts at step (\d+)", runs[1].output()) == ["0", "20", "40"]
