@@ -11,6 +11,19 @@ import (
 
 const losesExitCode = "python3 job.py; echo finished"
 
+// parent starts job.py in the way that its argument names, and ignores how that ends.
+const parent = `import multiprocessing, runpy, subprocess, sys
+if __name__ == "__main__":
+    if sys.argv[1] == "rank":
+        runpy.run_path("job.py")
+    elif sys.argv[1] == "itself":
+        subprocess.call([sys.executable, __file__, "rank"])
+    else:
+        child = multiprocessing.get_context(sys.argv[1]).Process(target=runpy.run_path, args=["job.py"])
+        child.start()
+        child.join()
+`
+
 // runRank runs the shell script to its end. job.py joins a group, and then runs the lines.
 func runRank(t *testing.T, option, script, lines string, variables ...string) (*invocation, int) {
 	t.Parallel()
@@ -19,6 +32,8 @@ func runRank(t *testing.T, option, script, lines string, variables ...string) (*
 	for name, text := range fakeTorch {
 		writeBelow(t, r.Dir, name, text)
 	}
+	writeBelow(t, r.Dir, "torchrun", "import subprocess, sys\nsubprocess.call(sys.argv[1:])")
+	writeBelow(t, r.Dir, "parent.py", parent)
 	writeBelow(t, r.Dir, "job.py", "from os import _exit\nimport atexit, ctypes, os, sys, threading, time\n"+
 		"import torch.distributed as dist\ndist.init_process_group()\ndef die(): os.kill(os.getpid(), 9)\n"+lines)
 	r.Env = append(append(r.Env, "PYTHONPATH="+filepath.Join(r.Dir, "site-packages")), variables...)
@@ -45,6 +60,7 @@ func TestHealthyEndOfARankIsNoFailure(t *testing.T) {
 		"closed descriptors":         {"os.closerange(3, 100); time.sleep(0.2)"},
 		"a group of one":             {"die()", "SIZE=1"},
 		"a restart by torchrun":      {"die()", "TORCHELASTIC_MAX_RESTARTS=2", "TORCHELASTIC_RESTART_COUNT=1"},
+		"a new node for torchrun":    {"import torch.distributed.elastic.agent.server.api as api\napi.SimpleElasticAgent()._restart_workers(die)"},
 		"a probe that gives up":      {"time.sleep(0.5)", "DUMP=no JSON", "FUSEBOX_RUN_OPTIONS=--watch-ranks"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -59,6 +75,8 @@ func TestHealthyEndOfARankIsNoFailure(t *testing.T) {
 func TestFailureOfARankEndsAScriptThatWouldHideIt(t *testing.T) {
 	for lines, want := range map[string]int{
 		"die()": 137, "1/0": 1, "sys.exit(42)": 42, "_exit(3)": 3,
+		"raise SystemExit(5)": 5, "exit(-1)": 255, "ctypes.CDLL(None).exit(6)": 6,
+		"(os.wait(), die()) if os.fork() else sys.exit()": 137,
 		"try: sys.exit(4)\nfinally: print()":              4,
 		"sys.excepthook = print; 1/0":                     1,
 		"try: 1/0\nfinally: dist.destroy_process_group()": 1,
@@ -75,19 +93,44 @@ func TestFailureOfARankEndsAScriptThatWouldHideIt(t *testing.T) {
 }
 
 func TestRankThatRaisesStillPrintsItsTracebackAndSaves(t *testing.T) {
-	r, code := runRank(t, "--fail-with-rank", "trap ': >told' TERM; python3 job.py & wait", `@atexit.register
+	const saves = `import signal
+@atexit.register
 def save():
     while not os.path.exists("told"): time.sleep(0.05)
-    time.sleep(0.3); open("saved", "w").close()
-time.sleep(1); 1/0`)
-	if _, err := os.Stat(filepath.Join(r.Dir, "saved")); code != 1 || err != nil || !strings.Contains(r.err.String(), "ZeroDivisionError") {
-		t.Errorf("exit code %d, %v", code, err)
+    for number in signal.SIGTERM, signal.SIGINT, signal.SIGCHLD: signal.raise_signal(number)
+    open("saved", "w").close()
+`
+	for name, lines := range map[string]string{
+		"no handler":           "1/0",
+		"a handler that exits": "signal.signal(signal.SIGTERM, lambda *_: _exit(143)); 1/0",
+		"a loader's handler":   "__name__ = 'torch.utils.data'; signal.signal(signal.SIGCHLD, lambda *_: [][0]); 1/0",
+		"a child of spawn":     "__name__ = 'torch.multiprocessing.spawn'\ntry: 1/0\nexcept Exception: sys.exit(1)",
+	} {
+		t.Run(name, func(t *testing.T) {
+			r, code := runRank(t, "--fail-with-rank", "trap ': >told' TERM; python3 job.py & wait", saves+lines)
+			if _, err := os.Stat(filepath.Join(r.Dir, "saved")); code != 1 || err != nil || !strings.Contains(r.err.String(), "ZeroDivisionError") {
+				t.Errorf("exit code %d, %v", code, err)
+			}
+		})
+	}
+}
+
+func TestChildOfMultiprocessingThatExitsWithAnErrorFailsBeforeItsProcessEnds(t *testing.T) {
+	lingers := "threading.Timer(1000, print).start(); sys.exit(7)"
+	if _, code := runRank(t, "--fail-with-rank", "python3 parent.py spawn", lingers, "FUSEBOX_RUN_OPTIONS=--grace=1s"); code != 7 {
+		t.Errorf("exit code %d", code)
 	}
 }
 
 func TestLabelFailsTheProgramItselfAndOnlyWarnsBehindAScript(t *testing.T) {
+	const warns, fails = "add the option --fail-with-rank", "raised an exception: the command has failed"
 	for script, logs := range map[string]string{
-		losesExitCode: "add the option --fail-with-rank", "exec python3 job.py": "raised an exception: the command has failed",
+		losesExitCode:                                         warns,
+		"exec python3 job.py":                                 fails,
+		"exec python3 torchrun python3 job.py":                fails,
+		"exec python3 parent.py itself":                       fails,
+		"exec python3 parent.py fork":                         "exit code 1, but the command has exited with 0",
+		"exec python3 torchrun sh -c '" + losesExitCode + "'": warns,
 	} {
 		t.Run(script, func(t *testing.T) {
 			if r, _ := runRank(t, "--watch-ranks", script, "atexit.register(time.sleep, 1); 1/0", "FUSEBOX_RUN_OPTIONS="); !strings.Contains(r.err.String(), logs) {
@@ -98,7 +141,7 @@ func TestLabelFailsTheProgramItselfAndOnlyWarnsBehindAScript(t *testing.T) {
 }
 
 func TestKillOfAWorkerThatGotNoSIGTERMNamesTheOption(t *testing.T) {
-	r, _ := runRank(t, "--fail-with-rank", losesExitCode, "atexit.register(os.wait) if os.fork() else time.sleep(1000)\ntime.sleep(1); 1/0", "FUSEBOX_RUN_OPTIONS=--grace=1s")
+	r, _ := runRank(t, "--fail-with-rank", losesExitCode, "atexit.register(os.wait) if os.fork() else time.sleep(1000)\n1/0", "FUSEBOX_RUN_OPTIONS=--grace=1s")
 	if !strings.Contains(r.err.String(), "add --sigterm-all") {
 		t.Error("the log does not name it")
 	}
