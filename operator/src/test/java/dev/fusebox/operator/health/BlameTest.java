@@ -20,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.api.v1alpha1.IncidentStatus;
+import dev.fusebox.operator.roster.PodDiagnosis;
 import dev.fusebox.operator.status.EventComposer;
 import dev.fusebox.operator.status.GroupEvent;
 import dev.fusebox.operator.status.StatusComposer;
@@ -376,5 +377,24 @@ class BlameTest {
 
         assertThat(epoch.incident().cause).startsWith(cause);
         assertThat(epoch.incident().how).isEqualTo(how);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, false, true", "60000, false, false", "1000, true, false"})
+    void endOfAContainerExplainsOnlyABurnThatFollowsSoonAndHasNoFirstError(
+            int millisecondsBefore, boolean hasFirstError, boolean explains) {
+        String end = "container proxy ended in run 1: OOMKilled";
+        VirtualCluster cluster = VirtualCluster.intact(3);
+        cluster.pods.computeIfPresent(
+                uid(2), (uid, pod) -> pod.withDiagnosis(PodDiagnosis.Kind.CONTAINER_ENDED, Optional.of(end)));
+        cluster.run(0);
+        cluster.run(millisecondsBefore);
+        FailingEpoch epoch = new FailingEpoch(cluster).after(List.of(FailingEpoch.signals(2, "an exit")));
+        if (hasFirstError) {
+            epoch.after(List.of(reports(2, failure(RAISED, 1, 50, OUT_OF_MEMORY).setBurntFuse(true))));
+        }
+
+        assertThat(epoch.incident().cause).startsWith("Signal cart-2");
+        assertThat(epoch.incident().cause.contains(end)).isEqualTo(explains);
     }
 }

@@ -40,10 +40,12 @@ final class EpochEvidence {
     Optional<Hang> hang = Optional.empty();
     Optional<CauseRule.NamedHang> namedHang = Optional.empty();
 
-    /** What the kubelet says about the first container of each member that has ended in the epoch, for display. */
+    /** What the kubelet says about the first container of each member that has ended with the epoch, for display. */
     final Map<String, String> containerEnds = new HashMap<>();
 
-    private final Map<String, List<PodDiagnosis>> diagnosesAtStart = new HashMap<>();
+    /** By member, when the kubelet first told of each end of a container. */
+    private final Map<String, Map<String, Long>> endsSeenNanos = new HashMap<>();
+
     boolean changed = true;
     private final Set<String> completed = new HashSet<>();
 
@@ -57,7 +59,6 @@ final class EpochEvidence {
     void add(PodFact pod, boolean member) {
         if (member && !members.containsKey(pod.uid())) {
             members.put(pod.uid(), new CauseRule.Member(pod.uid(), pod.name(), pod.address()));
-            diagnosesAtStart.put(pod.uid(), pod.diagnoses());
         }
         names.computeIfAbsent(pod.uid(), uid -> new IncidentDetails.Member(pod.name(), pod.node()));
     }
@@ -110,19 +111,32 @@ final class EpochEvidence {
         }
     }
 
-    void addContainerEnd(PodFact pod) {
-        pod.diagnoses().stream()
-                .filter(end -> end.kind() == PodDiagnosis.Kind.CONTAINER_ENDED && !pod.ending())
-                .filter(end -> !diagnosesAtStart
-                        .getOrDefault(pod.uid(), pod.diagnoses())
-                        .contains(end))
+    /** Takes the first container of the member whose end became known at that time or later. */
+    void addContainerEnd(String uid, long sinceNanos) {
+        endsSeenNanos.getOrDefault(uid, Map.of()).entrySet().stream()
+                .filter(end -> end.getValue() >= sinceNanos)
                 .findFirst()
-                .ifPresent(end -> containerEnds.putIfAbsent(pod.uid(), end.text()));
+                .ifPresent(end -> containerEnds.putIfAbsent(uid, end.getKey()));
+    }
+
+    /** The ends that a pod shows when it becomes a member belong to an earlier epoch. */
+    private void observeContainers(PodFact pod, long nowNanos) {
+        Map<String, Long> before = endsSeenNanos.get(pod.uid());
+        Map<String, Long> ends = new LinkedHashMap<>();
+        for (PodDiagnosis end : pod.diagnoses()) {
+            if (end.kind() == PodDiagnosis.Kind.CONTAINER_ENDED) {
+                ends.put(end.text(), before == null ? Long.MIN_VALUE : before.getOrDefault(end.text(), nowNanos));
+            }
+        }
+        endsSeenNanos.put(pod.uid(), ends);
     }
 
     void addEndedPods(Map<String, PodFact> pods, long nowNanos) {
         members.forEach((uid, member) -> {
             PodFact pod = pods.get(uid);
+            if (pod != null && !pod.ending()) {
+                observeContainers(pod, nowNanos);
+            }
             if ((pod != null && pod.live()) || endedPods.containsKey(uid) || completed.contains(uid)) {
                 return;
             }

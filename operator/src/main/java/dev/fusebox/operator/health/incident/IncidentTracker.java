@@ -143,16 +143,26 @@ public final class IncidentTracker {
                     .finding()
                     .ifPresent(found -> incident.firstError = errors.update(incident.epoch, found));
         });
-        // The kubelet reports a container's end within seconds. A later one is a consequence.
-        newest.filter(incident -> incident.firstError.isEmpty() && now.nowNanos() - epoch.burntNanos() <= STOP_NANOS)
-                .ifPresent(incident -> incident.explanation.members().stream()
-                        .flatMap(uid -> Stream.ofNullable(now.byUid().get(uid)))
-                        .forEach(incident.evidence::addContainerEnd));
+        newest.ifPresent(incident -> addContainerEnds(incident, now.nowNanos()));
         // The whole job was stopped. Under reform Manual the group waits for a person, who needs the incident.
         if (epoch.spec().reformsAutomatically() && now.nowNanos() - epoch.burntNanos() <= STOP_NANOS) {
             of(epoch.number())
                     .filter(incident -> FailureKind.isDeletion(incident.explanation.cause()))
                     .ifPresent(incident -> incident.withdrawIfStopped(workload));
+        }
+    }
+
+    /**
+     * The kubelet reports a container's end within seconds of the burn that it causes. The epoch has survived an earlier
+     * one, and a later one is a consequence. A command's own error says more than either.
+     */
+    private void addContainerEnds(OpenIncident incident, long nowNanos) {
+        if (incident.firstError.isPresent()) {
+            incident.evidence.containerEnds.clear();
+        } else if (nowNanos - epoch.burntNanos() <= STOP_NANOS) {
+            incident.explanation
+                    .members()
+                    .forEach(uid -> incident.evidence.addContainerEnd(uid, epoch.burntNanos() - STOP_NANOS));
         }
     }
 

@@ -310,7 +310,9 @@ public final class AgentStates {
 
     /** Removes the state of a deleted pod, except that of its supervisors. */
     public void forget(String uid) {
-        agent(uid).filter(a -> !a.supervisors.reports().isEmpty()).ifPresent(a -> ofDeletedPods.put(uid, a.supervisors));
+        agent(uid)
+                .filter(a -> !a.supervisors.reports().isEmpty())
+                .ifPresent(a -> ofDeletedPods.put(uid, a.supervisors));
         attachedCount -= isAttached(uid) ? 1 : 0;
         agents.remove(uid);
     }
