@@ -69,6 +69,8 @@ class Shape:
                 words = container.get("command") or container["args"]
                 words[-1] = _PRELUDE + words[-1]
                 container["volumeMounts"] = [{"name": "shared", "mountPath": "/shared"}]
+                # On a busy node, a container without a request hardly gets the processor time to start.
+                container["resources"] = {"requests": {"cpu": "50m"}}
         return made
 
     def _outcome(self, job: Job) -> str:

@@ -3,10 +3,10 @@
 import contextlib
 import http.client
 import json
+import select
 import ssl
 import threading
 import time
-from collections.abc import Iterator
 from http import HTTPStatus
 from typing import Any, NamedTuple
 
@@ -15,28 +15,43 @@ from embedded.layout import HOST_ADDRESS, PKI
 from .manifests import Json
 
 _REQUEST_SECONDS = 120
+# Each thread keeps its connection, because a handshake costs the API server more than most requests do.
+_thread = threading.local()
 
 
 class RefusedError(OSError):
     """The API server has answered with an error."""
 
 
-@contextlib.contextmanager
-def _send(method: str, path: str, body: object = None) -> Iterator[http.client.HTTPResponse]:
+def _connect() -> http.client.HTTPSConnection:
     context = ssl.create_default_context(cafile=PKI / "ca.crt")
     context.load_cert_chain(PKI / "admin.crt", PKI / "admin.key")
-    connection = http.client.HTTPSConnection(HOST_ADDRESS, 6443, timeout=_REQUEST_SECONDS, context=context)
-    with contextlib.closing(connection):
-        connection.request(method, path, json.dumps(body) if body else None, {"Content-Type": "application/json"})
-        response = connection.getresponse()
-        if response.status >= HTTPStatus.BAD_REQUEST:
-            raise RefusedError(f"{method} {path}: {response.read().decode()}")
-        yield response
+    return http.client.HTTPSConnection(HOST_ADDRESS, 6443, timeout=_REQUEST_SECONDS, context=context)
+
+
+def _send(connection: http.client.HTTPConnection, method: str, path: str, body: object) -> http.client.HTTPResponse:
+    connection.request(method, path, json.dumps(body) if body else None, {"Content-Type": "application/json"})
+    response = connection.getresponse()
+    if response.status >= HTTPStatus.BAD_REQUEST:
+        raise RefusedError(f"{method} {path}: {response.read().decode()}")
+    return response
+
+
+def _is_open(connection: http.client.HTTPConnection) -> bool:
+    """An idle connection becomes readable when the API server closes it or ends."""
+    if connection.sock is None:
+        return False
+    events = select.poll()
+    events.register(connection.sock, select.POLLIN)
+    return not events.poll(0)
 
 
 def request(method: str, path: str, body: object = None) -> Any:
-    with _send(method, path, body) as response:
-        return json.load(response)
+    kept: http.client.HTTPConnection | None = vars(_thread).pop("connection", None)
+    connection = kept if kept and _is_open(kept) else _connect()
+    answer = json.load(_send(connection, method, path, body))
+    _thread.connection = connection
+    return answer
 
 
 class Change(NamedTuple):
@@ -63,8 +78,8 @@ class Watch:
         version = ""
         while not self._closed.is_set():
             try:
-                with _send("GET", f"{self._path}&resourceVersion={version}") as lines:
-                    for line in lines:
+                with contextlib.closing(_connect()) as connection:
+                    for line in _send(connection, "GET", f"{self._path}&resourceVersion={version}", None):
                         change = Change(time.time(), **json.loads(line))
                         # An error has no version, so the next watch begins with the present state.
                         version = change.object["metadata"].get("resourceVersion", "")
