@@ -57,8 +57,7 @@ func ByLabel(label Options, words []string, environment func(string) string, log
 // setLimit finds the limit that the user has set, and takes over the restarts that a controller has given torchrun.
 func (o *Options) setLimit(hasRestarts bool, environment func(string) string, log func(string)) {
 	theirs, _ := strconv.Atoi(environment("PET_MAX_RESTARTS"))
-	// An option on torchrun's command line wins over the variable.
-	if o.Conventions.Torch && theirs > 0 && !regexp.MustCompile(`--max[-_]restarts`).MatchString(o.Conventions.WrappedLine) {
+	if o.Conventions.Torch && theirs > 0 && !keepsItsRestarts(o.Conventions.WrappedLine, environment) {
 		if !hasRestarts {
 			o.Restarts = max(o.Restarts, theirs)
 		}
@@ -73,6 +72,13 @@ func (o *Options) setLimit(hasRestarts bool, environment func(string) string, lo
 		// The option itself ends a job with steps one failure earlier, and with its own exit code.
 		o.FailureLimit = max(o.FailureLimit, o.GiveUpAfter+1)
 	}
+}
+
+// keepsItsRestarts returns whether torchrun goes on restarting its own workers. An option on its command line wins
+// over the variable. A torchrun that gives up closes its rendezvous, and etcd would keep it closed for the next start.
+func keepsItsRestarts(line string, environment func(string) string) bool {
+	return regexp.MustCompile(`--max[-_]restarts|--rdzv[-_]backend[= ]etcd`).MatchString(line) ||
+		strings.HasPrefix(environment("PET_RDZV_BACKEND"), "etcd")
 }
 
 func isRestarts(option []string) bool {

@@ -47,11 +47,24 @@ func TestRestartsOfTorchrunAreTakenOverWithTheirNumber(t *testing.T) {
 		{"", "100", "torchrun", 100, 101, true},
 		{"--restarts 0", "100", "torchrun", 0, 1, true},
 		{"", "100", "torchrun --max-restarts=2", 3, 0, false},
+		{"", "100", "torchrun --rdzv-backend etcd-v2", 3, 0, false},
 		{"--give-up-after=9", "", "torchrun", 3, 10, false},
 	} {
 		o, _ := wrapped(t, c.annotation, c.theirs, c.command)
 		if o.Restarts != c.restarts || o.FailureLimit != c.limit || o.Conventions.OwnsRestarts != c.owns {
 			t.Errorf("%+v: %+v", c, o)
+		}
+	}
+}
+
+func TestTorchrunKeepsItsRestartsIfItsRendezvousOutlivesIt(t *testing.T) {
+	for backend, owns := range map[string]bool{"c10d": true, "etcd": false, "etcd-v2": false} {
+		o := Options{}
+		o.Conventions.Torch = true
+		variables := map[string]string{"PET_MAX_RESTARTS": "100", "PET_RDZV_BACKEND": backend}
+		o.setLimit(false, func(name string) string { return variables[name] }, func(string) {})
+		if o.Conventions.OwnsRestarts != owns {
+			t.Errorf("%s: %+v", backend, o)
 		}
 	}
 }
