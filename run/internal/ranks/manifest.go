@@ -15,6 +15,7 @@ const ordersPerJob = 1_000_000
 var (
 	rankInLine = regexp.MustCompile(`--(node|machine)[-_]rank|\b(NODE_)?RANK=`)
 	launcher   = regexp.MustCompile(`torchrun|torch\.distributed\.|accelerate|deepspeed|WORLD_SIZE`)
+	script     = regexp.MustCompile(`\.sh\b`)
 	jobSetPod  = regexp.MustCompile(`^([^-]+-).+-\d+-\d+$`)
 )
 
@@ -52,5 +53,12 @@ func (w World) isOfAnotherRole(host string) bool {
 func (w World) countsDevices(given []string, line string) bool {
 	size, _ := strconv.Atoi(lookUp(given, "WORLD_SIZE"))
 	return line != "" && !w.MayShrink && lookUp(given, "PET_NNODES") == "" && size > 0 && size%len(w.Hosts) == 0 &&
-		(!strings.Contains(line, "python") || launcher.MatchString(line))
+		!isOneProcess(line)
+}
+
+// isOneProcess returns whether the line's program is Python without a launcher. Python that comes before a start script
+// only prepares it.
+func isOneProcess(line string) bool {
+	at := strings.LastIndex(line, "python")
+	return at >= 0 && !launcher.MatchString(line) && !script.MatchString(line[at:])
 }

@@ -21,6 +21,8 @@ func TestWrappedCommandKeepsTheManifestsWorldOnlyWhereThatIsConsistent(t *testin
 		"written by hand":      {"", "RANK=0 WORLD_SIZE=16 MASTER_ADDR=w-b-0-0.w", "RANK=1 WORLD_SIZE=2", false},
 		"defaults of an image": {"train", "RANK=0 WORLD_SIZE=1 MASTER_ADDR=localhost", "RANK=1 WORLD_SIZE=2 MASTER_ADDR=a", false},
 		"devices":              {"start.sh", "WORLD_SIZE=16", "RANK=1 WORLD_SIZE=16 PET_NNODES=2", false},
+		"Python, then script":  {"python -V; bash start.sh", "WORLD_SIZE=16", "WORLD_SIZE=16", false},
+		"script, then Python":  {"bash set-up.sh; python train.py", "WORLD_SIZE=16", "WORLD_SIZE=2", false},
 		"one process in a pod": {"python train.py", "WORLD_SIZE=16", "WORLD_SIZE=2", false},
 	} {
 		world := World{
