@@ -87,7 +87,8 @@ def test_failure_of_one_of_four_ranks_is_known_within_a_second_and_costs_one_gra
     launcher, local, agent_home, fusebox_run, torch_environment, launchers, report
 ):
     script, annotation = LAUNCHERS[launcher]
-    options = ["--torchrun", "--watch-ranks", f"--grace={GRACE_SECONDS}s", f"--master-port={free_port()}"]
+    convention = "--lightning" if launcher == "lightning" else "--torchrun"
+    options = [convention, "--watch-ranks", f"--grace={GRACE_SECONDS}s", f"--master-port={free_port()}"]
     runs = start_pair(
         local,
         agent_home,
