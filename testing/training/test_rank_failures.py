@@ -62,6 +62,8 @@ def start_alone(local, agent_home, python, fusebox_run, script):
     agent, _ = local.start([agent_home] * 2)
     command = [fusebox_run, "--fail-with-rank", "--watch-ranks", "--restarts=0", "--grace=1m", "--", "sh", "-c", script]
     variables = {"PROGRAM": PROGRAMS / "ending_ranks.py", "PORT": free_port(), "MASTER_PORT": free_port()}
+    # Otherwise torchrun's own restart finds the keys of the last try in its store, and can fail.
+    variables["TORCH_DISABLE_SHARE_RDZV_TCP_STORE"] = 1
     return agent.start(command, "run", **environment(python), **variables)
 
 
@@ -100,7 +102,8 @@ def test_failure_of_one_of_four_ranks_is_known_within_a_second_and_costs_one_gra
     )
     for fault, number in FAULTS.items():
         local.until("four ranks", lambda: runs[1].output().count(" trains as") == 4 * local.epoch)
-        pid = re.findall(r"trains as process (\d+)", runs[1].output())[-1]
+        # The lowest rank can be the command itself.
+        _, pid = max(re.findall(r"rank (\d) trains as process (\d+)", runs[1].output())[-4:])
         notified, restarted = break_and_restart(local, runs, int(pid), number)
         report(row(launcher, fault, notified, restarted))
         assert f"(process {pid})" in runs[1].output()
@@ -173,8 +176,9 @@ def test_jax_sample_resumes_after_a_kill_and_an_exception(
         assert notified < 1
     assert [run.wait() for run in runs] == [0, 0]
     assert re.findall(r"starts at step (\d+)", runs[1].output()) == ["0", "20", "40"]
+    weight = float(re.search(r"ends with the weight (\S+)", runs[0].output())[1])
     # Each step shrinks the error by the mean of 0.02 x * x over both ranks.
-    assert float(re.search(r"weight (\S+)", runs[0].output())[1]) == pytest.approx(3 - 3 * 0.9675**100, abs=1e-4)
+    assert weight == pytest.approx(3 - 3 * 0.9675**100, abs=1e-4)
 
 
 @pytest.mark.long
