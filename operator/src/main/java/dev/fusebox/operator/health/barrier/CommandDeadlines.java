@@ -226,7 +226,7 @@ public final class CommandDeadlines {
         };
     }
 
-    /** On a node that is not ready, no kubelet lets a command save after a deletion by force. */
+    /** A node that is not ready is assumed to have missed the deletion, so only the fence time counts there. */
     private boolean hasEndedWithoutPod(Command command) {
         PodFact pod = command.pod;
         if (!command.podIsGone) {
