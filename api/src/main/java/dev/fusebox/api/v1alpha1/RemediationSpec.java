@@ -42,6 +42,10 @@ public final class RemediationSpec {
             "If true, a pod that terminates on a dead node is deleted by force after the fence time, so that its controller replaces it. For clusters without fencing: if the node is only cut off, a program without fusebox-run can then run twice. Has no effect with podAction None. Off if absent.")
     public Boolean forceDelete;
 
+    @JsonPropertyDescription(
+            "If true, a group under fusebox-run gets a new pod for each lost one, and leaves a node on which one pod keeps failing, whatever podAction and nodeAction say. In mode Enforce, a command is killed 30 s after its pod's last contact. Off if absent.")
+    public Boolean replace;
+
     @Default("\"None\"")
     @JsonPropertyDescription(
             "The repair of a failed node. RemediationTemplate creates an object from remediationTemplate, for a fencing operator. Needs the chart's nodeActions.enabled.")

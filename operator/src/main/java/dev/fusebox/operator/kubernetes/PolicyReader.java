@@ -32,6 +32,7 @@ final class PolicyReader {
                 named(spec.mode, standard.mode()),
                 named(spec.podAction, standard.podAction()),
                 given(spec.forceDelete, standard.forceDelete()),
+                given(spec.replace, standard.replace()),
                 given(spec.patienceSeconds, standard.patienceSeconds()),
                 named(spec.nodeAction, standard.nodeAction()),
                 template(spec.remediationTemplate),

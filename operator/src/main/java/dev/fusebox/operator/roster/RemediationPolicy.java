@@ -10,6 +10,7 @@ import java.util.Set;
  * @param mode whether repairs are off, only reported, or carried out
  * @param podAction the action allowed on a pod
  * @param forceDelete whether a pod that terminates on a dead node may be deleted by force; never with podAction NONE
+ * @param replace whether lost pods are replaced and bad nodes are left, whatever podAction and nodeAction say
  * @param patienceSeconds how long the kubelet gets to recover a pod first
  * @param nodeAction the action allowed on a node
  * @param template the {@code RemediationTemplate} to instantiate, {@code apiVersion/kind/name}; empty unless nodeAction
@@ -29,6 +30,7 @@ public record RemediationPolicy(
         Mode mode,
         PodAction podAction,
         boolean forceDelete,
+        boolean replace,
         int patienceSeconds,
         NodeAction nodeAction,
         String template,
@@ -46,6 +48,7 @@ public record RemediationPolicy(
     public static final RemediationPolicy DEFAULT = new RemediationPolicy(
             Mode.OBSERVE,
             PodAction.RESTART,
+            false,
             false,
             30,
             NodeAction.NONE,

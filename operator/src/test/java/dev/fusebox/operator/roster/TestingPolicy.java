@@ -16,6 +16,7 @@ public final class TestingPolicy {
     private String template = "";
     private int restartDelayMilliseconds;
     private boolean forceDelete;
+    private boolean replace;
     private boolean actOnPeersOnly;
     private int maxActions = RemediationPolicy.DEFAULT.maxActions();
     private int windowSeconds = RemediationPolicy.DEFAULT.windowSeconds();
@@ -32,6 +33,11 @@ public final class TestingPolicy {
 
     public TestingPolicy forceDelete(boolean may) {
         forceDelete = may;
+        return this;
+    }
+
+    public TestingPolicy replace() {
+        replace = true;
         return this;
     }
 
@@ -91,6 +97,7 @@ public final class TestingPolicy {
                 mode,
                 podAction,
                 forceDelete,
+                replace,
                 patienceSeconds,
                 nodeAction,
                 template,
