@@ -1,5 +1,6 @@
 package dev.fusebox.operator;
 
+import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.connection.WatchMonitor;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.Moment;
@@ -105,6 +106,18 @@ public final class Main implements Callable<Integer> {
     private List<String> nodeActionNamespaces = List.of();
 
     @Option(
+            names = "--unattended-namespaces",
+            split = ",",
+            description = "Namespaces whose groups with remediation.replace may remove pods and taint nodes.")
+    private List<String> unattendedNamespaces = List.of();
+
+    @Option(names = "--no-pod-actions", description = "Remove no pods, except for --unattended-namespaces.")
+    private boolean noPodActions;
+
+    @Option(names = "--no-node-actions", description = "Act on no nodes, except for --unattended-namespaces.")
+    private boolean noNodeActions;
+
+    @Option(
             names = "--no-leader-election",
             description = "Lead without an election. Only for a single replica that may not use Leases.")
     private boolean noLeaderElection;
@@ -192,7 +205,7 @@ public final class Main implements Callable<Integer> {
                         this::unready,
                         liveness::fault);
                 HubLoop hub = new HubLoop(
-                        Set.copyOf(nodeActionNamespaces),
+                        new Grants(Set.copyOf(nodeActionNamespaces), Set.copyOf(unattendedNamespaces), !noPodActions, !noNodeActions),
                         moments,
                         orders -> liveness.timed(new RepairWorker(
                                 new KubernetesApi(client, namespace, instance, candidacy::holdsLease),

@@ -1,5 +1,9 @@
 package dev.fusebox.operator;
 
+import dev.fusebox.api.v1alpha1.FailureGroup;
+import dev.fusebox.operator.rules.Grants;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
 import static dev.fusebox.operator.TestingConnection.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -36,7 +40,7 @@ class ControlPlaneFaultsTest {
     private final TestingConnection to = new TestingConnection();
     private final EventQueue events = new EventQueue(to.client, this::leads, "test", Clock.systemUTC());
     private final HubLoop hub = new HubLoop(
-            Set.of(),
+            Grants.DEFAULT,
             // A fast clock, so that the tests do not wait for agents to attach.
             () -> new Moment(50 * System.nanoTime(), Instant.EPOCH, false, 0),
             orders -> job -> Result.DONE,

@@ -1,5 +1,8 @@
 package dev.fusebox.operator;
 
+import dev.fusebox.api.v1alpha1.FailureGroup;
+import dev.fusebox.operator.rules.Grants;
+import io.fabric8.kubernetes.api.model.Pod;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.GroupState;
@@ -61,7 +64,7 @@ class ControllerManagerTest {
         client = api.client();
         events = new EventQueue(client, () -> leads, "test", Clock.systemUTC());
         hub = new HubLoop(
-                Set.of(),
+                Grants.DEFAULT,
                 // A fast clock, so that the tests do not wait for agents to attach.
                 // The hub never holds the Lease, so it starts no jobs.
                 () -> new Moment(10 * System.nanoTime(), Instant.EPOCH, false, 0),

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.hub;
 
+import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.health.GroupController;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.AgentStates;
@@ -79,10 +80,9 @@ public final class Hub {
     /**
      * Creates a follower that knows nothing.
      *
-     * @param nodeActionNamespaces namespaces in which groups may act on nodes; empty for all
      * @param effects receives each effect at once, so that a roster does not wait for the evaluation of other groups
      */
-    public Hub(Set<String> nodeActionNamespaces, Moment start, Consumer<HubEffect> effects) {
+    public Hub(Grants grants, Moment start, Consumer<HubEffect> effects) {
         this.effects = effects;
         this.now = start;
         this.epochStoredNanos = start.nanos();
@@ -90,7 +90,7 @@ public final class Hub {
         this.exits = new ExitQuestions(facts, effects);
         this.reports = new AgentReports(agentStates, facts, groups, exits, effects);
         this.advisor = new RunAdvisor(agentStates, facts, groups, effects);
-        this.planner = new RepairPlanner(facts, agentStates, nodeActionNamespaces, this::emit);
+        this.planner = new RepairPlanner(facts, agentStates, grants, this::emit);
     }
 
     /** Records a fact. The groups that it concerns are evaluated by the next {@link #advance}. */

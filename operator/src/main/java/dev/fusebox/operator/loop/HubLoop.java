@@ -1,5 +1,6 @@
 package dev.fusebox.operator.loop;
 
+import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.Moment;
@@ -50,13 +51,13 @@ public final class HubLoop implements AgentListener, AutoCloseable {
 
     /** Starts the loop. {@code workers} creates the worker, given the way to send orders. */
     public HubLoop(
-            Set<String> nodeActionNamespaces,
+            Grants grants,
             Supplier<Moment> clock,
             Function<Orders, Function<Job, Result>> workers,
             Outputs outputs) {
         this.clock = clock;
         this.outputs = outputs;
-        this.hub = new Hub(nodeActionNamespaces, clock.get(), this::execute);
+        this.hub = new Hub(grants, clock.get(), this::execute);
         this.orders = new PendingOrders(outputs.agents());
         this.worker = workers.apply(orders);
         this.lastTurnNanos = nowNanos();

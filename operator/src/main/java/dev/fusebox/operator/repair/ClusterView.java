@@ -1,5 +1,6 @@
 package dev.fusebox.operator.repair;
 
+import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
@@ -29,7 +30,7 @@ record ClusterView(
             ClusterFacts facts,
             AgentStates agents,
             Stream<GroupState> groups,
-            Set<String> nodeActionNamespaces,
+            Grants grants,
             boolean loopLate,
             Moment now) {
         Set<String> stale = new HashSet<>();
@@ -69,7 +70,7 @@ record ClusterView(
                         staleWithPods,
                         heldAlive,
                         hasWorkers,
-                        nodeActionNamespaces,
+                        grants,
                         leadingSeconds,
                         loopLate),
                 now);

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.repair;
 
+import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.barrier.CommandDeadlines;
 import dev.fusebox.operator.health.input.AgentStates;
@@ -30,7 +31,7 @@ import java.util.function.Supplier;
 public final class RepairPlanner {
     private final ClusterFacts facts;
     private final AgentStates agents;
-    private final Set<String> nodeActionNamespaces;
+    private final Grants grants;
     private final BiConsumer<GroupSpec, HealthEvent> events;
     private final MissingRights rights = new MissingRights();
     private final HeldNodes heldNodes = new HeldNodes();
@@ -57,15 +58,15 @@ public final class RepairPlanner {
         }
     }
 
-    /** Creates a planner. An empty {@code nodeActionNamespaces} means all. */
+    /** Creates a planner. */
     public RepairPlanner(
             ClusterFacts facts,
             AgentStates agents,
-            Set<String> nodeActionNamespaces,
+            Grants grants,
             BiConsumer<GroupSpec, HealthEvent> events) {
         this.facts = facts;
         this.agents = agents;
-        this.nodeActionNamespaces = nodeActionNamespaces;
+        this.grants = grants;
         this.events = events;
     }
 
@@ -73,7 +74,7 @@ public final class RepairPlanner {
     public Optional<Job> review(Map<String, Group> all, boolean loopLate, Moment now) {
         groups = all;
         ClusterView view = ClusterView.of(
-                facts, agents, all.values().stream().map(Group::state), nodeActionNamespaces, loopLate, now);
+                facts, agents, all.values().stream().map(Group::state), grants, loopLate, now);
         cluster = Optional.of(view);
         for (Group group : all.values()) {
             // A member's failure or lost stream ends its group's rest.
@@ -123,7 +124,7 @@ public final class RepairPlanner {
         ClusterView view = cluster.orElseThrow();
         GroupSpec spec = group.spec();
         boolean barred = rights.barsEveryAction(
-                spec, group.restartsInPlace(), view.figures().allowsNodeActions(spec.namespace()));
+                spec, group.restartsInPlace(), grants.allowsOnSilentNodes(spec, Action.Kind.onNodes(spec)));
         RemediationView shown = group.planner().view(spec, barred, view.now().wall());
         return shown.under(
                 spec.remediation(),

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.repair;
 
+import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.health.model.RemediationView.Stall.Kind;
@@ -50,7 +51,7 @@ final class Stalls {
         RemediationPolicy policy = spec.remediation();
         if (policy.mode() == RemediationPolicy.Mode.ENFORCE
                 && policy.nodeAction() != RemediationPolicy.NodeAction.NONE
-                && !cluster.figures().allowsNodeActions(spec.namespace())) {
+                && !cluster.figures().grants().allowsOnSilentNodes(spec, Action.Kind.onNodes(spec))) {
             return stall(
                     Kind.RIGHTS_MISSING, "No node is repaired: " + Reason.NODE_ACTIONS_NOT_ALLOWED.message() + ".");
         }

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.rules;
 
+import dev.fusebox.operator.roster.GroupSpec;
 /**
  * What the operator does to exactly one object.
  *
@@ -17,7 +18,12 @@ public record Action(Kind kind, String object, String uid, String node) {
         FORCE_DELETE,
         CORDON,
         TAINT,
-        REMEDIATION_TEMPLATE
+        REMEDIATION_TEMPLATE;
+
+        /** Returns the kind that nodeAction names. */
+        public static Kind onNodes(GroupSpec spec) {
+            return valueOf(spec.remediation().nodeAction().name());
+        }
     }
 
     /** Returns the kind as the spec, events and metrics write it. */

@@ -60,7 +60,7 @@ public final class EvidenceRule {
             // A tenant could name a condition that every healthy node has.
             found.add(
                     Reason.NODE_ACTIONS_NOT_ALLOWED,
-                    !cluster.nodeActionNamespaces().contains(now.spec().namespace()));
+                    !cluster.grants().allowsOnLiveNodes(now.spec(), now.action().kind()));
             boolean held = !now.node().orElseThrow().marker().isEmpty();
             found.add(Reason.NODE_PACING, !held && cluster.heldAlive() >= cluster.tenth());
             return;

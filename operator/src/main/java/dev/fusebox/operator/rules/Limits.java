@@ -24,7 +24,6 @@ public record Limits(int members, int unhealthy, long calmSeconds, int agents, i
      * @param staleWithPods those of them that have a live or terminating pod with an agent
      * @param heldAlive nodes that carry Fusebox's mark and still renew their Lease
      * @param hasWorkers whether any node is no control plane
-     * @param nodeActionNamespaces whose groups may act on nodes; empty for all
      */
     public record Cluster(
             int nodes,
@@ -33,7 +32,7 @@ public record Limits(int members, int unhealthy, long calmSeconds, int agents, i
             int staleWithPods,
             int heldAlive,
             boolean hasWorkers,
-            Set<String> nodeActionNamespaces,
+            Grants grants,
             long leadingSeconds,
             boolean loopLate) {
         int tenth() {
@@ -43,11 +42,6 @@ public record Limits(int members, int unhealthy, long calmSeconds, int agents, i
         /** Returns whether too many nodes fail at once for any repair. */
         public boolean isBreakerOpen() {
             return staleWithMembers > tenth();
-        }
-
-        /** Returns whether groups of that namespace may act on nodes. */
-        public boolean allowsNodeActions(String namespace) {
-            return nodeActionNamespaces.isEmpty() || nodeActionNamespaces.contains(namespace);
         }
     }
 

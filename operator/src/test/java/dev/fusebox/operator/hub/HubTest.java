@@ -1,5 +1,6 @@
 package dev.fusebox.operator.hub;
 
+import dev.fusebox.operator.rules.Grants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.model.Moment;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class HubTest {
     private static final Moment NOW = new Moment(0, Instant.EPOCH, true, 0);
-    private final Hub hub = new Hub(Set.of(), NOW, effect -> {});
+    private final Hub hub = new Hub(Grants.DEFAULT, NOW, effect -> {});
 
     private void attachAndDetach(String uid) {
         hub.receive(

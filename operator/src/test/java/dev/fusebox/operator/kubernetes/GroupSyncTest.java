@@ -1,5 +1,6 @@
 package dev.fusebox.operator.kubernetes;
 
+import dev.fusebox.operator.rules.Grants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.api.v1alpha1.FailureGroup;
@@ -63,7 +64,7 @@ class GroupSyncTest {
     @Test
     void cachedGroupIsReadAgainOnlyIfItMayLackAWrite() {
         Moment now = new Moment(0, Instant.EPOCH, true, 0);
-        Hub hub = new Hub(Set.of(), now, effect -> {});
+        Hub hub = new Hub(Grants.DEFAULT, now, effect -> {});
         GroupSync sync = new GroupSync(hub, input -> hub.receive(input, now));
         hub.receive(new HubInput.RoleChanged(true), now);
         assertThat(sync.mustRead(version("7"))).as("first in this term").isTrue();

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.kubernetes;
 
+import dev.fusebox.operator.rules.Grants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -38,7 +39,7 @@ class UnknownValuesTest {
 
     private final List<OperatorMessage> sent = new ArrayList<>();
     private Moment now = new Moment(0, Instant.EPOCH, true, 0);
-    private final Hub hub = new Hub(Set.of(), now, effect -> {
+    private final Hub hub = new Hub(Grants.DEFAULT, now, effect -> {
         assertThat(effect).isNotInstanceOf(HubEffect.Defect.class);
         if (effect instanceof HubEffect.Send(var push)) {
             sent.add(push.message());

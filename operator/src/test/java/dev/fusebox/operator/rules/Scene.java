@@ -49,6 +49,8 @@ final class Scene {
     int heldAlive;
     boolean hasWorkers = true;
     Set<String> namespaces = Set.of();
+    Set<String> unattended = Set.of();
+    boolean ordinaryRights = true;
     long leadingSeconds = 60;
     boolean loopLate;
     boolean nodeKnown = true;
@@ -194,7 +196,7 @@ final class Scene {
                 staleWithPods,
                 heldAlive,
                 hasWorkers,
-                namespaces,
+                new Grants(namespaces, unattended, ordinaryRights, ordinaryRights),
                 leadingSeconds,
                 loopLate);
         return new Situation(

@@ -1,5 +1,6 @@
 package dev.fusebox.world.cluster;
 
+import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.hub.Hub;
@@ -47,7 +48,7 @@ public final class Replica implements LeadershipListener {
         process = new SimProcess(world);
         leadership = new Leadership(process::nowNanos);
         redirects = new Redirects(leadership, name + ":7443", world.random.split());
-        hub = new Hub(Set.of("job", "other"), now(), this::execute);
+        hub = new Hub(new Grants(Set.of("job", "other"), Set.of(), true, true), now(), this::execute);
         link = new ApiLink(world);
         informers = new Informers(world, this);
         worker = new ReplicaWorker(world, this);

@@ -1,5 +1,6 @@
 package dev.fusebox.demo.group;
 
+import dev.fusebox.operator.rules.Grants;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.google.common.net.HostAndPort;
@@ -44,7 +45,7 @@ final class LocalOperator {
         this.network = network;
         network.add(HOST);
         loop = new HubLoop(
-                Set.of(),
+                Grants.DEFAULT,
                 () -> new Moment(System.nanoTime(), Instant.now(), true, startNanos),
                 orders -> job -> Result.blocked(Reason.READ_NOT_FRESH),
                 new HubLoop.Outputs(

@@ -1,5 +1,6 @@
 package dev.fusebox.load.agents;
 
+import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.model.EpochState;
@@ -53,7 +54,7 @@ final class TestingOperator implements AutoCloseable {
 
     TestingOperator() throws IOException {
         hub = new HubLoop(
-                Set.of(),
+                Grants.DEFAULT,
                 () -> new Moment(System.nanoTime(), Instant.EPOCH, true, 0),
                 orders -> job -> Result.DONE,
                 new HubLoop.Outputs(
