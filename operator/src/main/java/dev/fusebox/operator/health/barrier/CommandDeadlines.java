@@ -95,6 +95,11 @@ public final class CommandDeadlines {
         return Math.max(leaseEndNanos(uid), Math.max(saveEndNanos(uid), heardUntilNanos(uid)));
     }
 
+    /** Returns whether every leader's barrier outlasts the pod's command, even if the pod is deleted by force now. */
+    public boolean coversForcedDeletion(String podUid) {
+        return nowNanos >= mayRunUntilNanos(podUid);
+    }
+
     private long leaseEndNanos(String uid) {
         return Optional.ofNullable(commands.get(uid))
                 .map(command ->
