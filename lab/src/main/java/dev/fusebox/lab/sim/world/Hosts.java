@@ -105,6 +105,12 @@ public final class Hosts {
         }
     }
 
+    /** Drops all packets between these hosts and the others, from now on. */
+    public void split(List<Integer> side) {
+        // The numbers from 0 belong to single hosts.
+        faults.begin(-faults.version(), new Fault.Partition(List.of(List.of(), side)));
+    }
+
     /** Carries out an effect on the network. */
     public void perform(int host, Effect effect) {
         SimMember member = world.members.get(host);

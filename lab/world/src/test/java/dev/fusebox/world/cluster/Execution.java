@@ -163,13 +163,15 @@ final class Execution {
     }
 
     private void reportFailure() {
+        boolean own = command.crash != Crash.LOST_PEER;
+        Trigger trigger = own ? Trigger.COMMAND_FAILED : Trigger.COMMAND_LOST_PEER;
         Consumer<Boolean> onBurn = first -> {
-            burntFuse = first;
-            if (first && supervisor.job.labelled) {
-                client.post(api -> api.reportFailure(epoch), REPORT_SECONDS, () -> {});
+            burntFuse = first && own;
+            if (supervisor.job.labelled) {
+                client.post(api -> api.reportFailure(epoch, command.crash, first), REPORT_SECONDS, () -> {});
             }
             // An exit after another member's burn costs no restart.
-            givesUp = first && !mayRestart;
+            givesUp = burntFuse && !mayRestart;
             if (givesUp) {
                 announced();
             } else {
@@ -177,10 +179,10 @@ final class Execution {
             }
         };
         if (mayRestart) {
-            client.insist(api -> api.burn(epoch, Trigger.COMMAND_FAILED), onBurn);
+            client.insist(api -> api.burn(epoch, trigger), onBurn);
         } else {
             client.call(
-                    api -> api.burn(epoch, Trigger.COMMAND_FAILED),
+                    api -> api.burn(epoch, trigger),
                     REPORT_SECONDS,
                     first -> onBurn.accept(first.orElse(true)));
         }

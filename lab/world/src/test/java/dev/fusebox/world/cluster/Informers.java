@@ -116,7 +116,7 @@ final class Informers {
         } else if (change.path().contains("/pods/")) {
             replica.submit(
                     deleted
-                            ? new HubInput.PodDeleted(name)
+                            ? new HubInput.PodDeleted(object.at("/metadata/uid").asText())
                             : new HubInput.PodChanged(PodReader.fact(ApiServer.convert(object, Pod.class))));
         } else if (change.path().contains("/failuregroups/")) {
             FailureGroup group = ApiServer.convert(object, FailureGroup.class);

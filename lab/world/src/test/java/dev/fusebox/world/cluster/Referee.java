@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -18,6 +19,10 @@ public final class Referee {
     final ConditionReferee condition = new ConditionReferee();
     public final PlannedReferee planned;
     public final ForcedDeletionReferee forced;
+
+
+    /** Judges instead, in a world with an {@link UnattendedJob}. */
+    Optional<ReplacementReferee> replacements = Optional.empty();
 
     private final World world;
     private final RepairDeadlines deadlines;
@@ -52,11 +57,11 @@ public final class Referee {
         this.planned = new PlannedReferee(this::violation);
         this.forced = new ForcedDeletionReferee(world);
         this.deadlines = new RepairDeadlines(world, this::violation);
-        world.everySecond(() -> {
+        world.everySecond(() -> replacements.ifPresentOrElse(ReplacementReferee::sample, () -> {
             sample();
             forced.sample();
             deadlines.check();
-        });
+        }));
     }
 
     /** Returns what the operator did, such as "evicted m0", "held n0" and "released n0". */
@@ -72,6 +77,10 @@ public final class Referee {
 
     /** Returns the wrong actions so far. */
     public List<String> wrongActions() {
+        if (replacements.isPresent()) {
+            return Stream.concat(replacements.get().violations.stream(), condition.violations().stream())
+                    .toList();
+        }
         History history = new History(lost.all(), taken.all(), forbidden.all());
         return Stream.concat(
                         new ActionChecker().check(actions, history, "").stream().map(fault -> fault.text()),
@@ -106,7 +115,10 @@ public final class Referee {
         List<SimPod> present =
                 world.pods.stream().filter(pod -> !pod.isReplaceable()).toList();
         ApiRequests.Reply reply = request.get();
-        present.stream().filter(SimPod::isReplaceable).forEach(pod -> forced.onDeletion(pod, live.contains(pod)));
+        present.stream().filter(SimPod::isReplaceable).forEach(pod -> {
+            forced.onDeletion(pod, live.contains(pod));
+            replacements.ifPresent(referee -> referee.onForcedDeletion(pod));
+        });
         live.stream()
                 .filter(pod -> !pod.isLive())
                 .forEach(pod -> onPodAction(
@@ -120,6 +132,7 @@ public final class Referee {
     void onPodAction(SimPod pod, OperatorAction.Kind kind) {
         record(new OperatorAction.ToPod(world.wall(), kind, pod.group.name, pod.name, pod.name, pod.node.name));
         deadlines.onAction(pod.group);
+        replacements.ifPresent(referee -> referee.onRemoval(pod, kind == OperatorAction.Kind.EVICTED));
     }
 
     private void onNodeAction(SimNode node) {
@@ -131,6 +144,7 @@ public final class Referee {
         String uid = world.api.model.stored(node.path).at("/metadata/uid").asText();
         record(new OperatorAction.ToNode(world.wall(), node.isHeld(), !node.isUnschedulable(), node.name, uid));
         if (node.isHeld()) {
+            replacements.ifPresent(referee -> referee.onTaint(node));
             node.pods().stream().map(pod -> pod.group).distinct().forEach(deadlines::onAction);
             if (world.groups.stream().noneMatch(SimGroup::allowsActions)) {
                 violation("wrong action: " + node + " is held although no group allows it");

@@ -1,6 +1,5 @@
 package dev.fusebox.world.cluster;
 
-import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.hub.Hub;
@@ -22,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** One operator process: the real hub, election and repair worker, without their threads and sockets. */
@@ -48,7 +46,7 @@ public final class Replica implements LeadershipListener {
         process = new SimProcess(world);
         leadership = new Leadership(process::nowNanos);
         redirects = new Redirects(leadership, name + ":7443", world.random.split());
-        hub = new Hub(new Grants(Set.of("job", "other"), Set.of(), true, true), now(), this::execute);
+        hub = new Hub(world.grants, now(), this::execute);
         link = new ApiLink(world);
         informers = new Informers(world, this);
         worker = new ReplicaWorker(world, this);

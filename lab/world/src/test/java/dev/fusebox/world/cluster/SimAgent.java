@@ -90,7 +90,7 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
         PodAgentInfo info = new PodAgentInfo(
                 self,
                 member.session(),
-                new PodAgentInfo.Pod(pod.name, pod.group.name, pod.node.name),
+                new PodAgentInfo.Pod(pod.manifest.name(), pod.group.name, pod.node.name),
                 Optional.empty(),
                 PodFact.DEFAULT_PEER_PORT,
                 loop,

@@ -9,6 +9,11 @@ final class SimCommand {
 
     final SimPod pod;
     final Ranks ranks;
+    final double startedAt;
+
+    /** What the supervisor sees of a failure. Only the commands of a labelled job have different symptoms. */
+    Crash crash = Crash.EXIT;
+
 
     private final World world;
     private final SimJob job;
@@ -32,6 +37,7 @@ final class SimCommand {
         this.job = supervisor.job;
         this.process = supervisor.process;
         this.ranks = ranks;
+        this.startedAt = world.now();
         this.trace = trace;
         this.parent = parent;
         world.log(this + " starts with " + ranks.members());
@@ -58,9 +64,19 @@ final class SimCommand {
 
     /** Lets the first process exit, unless it saves by then. It may leave workers behind. */
     void exitAfter(double seconds, int code) {
+        exitAfter(seconds, code, Crash.EXIT);
+    }
+
+    void crashAfter(double seconds, Crash how) {
+        exitAfter(seconds, how.exitCode, job.labelled ? how : Crash.EXIT);
+    }
+
+    private void exitAfter(double seconds, int code, Crash how) {
         process.after(World.nanos(seconds), () -> {
-            if (!terminated && !killed && !exited) {
-                world.log(this + (code == 0 ? " is done" : " fails"));
+            if (!terminated && !killed && !exited && !job.unkillable.contains(pod)) {
+                crash = how;
+                world.referee.replacements.ifPresent(referee -> referee.onCrash(pod, how));
+                world.log(this + (code == 0 ? " is done" : " fails: " + how));
                 parent.onProcessEnd(code, job.random.nextBoolean());
             }
         });
@@ -90,6 +106,7 @@ final class SimCommand {
                     case 4 -> grace + job.random.nextDouble(job.settings.terminationGraceSeconds());
                     default -> Double.POSITIVE_INFINITY;
                 };
+        seconds = job.unkillable.contains(pod) ? Double.POSITIVE_INFINITY : job.saveSeconds.orElse(seconds);
         world.log(this + " gets SIGTERM, and " + (Double.isFinite(seconds) ? "saves" : "ignores it"));
         save(seconds);
     }
@@ -114,6 +131,7 @@ final class SimCommand {
         trace.add("SIGKILL");
         job.stopped(this);
         if (job.unkillable.contains(pod)) {
+            pod.outlivesKill = true;
             return;
         }
         process.after(

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** A FailureGroup in a namespace of its name, with the controller and the scheduler that provide its pods. */
 public final class SimGroup {
@@ -29,6 +30,9 @@ public final class SimGroup {
 
     /** The job, if the pods run {@code fusebox-run}. */
     public Optional<SimJob> job = Optional.empty();
+
+    /** Provides the pods instead of this class, if they have indexes. */
+    Optional<IndexedWorkload> workload = Optional.empty();
 
     private final World world;
     private boolean evictionsRefused;
@@ -169,6 +173,10 @@ public final class SimGroup {
         if (!world.api.isUp()) {
             return;
         }
+        if (workload.isPresent()) {
+            workload.get().sync();
+            return;
+        }
         List<SimPod> awaited = world.pods.stream()
                 .filter(pod -> pod.group == this && owner != SimOwner.REPLICA_SET)
                 .filter(pod -> !pod.isLive() && world.api.has(pod.path))
@@ -186,7 +194,8 @@ public final class SimGroup {
             world.nodes.stream()
                     .filter(SimNode::takesPods)
                     .min(Comparator.comparingInt(node -> Collections.frequency(used, node)))
-                    .ifPresent(node -> world.pods.add(new SimPod(world, this, node)));
+                    .ifPresent(node -> world.pods.add(
+                            new SimPod(world, new PodManifest(this, world.nextHost(), OptionalInt.empty()), node)));
         }
     }
 

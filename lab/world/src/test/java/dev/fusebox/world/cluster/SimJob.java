@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -38,7 +39,13 @@ public final class SimJob {
     /** Whether the workload's controller ends the job when a supervisor hands over. */
     public boolean endsAtFailure;
 
+    /** How long each command saves on SIGTERM, instead of a drawn time. */
+    public OptionalDouble saveSeconds = OptionalDouble.empty();
+
     final JobSettings settings;
+    int restarts = 5;
+    double agentWaitSeconds = 5;
+    Consumer<SimCommand> onStart = command -> {};
 
     /** The longest detection timeout of the group, or more. */
     double timeoutSeconds = 5;
@@ -128,6 +135,7 @@ public final class SimJob {
     void started(SimCommand command) {
         referee.onStart(command);
         commands.add(command);
+        onStart.accept(command);
         if (command.rank() == 0) {
             failsAfterSeconds.ifPresent(seconds -> command.exitAfter(seconds, 1));
         }
@@ -137,7 +145,7 @@ public final class SimJob {
         if (commands.remove(command) && settings.failsWithPeers()) {
             commands.stream()
                     .filter(other -> other.ranks.epoch() == command.ranks.epoch())
-                    .forEach(other -> other.exitAfter(world.random.nextDouble(3), 1));
+                    .forEach(other -> other.crashAfter(world.random.nextDouble(3), Crash.LOST_PEER));
         }
     }
 }

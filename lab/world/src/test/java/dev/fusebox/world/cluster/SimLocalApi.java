@@ -18,8 +18,6 @@ import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.RosterMember;
 import dev.fusebox.core.time.Nanos;
 import dev.fusebox.proto.v1.AgentMessage;
-import dev.fusebox.proto.v1.CommandError;
-import dev.fusebox.proto.v1.CommandFailure;
 import dev.fusebox.proto.v1.IdleSummary;
 import dev.fusebox.proto.v1.RunAdvice;
 import java.util.ArrayList;
@@ -96,17 +94,15 @@ final class SimLocalApi implements NoticeListener {
         return lifecycle.supervision().advice();
     }
 
-    void reportFailure(long epoch) {
+    void reportFailure(long epoch, Crash crash, boolean burntFuse) {
         view().ifPresent(view -> pod.forge(AgentMessage.newBuilder()
                 .setIdle(IdleSummary.newBuilder()
                         .setApplication(lifecycle.applicationState())
-                        .setFailure(CommandFailure.newBuilder()
+                        .setFailure(crash.report()
                                 .setGroupEpoch(dev.fusebox.proto.v1.GroupEpoch.newBuilder()
                                         .setGroup(view.groupEpoch().group())
                                         .setEpoch(epoch))
-                                .setError(CommandError.newBuilder().setExitCode(1))
-                                .setSymptom(CommandFailure.Symptom.EXITED)
-                                .setBurntFuse(true)))
+                                .setBurntFuse(burntFuse)))
                 .build()));
     }
 
@@ -180,10 +176,10 @@ final class SimLocalApi implements NoticeListener {
     private Intact intact(GroupView view) {
         List<RosterMember> members =
                 view.members().stream().map(GroupView.MemberView::member).toList();
-        boolean late = members.stream().anyMatch(member -> member.name().equals(self) && !member.isFounder());
+        boolean late = members.stream().anyMatch(member -> member.id().value().equals(self) && !member.isFounder());
         List<String> names = members.stream()
                 .filter(member -> late || member.isFounder())
-                .map(RosterMember::name)
+                .map(member -> member.id().value())
                 .sorted()
                 .toList();
         return new Intact(new Ranks(view.groupEpoch().epoch(), names), late);

@@ -1,12 +1,18 @@
 package dev.fusebox.world.cluster;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.operator.roster.NodeFact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A node with its kubelet, and what the node controller and the pod garbage collector do about it. */
 public final class SimNode {
+    /** The taint with which a cloud reports a machine as off. */
+    public static final String SHUTDOWN = "node.cloudprovider.kubernetes.io/shutdown";
+
     static final String NODES = "/api/v1/nodes/";
     static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/";
     static final String FENCES = "/apis/fence.example/v1/namespaces/fusebox-system/fences/";
@@ -27,11 +33,13 @@ public final class SimNode {
     /** Whether applications crash here soon after each start, as on a broken GPU. */
     public boolean crashesApplications;
 
+    boolean onIsland;
     private final World world;
 
     /** The names of the two pods here that belong to no group. */
     private final List<String> otherPods = new ArrayList<>();
 
+    private String zone = "";
     private int powerCuts;
     private boolean cutOff;
     private boolean ready;
@@ -111,6 +119,31 @@ public final class SimNode {
         world.api.merge(path, "{'spec':{'unschedulable':%s}}".formatted(now ? "true" : "null"));
     }
 
+    public String zone() {
+        return zone;
+    }
+
+    public void setZone(String now) {
+        zone = now;
+        world.api.merge(path, "{'metadata':{'labels':{'topology.kubernetes.io/zone':'" + now + "'}}}");
+    }
+
+    /** Adds a NoSchedule taint to those that the node has. */
+    public void addTaint(String key) {
+        world.api.whenUp(() -> {
+            String others = taints().map(taint -> taint + ",").collect(Collectors.joining());
+            world.api.merge(path, "{'spec':{'taints':[%s{'key':'%s','effect':'NoSchedule'}]}}".formatted(others, key));
+        });
+    }
+
+    public Stream<JsonNode> taints() {
+        return world.api.model.stored(path).at("/spec/taints").valueStream();
+    }
+
+    boolean isShutDown() {
+        return taints().anyMatch(taint -> taint.path("key").asText().equals(SHUTDOWN));
+    }
+
     public boolean isUnschedulable() {
         return world.api.model.stored(path).at("/spec/unschedulable").asBoolean();
     }
@@ -134,11 +167,15 @@ public final class SimNode {
     }
 
     boolean isCutOff() {
+        return cutOff || onIsland;
+    }
+
+    boolean dropsAllPackets() {
         return cutOff;
     }
 
     boolean reachesApi() {
-        return powerCuts == 0 && !cutOff && !kubeletSilent;
+        return powerCuts == 0 && !isCutOff() && !kubeletSilent;
     }
 
     /** Returns whether neither the kubelet nor any member on the node can be reached. */

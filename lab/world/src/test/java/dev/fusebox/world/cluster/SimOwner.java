@@ -11,7 +11,11 @@ public enum SimOwner {
     /** Has {@code backoffLimit: 0}: deletes all pods when one terminates, and creates new ones once all are gone. */
     RESTARTING_JOB_SET("Job", ",'jobset.sigs.k8s.io/jobset-name':'set'"),
     /** Does the same. */
-    LEADER_WORKER_SET("StatefulSet", ",'leaderworkerset.sigs.k8s.io/name':'set'");
+    LEADER_WORKER_SET("StatefulSet", ",'leaderworkerset.sigs.k8s.io/name':'set'"),
+    /** An Indexed Job with a podFailurePolicy. */
+    JOB("Job", ""),
+    /** Replaces a pod once it is gone. */
+    STATEFUL_SET("StatefulSet", "");
 
     final String kind;
     final String labels;
@@ -21,11 +25,24 @@ public enum SimOwner {
         this.labels = labels;
     }
 
-    boolean recreatesAllPods() {
+    public boolean recreatesAllPods() {
         return this == RESTARTING_JOB_SET || this == LEADER_WORKER_SET;
     }
 
+    boolean replacesFailedPods() {
+        return this == JOB || this == JOB_SET;
+    }
+
+    boolean reusesNames() {
+        return this == PYTORCH_JOB || this == STATEFUL_SET || this == LEADER_WORKER_SET;
+    }
+
+    /** Returns whether the pods are meant to end. */
+    boolean finishes() {
+        return replacesFailedPods() || this == RESTARTING_JOB_SET || this == PYTORCH_JOB;
+    }
+
     String finalizers() {
-        return this == JOB_SET ? "'batch.kubernetes.io/job-tracking'" : "";
+        return replacesFailedPods() ? "'batch.kubernetes.io/job-tracking'" : "";
     }
 }

@@ -12,12 +12,18 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/** A pod with an application and an agent, as its kubelet runs it. Its name, UID and address are the same. */
+/** A pod with an application and an agent, as its kubelet runs it. {@link #name} is its UID and its address. */
 public final class SimPod {
     public final SimGroup group;
     public final SimNode node;
     public final String name;
-    public final String path;
+    public String path;
+
+    /** The kubelet starts no container before this time. */
+    public double startsAt;
+
+    /** Whether the agent's container crashes at each start, so that the application's never starts. */
+    public boolean agentImageCrashes;
 
     /** Whether the agent's connections to the operator are blocked. */
     public boolean operatorBlocked;
@@ -25,7 +31,13 @@ public final class SimPod {
     /** Whether the kubelet reports the application's device as unhealthy. */
     public boolean unhealthyDevice;
 
+    final PodManifest manifest;
     final int host;
+    int agentStarts;
+    boolean splitOff;
+
+    /** Whether a process has survived SIGKILL, so that the kubelet cannot end the pod. */
+    boolean outlivesKill;
 
     /** Whether supervisor and agent keep the lease as those of 0.3.0 do. */
     final boolean released;
@@ -47,39 +59,29 @@ public final class SimPod {
     private boolean terminating;
     private String reportedStatus = "";
 
-    SimPod(World world, SimGroup group, SimNode node) {
+    SimPod(World world, PodManifest manifest, SimNode node) {
         this.world = world;
-        this.group = group;
+        this.manifest = manifest;
+        this.group = manifest.group();
         this.node = node;
-        this.host = world.pods.size();
-        this.name = "m" + host;
+        this.host = manifest.host();
+        this.name = manifest.uid();
         this.released = group.job.filter(job -> job.releasedPods.test(host)).isPresent();
-        this.path = "/api/v1/namespaces/" + group.name + "/pods/" + name;
+        this.path = manifest.path();
         this.application = group.job
                 .<Application>map(job -> new SupervisedApplication(world, this, job))
                 .orElseGet(() -> new PlainApplication(world, this));
-        String containers = group.job
-                .map(job -> "'containers':[{'name':'app','command':['/fusebox/bin/fusebox-run','--','train']"
-                        + (job.labelled ? ",'env':[{'name':'FUSEBOX_RUN_OPTIONS'}]" : "") + "}],"
-                        + "'terminationGracePeriodSeconds':" + job.settings.terminationGraceSeconds())
-                .orElse("'containers':[{'name':'app'}]");
-        String rules = group.restartsInPlace ? "{'action':'RestartAllContainers'}" : "";
-        world.api.store(path, """
-                {'metadata':{'name':'%1$s','uid':'%1$s','namespace':'%2$s','labels':{'app':'%2$s'%6$s},
-                  'finalizers':[%8$s],'ownerReferences':
-                  [{'apiVersion':'apps/v1','kind':'%7$s','name':'%2$s','uid':'owner-%2$s','controller':true}]},
-                 'spec':{'nodeName':'%3$s',%5$s,
-                  'initContainers':[{'name':'fusebox-agent','restartPolicy':'Always','restartPolicyRules':[%4$s]}]},
-                 'status':{'phase':'Pending'}}
-                """.formatted(
-                        name,
-                        group.name,
-                        node.name,
-                        rules,
-                        containers,
-                        group.owner.labels,
-                        group.owner.kind,
-                        group.owner.finalizers()));
+        world.api.store(path, manifest.json(node.name));
+    }
+
+    /** Returns the pod's place in its {@link IndexedWorkload}. */
+    public int index() {
+        return manifest.index().orElseThrow();
+    }
+
+    /** Keeps the requests for this deleted Pod from reaching a successor of the same name, as its UID does. */
+    void giveUpName() {
+        path += "-" + name;
     }
 
     /** Returns whether the pod exists and its deletion has not begun. */
@@ -118,7 +120,7 @@ public final class SimPod {
     }
 
     boolean isReachable() {
-        return agentRuns() && !peersBlocked && !node.isCutOff();
+        return agentRuns() && !peersBlocked && !splitOff && !node.isCutOff();
     }
 
     boolean reachesOperator() {
@@ -181,12 +183,17 @@ public final class SimPod {
             endAgent(true);
             world.after(seconds, () -> {
                 if (started && agent.isEmpty() && !terminating) {
-                    agent = Optional.of(new SimAgent(world, this));
+                    startAgent();
                     updateAgentFrozen();
                     setUnhealthy(unhealthy);
                 }
             });
         }
+    }
+
+    private void startAgent() {
+        agentStarts++;
+        agent = Optional.of(new SimAgent(world, this));
     }
 
     void endAgent(boolean hostStaysUp) {
@@ -217,7 +224,7 @@ public final class SimPod {
     }
 
     void updateNetwork() {
-        world.hosts.setCutOff(host, peersBlocked || node.isCutOff());
+        world.hosts.setCutOff(host, peersBlocked || node.dropsAllPackets());
     }
 
     /** Ends all containers at once. */
@@ -232,9 +239,12 @@ public final class SimPod {
     /** Does the kubelet's work. */
     void sync() {
         if (isLive()) {
-            if (!started) {
+            if (world.now() < startsAt) {
+                return;
+            }
+            if (!started && !agentImageCrashes) {
                 started = true;
-                agent = Optional.of(new SimAgent(world, this));
+                startAgent();
                 application.start();
                 setFrozen(false);
             }
@@ -243,7 +253,7 @@ public final class SimPod {
             terminating = true;
             world.referee.planned.terminationBegins(this);
             application.terminate();
-        } else if (application.hasTerminated()) {
+        } else if (application.hasTerminated() && !outlivesKill) {
             group.job.ifPresent(job -> reportStatus());
             kill(false);
             world.api.remove(path);
@@ -261,11 +271,20 @@ public final class SimPod {
                 + "','conditions':[{'type':'Ready','status':'" + (application.runs() ? "True" : "False")
                 + "'}],'containerStatuses':[{'name':'app','restartCount':" + Math.max(0, application.starts() - 1)
                 + (unhealthyDevice ? ",'allocatedResourcesStatus':[{'resources':[{'health':'Unhealthy'}]}]" : "")
-                + ",'state':" + (application.runs() ? "{'running':{}}" : ended) + "}]}";
+                + ",'state':" + (application.runs() ? "{'running':{}}" : ended) + "}]"
+                + (group.workload.isPresent() ? agentStatus() : "") + "}";
         if (!status.equals(reportedStatus)) {
             reportedStatus = status;
             world.api.mergeStatus(path, status);
         }
+    }
+
+    private String agentStatus() {
+        String state = agent.isPresent()
+                ? "'started':true,'ready':true,'state':{'running':{}}"
+                : "'state':{'waiting':{'reason':'CrashLoopBackOff'}},'lastState':{'terminated':{'exitCode':1}}";
+        return ",'initContainerStatuses':[{'name':'fusebox-agent','restartCount':" + Math.max(0, agentStarts - 1) + ","
+                + state + "}]";
     }
 
     /** Returns the folder for the agent's record of restarts, if it can restart in place. */

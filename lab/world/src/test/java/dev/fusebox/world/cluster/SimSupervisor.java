@@ -18,9 +18,8 @@ import java.util.function.Consumer;
  * {@code run/internal/supervise}, and {@code run/internal/rendezvous}. No seed lasts as long as {@code --wait}.
  */
 final class SimSupervisor {
-    private static final int RESTARTS = 5;
     private static final double AWAIT_SECONDS = 1;
-    private static final double AGENT_WAIT_SECONDS = 5;
+    private static final double STEADY_SECONDS = 600;
     private static final double PRESTOP_SECONDS = 1;
 
     final World world;
@@ -59,7 +58,7 @@ final class SimSupervisor {
         caller = new Caller(pod.name + "-" + number, true);
         retry = new Backoff(world, 0.05, 1);
         pause = new Backoff(world, 1, 30);
-        agentDeadline = world.now() + AGENT_WAIT_SECONDS;
+        agentDeadline = world.now() + job.agentWaitSeconds;
         world.log("the supervisor of " + pod + " starts");
         job.referee.setWaiting(pod, true);
         process.after(0, this::awaitGroup);
@@ -152,7 +151,7 @@ final class SimSupervisor {
 
     private void start(Ranks ranks, SupervisorAnswer renewal) {
         lastEpoch = ranks.epoch();
-        execution = Optional.of(new Execution(this, ranks, renewal, failures < RESTARTS));
+        execution = Optional.of(new Execution(this, ranks, renewal, failures < job.restarts));
         job.referee.setWaiting(pod, false);
     }
 
@@ -213,6 +212,10 @@ final class SimSupervisor {
     }
 
     private void restart(Execution ended) {
+        if (world.now() - ended.command.startedAt >= STEADY_SECONDS) {
+            failures = 0;
+            pause.reset();
+        }
         failures += ended.burntFuse ? 1 : 0;
         Runnable backOff = () -> report(State.PAUSED, ended.epoch, () -> process.after(pause.nextNanos(), this::meet));
         client.post(

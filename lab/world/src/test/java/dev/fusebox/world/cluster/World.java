@@ -3,10 +3,12 @@ package dev.fusebox.world.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.lab.sim.world.Hosts;
+import dev.fusebox.operator.rules.Grants;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 
@@ -36,14 +38,22 @@ public final class World implements AutoCloseable {
     public final Operators operators;
     public final Referee referee;
     final Hosts hosts;
+    final Grants grants;
 
-    /** All pods that ever existed, by the number of their host. */
+    /** All pods that ever existed. */
     final List<SimPod> pods = new ArrayList<>();
 
     private final List<String> timeline = new ArrayList<>();
+    private int usedHosts;
 
     /** Creates a cluster with that many nodes, two replicas of the operator, and no group. */
     public World(long seed, int nodeCount) {
+        this(seed, nodeCount, new Grants(Set.of("job", "other"), Set.of(), true, true));
+    }
+
+    /** Creates such a cluster, whose operator has those grants. */
+    public World(long seed, int nodeCount, Grants grants) {
+        this.grants = grants;
         random = new SplittableRandom(seed);
         planned = new SplittableRandom(seed).split();
         hosts = new Hosts(MAX_PODS, seed);
@@ -63,6 +73,22 @@ public final class World implements AutoCloseable {
         SimGroup group = new SimGroup(this, name, members, remediation);
         groups.add(group);
         return group;
+    }
+
+    int nextHost() {
+        return usedHosts++;
+    }
+
+    /** Makes the nodes an island for ever. Their pods reach each other, and nothing else. */
+    public void isolate(List<SimNode> island) {
+        island.forEach(node -> node.onIsland = true);
+        split(island.stream().flatMap(node -> node.pods().stream()).toList());
+    }
+
+    /** Separates the pods from all other pods for ever. They still reach each other and the operator. */
+    public void split(List<SimPod> side) {
+        side.forEach(pod -> pod.splitOff = true);
+        hosts.split(side.stream().map(pod -> pod.host).toList());
     }
 
     /** Runs until the groups have formed and the leader may act. */

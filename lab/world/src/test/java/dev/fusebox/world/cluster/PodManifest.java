@@ -1,0 +1,61 @@
+package dev.fusebox.world.cluster;
+
+import java.util.OptionalInt;
+
+/**
+ * A Pod as its controller creates it.
+ *
+ * @param host its number on the simulator's network
+ * @param index its place in an {@link IndexedWorkload}
+ */
+record PodManifest(SimGroup group, int host, OptionalInt index) {
+    String uid() {
+        return "m" + host;
+    }
+
+    String name() {
+        return index.isPresent() && group.owner.reusesNames() ? group.name + "-" + index.getAsInt() : uid();
+    }
+
+    String path() {
+        return "/api/v1/namespaces/" + group.name + "/pods/" + name();
+    }
+
+    /** Returns the Pod on that node. Without a node's name, the scheduler has found no room for it. */
+    String json(String node) {
+        String containers = group.job
+                .map(job -> "'containers':[{'name':'app','command':['/fusebox/bin/fusebox-run','--','train']"
+                        + (job.labelled ? ",'env':[{'name':'FUSEBOX_RUN_OPTIONS'}]" : "") + "}],"
+                        + (index.isPresent() && group.owner.finishes() ? "'restartPolicy':'OnFailure'," : "")
+                        + "'terminationGracePeriodSeconds':" + job.settings.terminationGraceSeconds())
+                .orElse("'containers':[{'name':'app'}]");
+        String unschedulable = ",'conditions':[{'type':'PodScheduled','status':'False','reason':'Unschedulable'}]";
+        return """
+                {'metadata':{'name':'%9$s','uid':'%1$s','namespace':'%2$s','labels':{'app':'%2$s'%6$s},
+                  'finalizers':[%8$s],'ownerReferences':
+                  [{'apiVersion':'apps/v1','kind':'%7$s','name':'%2$s','uid':'owner-%2$s','controller':true}]},
+                 'spec':{'nodeName':'%3$s',%5$s,
+                  'initContainers':[{'name':'fusebox-agent','restartPolicy':'Always','restartPolicyRules':[%4$s]}]},
+                 'status':{'phase':'Pending'%10$s}}
+                """.formatted(
+                        uid(),
+                        group.name,
+                        node,
+                        group.restartsInPlace ? "{'action':'RestartAllContainers'}" : "",
+                        containers,
+                        group.owner.labels + (index.isPresent() ? indexLabel(index.getAsInt()) : ""),
+                        group.owner.kind,
+                        group.owner.finalizers(),
+                        name(),
+                        node.isEmpty() ? unschedulable : "");
+    }
+
+    private String indexLabel(int number) {
+        return switch (group.owner) {
+            case REPLICA_SET -> "";
+            case PYTORCH_JOB -> ",'training.kubeflow.org/replica-index':'" + number + "'";
+            case JOB, JOB_SET, RESTARTING_JOB_SET -> ",'batch.kubernetes.io/job-completion-index':'" + number + "'";
+            case STATEFUL_SET, LEADER_WORKER_SET -> ",'statefulset.kubernetes.io/pod-name':'" + name() + "'";
+        };
+    }
+}

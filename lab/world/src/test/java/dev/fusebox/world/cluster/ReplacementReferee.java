@@ -1,0 +1,140 @@
+package dev.fusebox.world.cluster;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Judges the operator's actions for a group with {@code remediation.replace}, by what really happened. */
+public final class ReplacementReferee {
+    /** A request may be this much later than its evidence: the age of a plan, and two requests. */
+    private static final int IN_FLIGHT_SECONDS = 20;
+
+    /** An agent is lost after 30 s without an answer. Its last answer and the first sample may be a second off. */
+    private static final int LOST_AGENT_SECONDS = 28;
+
+    /** Half a Lease, less the time between two renewals, and one sample. */
+    private static final int SILENT_NODE_SECONDS = 9;
+
+    final List<String> violations = new ArrayList<>();
+    private final World world;
+    private final SimGroup group;
+    private final SimJob job;
+    private final Spells<SimNode> silent = new Spells<>(SILENT_NODE_SECONDS);
+    private final Spells<SimPod> unanswering = new Spells<>(LOST_AGENT_SECONDS);
+    private final Spells<SimGroup> allowed = new Spells<>(0);
+    private final Map<SimNode, Integer> crashes = new HashMap<>();
+
+    /** Remembers when something had last been true for a least time. */
+    private final class Spells<K> {
+        private final int leastSeconds;
+        private final Map<K, Double> since = new HashMap<>();
+        private final Map<K, Double> lastedAt = new HashMap<>();
+
+        Spells(int leastSeconds) {
+            this.leastSeconds = leastSeconds;
+        }
+
+        void sample(K key, boolean holds) {
+            if (!holds) {
+                since.remove(key);
+            } else if (world.now() - since.computeIfAbsent(key, first -> world.now()) >= leastSeconds) {
+                lastedAt.put(key, world.now());
+            }
+        }
+
+        boolean isRecent(K key) {
+            return world.now() - lastedAt.getOrDefault(key, Double.NEGATIVE_INFINITY) <= IN_FLIGHT_SECONDS;
+        }
+    }
+
+    ReplacementReferee(World world, SimGroup group, SimJob job) {
+        this.world = world;
+        this.group = group;
+        this.job = job;
+    }
+
+    /** Returns how often commands have crashed on the node in a way that it may have caused. */
+    public int crashesOn(SimNode node) {
+        return crashes.getOrDefault(node, 0);
+    }
+
+    void sample() {
+        world.nodes.forEach(node -> silent.sample(node, !node.reachesApi()));
+        // If no two agents reach each other, neither they nor the operator can tell on which side the fault is.
+        boolean alone = world.pods.stream().filter(SimPod::isReachable).count() == 1
+                && world.pods.stream().anyMatch(pod -> !pod.isReachable() && pod.reachesOperator());
+        world.pods.forEach(pod -> unanswering.sample(pod, pod.agentStarts > 0 && (alone || !pod.isReachable())));
+        allowed.sample(group, group.allowsActions());
+    }
+
+    void onCrash(SimPod pod, Crash how) {
+        if (how.mayComeFromNode()) {
+            crashes.merge(pod.node, 1, Integer::sum);
+        }
+    }
+
+    void onRemoval(SimPod pod, boolean evicted) {
+        sample();
+        boolean leavesBadNode = crashesOn(pod.node) > 0 && pod.node.isHeld();
+        forbid(!evicted, "not evicted first", pod);
+        forbid(!allowed.isRecent(group), "removed against the owner's wish", pod);
+        forbid(worksWithItsPeers(pod), "a pod leaves a working job", pod);
+        forbid(!isLost(pod) && !leavesBadNode, "removed although neither lost nor on a bad node", pod);
+        forbid(
+                silent.isRecent(pod.node) && pod.node.takesPods() && !isLostOnLiveNode(pod) && !pod.node.reachesApi(),
+                "removed while its silent node still takes pods",
+                pod);
+    }
+
+    void onForcedDeletion(SimPod pod) {
+        sample();
+        forbid(!allowed.isRecent(group), "deleted by force against the owner's wish", pod);
+        forbid(!isLost(pod), "deleted by force although not lost", pod);
+    }
+
+    void onTaint(SimNode node) {
+        sample();
+        forbid(!allowed.isRecent(group), "tainted against the owner's wish", node);
+        forbid(!isGone(node) && crashesOn(node) == 0 && !hasHadLostPods(node), "tainted without a fault", node);
+    }
+
+    /** A pod that freezes or loses its network causes a failure too. */
+    private boolean hasHadLostPods(SimNode node) {
+        return world.pods.stream()
+                        .filter(pod -> pod.node == node && unanswering.lastedAt.containsKey(pod))
+                        .count()
+                > 1;
+    }
+
+    private boolean isGone(SimNode node) {
+        return silent.isRecent(node) || !world.api.has(node.path) || node.isShutDown();
+    }
+
+    private boolean isLost(SimPod pod) {
+        return isGone(pod.node) || isLostOnLiveNode(pod);
+    }
+
+    private boolean isLostOnLiveNode(SimPod pod) {
+        return unanswering.isRecent(pod) || job.unkillable.contains(pod);
+    }
+
+    private boolean worksWithItsPeers(SimPod pod) {
+        List<SimCommand> working = job.commands.stream()
+                .filter(command -> command.isUndisturbed() && command.pod.isReachable())
+                .toList();
+        return working.stream()
+                .filter(own -> own.pod == pod)
+                .anyMatch(own -> own.ranks.members().size()
+                        == working.stream()
+                                .filter(other -> other.ranks.equals(own.ranks))
+                                .count());
+    }
+
+    private void forbid(boolean broken, String rule, Object subject) {
+        if (broken) {
+            violations.add(rule + ": " + subject);
+            world.log("VIOLATION " + violations.getLast());
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package dev.fusebox.world.cluster;
+
+import dev.fusebox.core.fuse.Trigger;
+import dev.fusebox.operator.rules.Grants;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** A job with the labels {@code fusebox.dev/run} and {@code fusebox.dev/group: unattended}, and its program's faults. */
+public final class UnattendedJob {
+    /** What the chart grants with {@code unattended.namespaces={job}} alone. */
+    public static final Grants GRANTS = new Grants(Set.of(), Set.of("job"), false, false);
+
+    /** A program that crashes does so within this time after its start. */
+    public static final int CRASH_SECONDS = 8;
+
+    public final SimGroup group;
+    public final SimJob job;
+    public final IndexedWorkload workload;
+    public final ReplacementReferee referee;
+    private final World world;
+    private final Map<Predicate<SimPod>, Crash> defects = new LinkedHashMap<>();
+
+    /**
+     * What the owner of the job chooses.
+     *
+     * @param minMembers below {@code pods} for an elastic job
+     * @param graceSeconds the pods' grace period, which the label also passes as {@code --grace}
+     * @param fastHeartbeats whether heartbeats have the profile's rate, instead of one per second
+     */
+    public record Shape(
+            SimOwner owner,
+            int pods,
+            int podsPerNode,
+            int minMembers,
+            int graceSeconds,
+            boolean failsWithPeers,
+            boolean fastHeartbeats) {
+        /** Returns a job of fixed size, with one pod on each node. */
+        public static Shape of(SimOwner owner, int pods) {
+            return new Shape(owner, pods, 1, pods, 30, false, false);
+        }
+    }
+
+    /** Adds the job to the world, in the namespace "job". */
+    public UnattendedJob(World world, Shape shape) {
+        this.world = world;
+        world.log(shape.toString());
+        group = world.addGroup(
+                "job",
+                shape.pods(),
+                "'replace':true,'podAction':'None','nodeAction':'Taint','maxActions':100,'minIntervalSeconds':0");
+        group.owner = shape.owner();
+        job = new SimJob(
+                world,
+                group,
+                new JobSettings(
+                        shape.minMembers(),
+                        shape.graceSeconds(),
+                        shape.graceSeconds(),
+                        false,
+                        shape.failsWithPeers(),
+                        shape.fastHeartbeats(),
+                        0,
+                        shape.owner().finishes()));
+        job.labelled = true;
+        job.restarts = 3;
+        job.agentWaitSeconds = 300;
+        job.timeoutSeconds = 30;
+        job.onStart = command -> crashIfDefective(command, world.random.nextDouble(2, CRASH_SECONDS));
+        group.edit("'detection':{'suspicionTimeoutMilliseconds':10000,'unresponsiveTimeoutMilliseconds':30000,"
+                + "'refusedTimeoutMilliseconds':0}");
+        workload = new IndexedWorkload(world, group, shape.podsPerNode());
+        workload.onScheduled.add(pod -> pod.startsAt = world.now() + world.random.nextDouble(3));
+        group.workload = Optional.of(workload);
+        referee = new ReplacementReferee(world, group, job);
+        world.referee.replacements = Optional.of(referee);
+    }
+
+    /** Lets the commands of those pods crash now, and soon after each start. Returns what ends that. */
+    public Runnable alwaysCrash(Predicate<SimPod> where, Crash how) {
+        defects.put(where, how);
+        job.commands.forEach(command -> crashIfDefective(command, 0));
+        return () -> defects.remove(where);
+    }
+
+    private void crashIfDefective(SimCommand command, double seconds) {
+        defects.forEach((where, how) -> {
+            if (where.test(command.pod)) {
+                command.crashAfter(seconds, how);
+            }
+        });
+    }
+
+    /** Lets the pod's command crash once, if it runs one. */
+    public void crash(SimPod pod, Crash how) {
+        job.commands.stream().filter(command -> command.pod == pod).forEach(command -> command.crashAfter(0, how));
+    }
+
+    /** Lets the pod's program ask for a restart of the job. */
+    public void requestBurn(SimPod pod) {
+        pod.agent()
+                .ifPresent(agent -> agent.process.after(
+                        0, () -> agent.localApi.burn(job.referee.latestEpoch(), Trigger.REQUESTED)));
+    }
+
+    /** Returns whether all ranks run in one epoch, in pods without a fault, and the status says so. */
+    public boolean works() {
+        return job.goesOn()
+                && group.pods().stream()
+                        .allMatch(pod -> pod.isReachable()
+                                && defects.keySet().stream().noneMatch(where -> where.test(pod)));
+    }
+
+    /** Returns the number of commands that run and have got no signal. */
+    public long runningCommands() {
+        return job.commands.stream().filter(SimCommand::isUndisturbed).count();
+    }
+
+    /** Returns what all referees have found. {@link KnownLimits} excuses nothing here. */
+    public List<String> violations() {
+        List<String> found = new ArrayList<>(job.referee.violations());
+        found.addAll(world.referee.violations());
+        if (job.referee.metKnownLimit()) {
+            found.add("two epochs: a known limit is no excuse for an unattended job");
+        }
+        return found;
+    }
+}
