@@ -210,6 +210,14 @@ final class OperatorMetrics implements AutoCloseable {
                 List.of(),
                 gauge -> gauge.call(hub.heldNodes()));
         gauge(
+                "fusebox_bad_node",
+                "1 for each node that Fusebox holds because a pod of that group has failed there.",
+                List.of("node", "namespace", "group", "evidence"),
+                gauge -> hub.badNodes().forEach((node, mark) -> {
+                    String[] key = mark.group().split("/", 2);
+                    gauge.call(1, node, key[0], key[1], mark.evidence());
+                }));
+        gauge(
                 "fusebox_loop_lag_seconds",
                 "Time since the operator's loop last ran. At 10 s, the liveness probe fails.",
                 List.of(),

@@ -1,5 +1,7 @@
 package dev.fusebox.operator.health;
 
+import dev.fusebox.operator.health.barrier.AwaitedPod;
+import dev.fusebox.operator.health.incident.Crashes;
 import dev.fusebox.operator.health.aside.WrappedCommands;
 import dev.fusebox.operator.health.barrier.CommandBarrier;
 import dev.fusebox.operator.health.barrier.CommandDeadlines;
@@ -56,12 +58,14 @@ public final class GroupController {
     private final EpochFormation formation;
     private final AgentNotifier notifier;
     private final WrappedCommands wrapped;
+private final Crashes crashes;
     private final GroupStateBuilder stateBuilder;
     private List<HealthEvent> events = new ArrayList<>();
     private RemediationView remediation = RemediationView.EMPTY;
     private WorkloadState workload = WorkloadState.UNKNOWN;
     private Predicate<String> isNodeReady = node -> false;
     private Optional<GroupState> state = Optional.empty();
+private List<AwaitedPod> unended = List.of();
 
     /**
      * Creates a controller that continues from the stored status.
@@ -87,7 +91,8 @@ public final class GroupController {
         this.formation = new EpochFormation(epoch, agentStates, barrier, nowNanos);
         this.notifier = new AgentNotifier(epoch, agentStates, cases);
         this.wrapped = new WrappedCommands(epoch, agentStates, barrier);
-        this.stateBuilder = new GroupStateBuilder(epoch, formation.waiting(), cases, incidents, wrapped);
+        this.crashes = new Crashes(epoch, incidents, nowNanos);
+this.stateBuilder = new GroupStateBuilder(epoch, formation.waiting(), cases, incidents, wrapped);
     }
 
     /**
@@ -143,13 +148,23 @@ public final class GroupController {
         roster.revise(now, lastMissing());
         // Last: pending replacements hold up the next epoch, and the barrier tracks the commands of the revised roster.
         long before = epoch.number();
-        formation.advance(now, wrapped.handsOver(incidents.programFailure(), now));
+        formation.advance(now, () -> otherWait(now));
         if (epoch.number() > before) {
             notifier.epochBegins();
             epoch.members().announce(incidents.firstError(before), incidents.blame());
             wrapped.epochBegins(now);
         }
         wrapped.update(now, remediation, isNodeReady);
+    }
+
+    /** Returns what the next epoch has to wait for, apart from its members. */
+    private Optional<String> otherWait(Evaluation now) {
+        unended = spec().remediation().replace() && !epoch.phase().hasEpoch() ? barrier.unended(now.pods()) : List.of();
+        boolean moves = crashes.update(now, unended.stream().allMatch(AwaitedPod::outlivesItsKill));
+        if (wrapped.handsOver(incidents.programFailure(), now)) {
+            return Optional.of("the commands to exit, so that their controller can act");
+        }
+        return moves ? Optional.of("the failed pod to leave its node") : Optional.empty();
     }
 
     /** Phase 4: tells the agents. These messages follow the facts, so a member knows why a pod leaves the roster. */
@@ -242,6 +257,16 @@ public final class GroupController {
     /** Returns what is known of the ends of the group's commands. */
     public CommandDeadlines deadlines() {
         return barrier.deadlines();
+    }
+
+    /** Returns the crashes that count against nodes. */
+    public Crashes crashes() {
+        return crashes;
+    }
+
+    /** Returns the names of the pods whose commands cannot be killed, for remediation.replace. */
+    public List<String> unkillable() {
+        return unended.stream().filter(AwaitedPod::outlivesItsKill).map(AwaitedPod::name).toList();
     }
 
     /** Records that the agent has a new stream. */

@@ -145,7 +145,8 @@ public record GroupState(
         return roster.stream().filter(uid -> fuse == Fuse.INTACT && !present.isEmpty() && !faulty.contains(uid));
     }
 
-    private Set<String> faulty() {
+    /** Returns the UIDs of the pods that have an open case, or are missing. */
+public Set<String> faulty() {
         return Stream.concat(cases.stream().map(Case::uid), missing.stream().map(MissingMember::uid))
                 .collect(Collectors.toSet());
     }

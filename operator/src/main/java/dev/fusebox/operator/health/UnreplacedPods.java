@@ -1,5 +1,6 @@
 package dev.fusebox.operator.health;
 
+import dev.fusebox.operator.roster.RankOrder;
 import dev.fusebox.operator.health.incident.IncidentRun;
 import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.health.model.Fuse;
@@ -19,13 +20,6 @@ final class UnreplacedPods {
     /** A larger minMembers declares that this many pods are enough. With this one, the group needs all its pods. */
     private static final int DEFAULT_MIN_MEMBERS = 2;
 
-    /** The labels that give a pod its place in a workload. Its replacement has the same values. */
-    private static final List<String> PLACE_LABELS = List.of(
-            "statefulset.kubernetes.io/pod-name",
-            "batch.kubernetes.io/job-completion-index",
-            "jobset.sigs.k8s.io/job-global-index",
-            "training.kubeflow.org/replica-type",
-            "training.kubeflow.org/replica-index");
 
     /** UIDs of the terminating pods without which the group has been intact and complete. */
     private final Set<String> replaced = new HashSet<>();
@@ -67,13 +61,7 @@ final class UnreplacedPods {
         if (spec.minMembers() > DEFAULT_MIN_MEMBERS) {
             return List.of();
         }
-        Set<List<String>> taken = others.stream().map(UnreplacedPods::place).collect(Collectors.toSet());
-        return terminating.stream().filter(pod -> !taken.contains(place(pod))).toList();
-    }
-
-    private static List<String> place(PodFact pod) {
-        return PLACE_LABELS.stream()
-                .map(label -> pod.labels().getOrDefault(label, ""))
-                .toList();
+        Set<List<String>> taken = others.stream().map(RankOrder::place).collect(Collectors.toSet());
+        return terminating.stream().filter(pod -> !taken.contains(RankOrder.place(pod))).toList();
     }
 }

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.hub;
 
+import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.health.GroupController;
 import dev.fusebox.operator.health.GroupState;
@@ -199,6 +200,11 @@ public final class Hub {
         return heldNodes;
     }
 
+    /** Returns the nodes that are held as bad, by name, for metrics. */
+    public Map<String, BadNodeMark> badNodes() {
+        return planner.badNodes();
+    }
+
     /** Returns whether too many nodes fail at once for any repair, for metrics. */
     public boolean isBreakerOpen() {
         return planner.isBreakerOpen();
@@ -350,6 +356,7 @@ public final class Hub {
         controller.apiServerStored(epochStoredNanos);
         List<PodFact> pods = group.pods(facts);
         controller.nodes(facts::isNodeReady);
+controller.crashes().nodes(facts::node);
         List<AgentPush> pushes = controller.evaluate(pods, facts.nodesGone(), now.nanos(), now.wall());
         // The advice comes before the roster with which the commands start.
         controller.advice().forEach(advisor::send);
@@ -357,7 +364,7 @@ public final class Hub {
         controller.drainEvents().forEach(event -> emit(group.spec(), event));
         GroupState state = controller.state().orElseThrow();
         assignProbes(group, state);
-        reviewWanted |= !state.toJudge().isEmpty() || !group.isJudged();
+        reviewWanted |= !state.toJudge().isEmpty() || controller.crashes().groundToMove().isPresent() || !group.isJudged();
         boolean returning =
                 controller.isConfirmed() && state.awaitsAgents() && now.nanos() - termBeganNanos < RETURN_NANOS;
         if (returning || !group.isJudged()) {

@@ -35,6 +35,9 @@ public final class NodeReader {
             "ToBeDeletedByClusterAutoscaler",
             "DeletionCandidateOfClusterAutoscaler");
 
+    private static final Set<String> POWERED_OFF_TAINTS =
+            Set.of("node.kubernetes.io/out-of-service", "node.cloudprovider.kubernetes.io/shutdown");
+
     /** A remediator that Fusebox has called removes these only when Fusebox deletes its object. */
     private static final Set<String> REMEDIATOR_TAINTS = Set.of(
             "remediation.medik8s.io/self-node-remediation",
@@ -82,7 +85,16 @@ public final class NodeReader {
                         .orElse(""),
                 conditions.stream()
                         .map(c -> (c.getType() + "=" + c.getStatus()).intern())
-                        .collect(Collectors.toUnmodifiableSet()));
+                        .collect(Collectors.toUnmodifiableSet()), closure(taints));
+    }
+
+    private static NodeFact.Closure closure(List<Taint> taints) {
+        if (taints.stream().map(Taint::getKey).anyMatch(POWERED_OFF_TAINTS::contains)) {
+            return NodeFact.Closure.POWERED_OFF;
+        }
+        boolean closed = taints.stream()
+                .anyMatch(taint -> MAINTENANCE_TAINTS.contains(taint.getKey()) && !"PreferNoSchedule".equals(taint.getEffect()));
+        return closed ? NodeFact.Closure.CLOSED : NodeFact.Closure.NONE;
     }
 
     private static boolean maintenance(ObjectMeta metadata, List<NodeCondition> conditions, List<Taint> taints) {

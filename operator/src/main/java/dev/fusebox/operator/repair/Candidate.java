@@ -1,5 +1,6 @@
 package dev.fusebox.operator.repair;
 
+import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.rules.Decision;
 import dev.fusebox.operator.rules.Reason;
@@ -14,7 +15,9 @@ final class Candidate {
     /** A reason that comes and goes within this time was only on the way to another one. */
     private static final long SETTLED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private final Set<Decision> announced = new HashSet<>();
+    private static final Set<Reason> PASSING = Set.of(Reason.WARMING_UP, Reason.LOOP_LATE, Reason.READ_NOT_FRESH);
+
+private final Set<Decision> announced = new HashSet<>();
     private Situation situation;
     private Optional<Reason> byRules = Optional.empty();
     private Optional<Result> byWorker = Optional.empty();
@@ -23,6 +26,7 @@ final class Candidate {
     private Optional<Decision> shown = Optional.empty();
     private long changedNanos;
     private volatile boolean withdrawn;
+private volatile boolean removes;
 
     Candidate(Situation first) {
         situation = first;
@@ -35,16 +39,19 @@ final class Candidate {
             byWorker = Optional.empty();
             retry = new Retry();
         }
-        if (now.isForced() && !situation.isForced()) {
-            // The obstacles to the eviction are over.
+        if ((now.isForced() && !situation.isForced()) || now.removal().isPresent() != situation.removal().isPresent()) {
+            // The obstacles that were shown are those of another action.
             shown = Optional.empty();
         }
         situation = now;
+removes = now.removal().filter(removal -> removal.doubts().isEmpty()).isPresent();
         Decision decision = new Decision(
                 now.pod().uid(), now.pod().name(), now.action(), byRules.or(() -> byWorker.flatMap(Result::blockedBy)));
         changedNanos = latest.equals(Optional.of(decision)) ? changedNanos : nowNanos;
         latest = Optional.of(decision);
-        boolean settled = nowNanos - changedNanos >= SETTLED_NANOS;
+        // A move that is refused is given up at once, so its reason has no time to last.
+        boolean givenUp = now.removal().filter(Removal::isMove).isPresent() && !isComing();
+        boolean settled = givenUp || nowNanos - changedNanos >= SETTLED_NANOS;
         shown = settled || shown.isEmpty() || is(Result.DONE) ? latest : shown;
         return decision.blockedBy()
                 .filter(reason -> reason != Reason.MODE_OBSERVE && reason != Reason.NO_ACTION_CONFIGURED)
@@ -53,8 +60,9 @@ final class Candidate {
     }
 
     Optional<Job> job(long nowNanos) {
+boolean planned = removes;
         return isOpen() && retry.isDue(nowNanos)
-                ? Optional.of(new Job.Repair(situation, nowNanos, () -> withdrawn))
+                ? Optional.of(new Job.Repair(situation, nowNanos, () -> withdrawn || (planned && !removes)))
                 : Optional.empty();
     }
 
@@ -68,6 +76,11 @@ final class Candidate {
         boolean refused =
                 shown().blockedBy().isPresent() && shown().blockedBy().equals(byWorker.flatMap(Result::blockedBy));
         return isOpen() && !refused;
+    }
+
+    /** Returns whether the action is done, or has no obstacle but one that passes by itself within a minute. */
+    boolean isComing() {
+        return !is(Result.DRY_RUN) && byRules.or(() -> byWorker.flatMap(Result::blockedBy)).map(PASSING::contains).orElse(true);
     }
 
     private boolean isOpen() {

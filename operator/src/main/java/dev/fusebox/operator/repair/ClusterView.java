@@ -24,13 +24,17 @@ record ClusterView(
         AgentStates agents,
         Set<String> stale,
         Set<String> answering,
-        Limits.Cluster figures,
+        BadNodes bad,
+Limits.Cluster figures,
         Moment now) {
+/** An agent sends a summary every 10 s. */
+private static final int FRESH_REPORT_SECONDS = 15;
+
     static ClusterView of(
             ClusterFacts facts,
             AgentStates agents,
             Stream<GroupState> groups,
-            Grants grants,
+            Grants grants, BadNodes bad,
             boolean loopLate,
             Moment now) {
         Set<String> stale = new HashSet<>();
@@ -62,8 +66,7 @@ record ClusterView(
                 facts,
                 agents,
                 stale,
-                answering,
-                new Limits.Cluster(
+                answering, bad, new Limits.Cluster(
                         facts.nodes().size(),
                         stale.size(),
                         staleWithMembers,
@@ -74,6 +77,23 @@ record ClusterView(
                         leadingSeconds,
                         loopLate),
                 now);
+    }
+
+    /** Returns whether the pod's agent has reported lately. */
+    boolean hears(PodFact pod) {
+        return agents.connection(pod.uid())
+                .filter(c -> c.attached() && now.secondsSince(c.lastMessageNanos()) < FRESH_REPORT_SECONDS)
+                .isPresent();
+    }
+
+    /** A script may call fusebox-run, which then shows only in the agent's reports. */
+    boolean isSupervised(PodFact pod, String group) {
+        return pod.command().supervised() || (!pod.command().aside() && agents.supervisors(pod.uid()).of(group).findAny().isPresent());
+    }
+
+    /** Without any Node, the operator does not watch them. */
+    boolean isDeleted(String node) {
+        return facts.node(node).isEmpty() && !facts.nodes().isEmpty();
     }
 
     Lease lease(String node) {

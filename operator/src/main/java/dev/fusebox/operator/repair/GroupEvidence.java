@@ -24,13 +24,12 @@ import java.util.Set;
 
 /** Finds the members of one group that may need a repair now, and what the agents report about them. */
 final class GroupEvidence {
-    private static final int PROBERS = 5;
+    static final int PROBERS = 5;
 
     /** Probe results are repeated every 5 s, so one may be lost. */
-    private static final int FRESH_PROBE_SECONDS = 12;
+    static final int FRESH_PROBE_SECONDS = 12;
 
-    /** An agent sends a summary every 10 s. */
-    private static final int FRESH_REPORT_SECONDS = 15;
+    
 
     /** An agent that restarts, or switches to TLS, attaches again within this time. */
     private static final int REATTACH_SECONDS = 10;
@@ -129,7 +128,7 @@ final class GroupEvidence {
         Optional<Case> open = Optional.ofNullable(cases.get(pod.uid()));
         Optional<Connection> stream = cluster.agents()
                 .connection(pod.uid())
-                .filter(c -> c.attached() && cluster.now().secondsSince(c.lastMessageNanos()) < FRESH_REPORT_SECONDS);
+                .filter(c -> cluster.hears(pod));
         if (stream.isEmpty()) {
             return SelfReport.NOTHING;
         }

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.repair;
 
+import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.health.model.RemediationView;
@@ -41,6 +42,8 @@ public final class GroupPlanner {
     private final Map<String, Failure> failures = new HashMap<>();
     private final Map<String, List<String>> probers = new TreeMap<>();
     private final SilentPods silent = new SilentPods();
+final Replacements replacements = new Replacements();
+final Moves moves = new Moves();
 
     /** The most pods that the group has had during the current failures. */
     private int largestSize;
@@ -76,7 +79,7 @@ public final class GroupPlanner {
 
     /** Returns whether nothing fails, and no repair is blocked. */
     public boolean isIdle() {
-        return failures.isEmpty() && against.isEmpty() && silent.isEmpty();
+        return failures.isEmpty() && against.isEmpty() && silent.isEmpty() && onPods.isEmpty() && onNodes.isEmpty() && replacements.isIdle() && moves.isIdle();
     }
 
     void review(RepairPlanner.Group group, ClusterView cluster, Consumer<HealthEvent> events) {
@@ -109,43 +112,32 @@ public final class GroupPlanner {
             largestSize = 0;
         }
         against = limits.against(spec.remediation());
-        for (boolean onNode : List.of(true, false)) {
-            Map<String, Candidate> candidates = onNode ? onNodes : onPods;
-            Set<String> current = new HashSet<>();
-            suspects.forEach((pod, evidence) -> {
-                Situation situation = new Situation(
-                        onNode,
-                        group.state().epoch(),
-                        evidence,
-                        limits,
-                        spec,
-                        history,
-                        pod,
-                        cluster.facts().node(pod.node()),
-                        now.wall());
-                if (onNode ? needsNodeAction(situation) : (pod.live() || situation.isForced())) {
-                    current.add(pod.uid());
-                    candidates
-                            .computeIfAbsent(pod.uid(), uid -> new Candidate(situation))
-                            .update(situation, now.nanos())
-                            .ifPresent(events);
-                }
-            });
-            candidates.forEach((uid, candidate) -> {
-                if (!current.contains(uid)) {
-                    candidate.withdraw();
-                }
-            });
-            candidates.keySet().retainAll(current);
+        Situations situations = new Situations(group, found, limits, history, cluster);
+        suspects.forEach(situations::addSuspect);
+        RepairHistory known = history.orElse(RepairHistory.empty(spec)).current(spec, now.wall());
+        Optional<Moves.Move> move = moves.review(group, known, cluster);
+        move.ifPresent(due -> situations.addRemoval(due.onNode(), due.pod(), due.removal()));
+        replacements.review(group, pods, known, cluster).forEach((pod, lost) -> situations.addRemoval(false, pod, lost));
+        replacements.probers().forEach((uid, asked) -> probers.merge(uid, asked, (some, more) -> Stream.concat(some.stream(), more.stream()).distinct().toList()));
+        update(onNodes, situations.onNodes, now, events);
+        update(onPods, situations.onPods, now, events);
+        if (group.crashes().groundToMove().isPresent()) {
+            Optional<Candidate> step = move.map(due -> (due.onNode() ? onNodes : onPods).get(due.pod().uid()));
+            group.crashes().moveIsUnderWay(now.leading() && step.filter(Candidate::isComing).isPresent());
         }
     }
 
-    private static boolean needsNodeAction(Situation now) {
-        Action.Kind kind = now.action().kind();
-        boolean held = now.node().filter(node -> !node.marker().isEmpty()).isPresent();
-        return kind != Action.Kind.NONE
-                && now.evidence().selfReport() != SelfReport.BURNT
-                && (!held || kind == Action.Kind.REMEDIATION_TEMPLATE);
+    private static void update(Map<String, Candidate> candidates, Map<String, Situation> current, Moment now, Consumer<HealthEvent> events) {
+        current.forEach((uid, situation) -> candidates
+                .computeIfAbsent(uid, unused -> new Candidate(situation))
+                .update(situation, now.nanos())
+                .ifPresent(events));
+        candidates.forEach((uid, candidate) -> {
+            if (!current.containsKey(uid)) {
+                candidate.withdraw();
+            }
+        });
+        candidates.keySet().retainAll(current.keySet());
     }
 
     private Limits limits(
@@ -212,8 +204,12 @@ public final class GroupPlanner {
         Optional.ofNullable((planned.onNode() ? onNodes : onPods).get(uid))
                 .ifPresent(candidate -> candidate.ended(job, result, now.nanos()));
         if (!result.outcome().isEmpty()) {
-            RemediationView.Done last =
-                    new RemediationView.Done(uid, incident, planned.action().name(), result.outcome(), now.wall());
+            String note = planned.removal()
+                    .filter(Removal::isMove)
+                    .map(move -> "Node " + planned.pod().node() + " was closed to new pods: " + planned.why() + ".")
+                    .orElse("");
+RemediationView.Done last =
+                    new RemediationView.Done(uid, incident, planned.action().name(), result.outcome(), now.wall(), note);
             done = Stream.concat(Stream.of(last), done.stream()).limit(MAX_DONE).toList();
         }
     }
@@ -229,7 +225,7 @@ public final class GroupPlanner {
             reasons.add(Reason.LEDGER_UNKNOWN);
         }
         history.filter(stored -> stored.current(spec, wall).isSpent(spec.remediation(), wall))
-                .ifPresent(spent -> reasons.add(Reason.BUDGET_EXHAUSTED));
+                .ifPresent(spent -> reasons.add(Reason.ofSpentBudget(spec.remediation())));
         if (lacksAllRights) {
             reasons.add(Reason.RIGHTS_MISSING);
         }

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.repair;
 
+import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.health.model.BoundedMap;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.roster.NodeFact;
@@ -54,7 +55,7 @@ final class HeldNodes {
     }
 
     /** Returns the releases that are due. {@code policies} gives that of a group, or the default. */
-    List<Job> review(ClusterView cluster, Function<String, RemediationPolicy> policies) {
+    List<Job> review(ClusterView cluster, Function<String, RemediationPolicy> policies, Function<BadNodeMark, Optional<Job.Acquittal>> acquittals) {
         Moment now = cluster.now();
         nodes.keySet().removeIf(name -> cluster.facts().node(name).isEmpty());
         List<Job> due = new ArrayList<>();
@@ -75,8 +76,9 @@ final class HeldNodes {
             held.evictions.keySet().removeIf(ownEvictions::containsKey);
             boolean ownCordon = node.unschedulable() && mark.get().isOfCordon(node.tainted());
             boolean drained = ownCordon && held.evictions.size() > held.spared;
-            if ((drained || rule.allows(node, policy)) && held.retry.isDue(now.nanos())) {
-                due.add(new Job.Release(mark.get().group(), node, rule, drained));
+            Job.Release release = new Job.Release(mark.get().group(), node, rule, drained, BadNodeMark.of(node).flatMap(acquittals));
+if (release.isDue(policy, now.wall()) && held.retry.isDue(now.nanos())) {
+                due.add(release);
             }
         }
         return due;

@@ -1,5 +1,10 @@
 package dev.fusebox.operator.repair;
 
+import dev.fusebox.operator.rules.BadNodeMark;
+import java.time.Instant;
+import java.util.Optional;
+import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.rules.RemovalId;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.rules.ReleaseRule;
@@ -20,7 +25,23 @@ public sealed interface Job {
     record UpdateHistory(GroupSpec group) implements Job {}
 
     /** Undo what was done to a node for the group {@code namespace/name}. A drained node keeps its cordon. */
-    record Release(String group, NodeFact node, ReleaseRule rule, boolean drained) implements Job {}
+    record Release(String group, NodeFact node, ReleaseRule rule, boolean drained, Optional<Acquittal> acquittal) implements Job {
+        /** Returns whether the rules allow it, for the node as it was planned. */
+        public boolean isDue(RemediationPolicy policy, Instant now) {
+            Optional<BadNodeMark> bad = BadNodeMark.of(node);
+            if (bad.isPresent() && (acquittal.isPresent() || !node.tainted())) {
+                return !node.excluded();
+            }
+            return drained || (rule.allows(node, policy) && bad.filter(mark -> now.isBefore(mark.until())).isEmpty());
+        }
+    }
+
+    /**
+     * Why a node that was taken for bad is given back early.
+     *
+     * @param stay the entry for the group's history, which prevents another such move
+     */
+    record Acquittal(RemovalId stay, String why) {}
 
     /** Ask whether the operator has a right that the chart's {@code value} gives. No namespace means its own. */
     record Ask(String verb, String resource, String namespace, String value) implements Job {}

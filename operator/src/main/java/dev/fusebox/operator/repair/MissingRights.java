@@ -1,5 +1,7 @@
 package dev.fusebox.operator.repair;
 
+import dev.fusebox.operator.rules.Action;
+import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.RemediationPolicy;
@@ -31,7 +33,13 @@ final class MissingRights {
     private Map<String, String> watches = Map.of();
     private final Map<Job.Ask, CachedReview> known = new HashMap<>();
 
-    private record CachedReview(boolean missing, long untilNanos) {}
+    private final Grants grants;
+
+private record CachedReview(boolean missing, long untilNanos) {}
+
+MissingRights(Grants grants) {
+this.grants = grants;
+}
 
     /** Replaces the rights that the watches lack. */
     void watches(Map<String, String> missing) {
@@ -58,10 +66,10 @@ final class MissingRights {
         }
     }
 
-    /** Returns the stall to report on a group that needs these rights; empty if no right is missing. */
-    Optional<Stall> stall(String namespace, Stream<Job.Ask> needs) {
-        List<String> ofWatches = watchesOf(namespace).toList();
-        List<Job.Ask> missing = needs.filter(this::isMissing).toList();
+    /** Returns the stall to report on the group; empty if no right is missing. */
+    Optional<Stall> stall(GroupSpec spec) {
+        List<String> ofWatches = watchesOf(spec.namespace()).toList();
+        List<Job.Ask> missing = needs(spec).filter(ask -> isMissing(ask, spec)).toList();
         if (ofWatches.isEmpty() && missing.isEmpty()) {
             return Optional.empty();
         }
@@ -89,8 +97,8 @@ final class MissingRights {
         List<Job.Ask> onPods = onPods(spec, true).toList();
         boolean onNodes = policy.nodeAction() != NodeAction.NONE;
         boolean anyLeft = (policy.podAction() == PodAction.RESTART && restartsInPlace)
-                || !onPods.stream().allMatch(this::isMissing)
-                || (onNodes && mayActOnNodes && onNodes(spec).noneMatch(this::isMissing));
+                || !onPods.stream().allMatch(ask -> isMissing(ask, spec))
+                || (onNodes && mayActOnNodes && onNodes(spec).noneMatch(ask -> isMissing(ask, spec)));
         return policy.mode() == Mode.ENFORCE && (onNodes || !onPods.isEmpty()) && !anyLeft;
     }
 
@@ -100,8 +108,13 @@ final class MissingRights {
                 .map(Map.Entry::getKey);
     }
 
-    private boolean isMissing(Job.Ask right) {
-        return known.containsKey(right) && known.get(right).missing();
+    private boolean isMissing(Job.Ask right, GroupSpec spec) {
+        Action.Kind kind = switch (right.resource()) {
+            case "pods/eviction" -> Action.Kind.EVICT;
+            case "pods" -> spec.remediation().podAction() == PodAction.DELETE ? Action.Kind.DELETE : Action.Kind.FORCE_DELETE;
+            default -> Action.Kind.onNodes(spec);
+        };
+        return grants.withholds(spec, kind) || (known.containsKey(right) && known.get(right).missing());
     }
 
     private static String list(List<Job.Ask> asks, String between, Function<Job.Ask, String> text) {
@@ -129,12 +142,13 @@ final class MissingRights {
         PodAction ofPod = spec.remediation().podAction();
         boolean evicts = ofPod == PodAction.EVICT
                 || ofPod == PodAction.RESTART && withFallback
-                || spec.fate() == Fate.RESTART_PODS;
+                || spec.remediation().replace()
+|| spec.fate() == Fate.RESTART_PODS;
         Stream.Builder<Job.Ask> needs = Stream.builder();
         if (evicts) {
             needs.add(new Job.Ask("create", "pods/eviction", spec.namespace(), "podActions.enabled=true"));
         }
-        if (ofPod == PodAction.DELETE || spec.remediation().forceDelete()) {
+        if (ofPod == PodAction.DELETE || spec.remediation().forceDelete() || spec.remediation().replace()) {
             needs.add(new Job.Ask("delete", "pods", spec.namespace(), "podActions.enabled=true"));
         }
         return needs.build();

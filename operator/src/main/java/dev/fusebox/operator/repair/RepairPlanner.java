@@ -1,5 +1,10 @@
 package dev.fusebox.operator.repair;
 
+import dev.fusebox.operator.rules.BadNodeMark;
+import dev.fusebox.operator.health.incident.Crashes;
+import dev.fusebox.operator.rules.EvidenceRule;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.barrier.CommandDeadlines;
@@ -33,9 +38,11 @@ public final class RepairPlanner {
     private final AgentStates agents;
     private final Grants grants;
     private final BiConsumer<GroupSpec, HealthEvent> events;
-    private final MissingRights rights = new MissingRights();
+    private final MissingRights rights;
+private final BadNodes badNodes = new BadNodes();
     private final HeldNodes heldNodes = new HeldNodes();
     private Map<String, Group> groups = Map.of();
+private Optional<Job.Repair> lastTaint = Optional.empty();
     private volatile Optional<ClusterView> cluster = Optional.empty();
 
     /** While a job runs: the epoch of the incident that it is about. */
@@ -46,10 +53,18 @@ public final class RepairPlanner {
             GroupSpec spec,
             GroupState state,
             Supplier<List<PodFact>> pods,
-            CommandDeadlines deadlines,
+            CommandDeadlines deadlines, Crashes crashes, List<String> unkillable,
             GroupPlanner planner) {
         boolean repairs() {
             return spec.remediation().mode() != Mode.OBSERVE;
+        }
+
+        boolean replaces() {
+            return repairs() && spec.remediation().replace();
+        }
+
+        boolean awaitsResume() {
+            return state.fuse() == Fuse.BURNT && !spec.reformsAutomatically();
         }
 
         /** Returns whether some pod may be restarted in place. */
@@ -67,19 +82,22 @@ public final class RepairPlanner {
         this.facts = facts;
         this.agents = agents;
         this.grants = grants;
+this.rights = new MissingRights(grants);
         this.events = events;
     }
 
     /** Asks the rules about all groups, by key. Returns the next job, unless one is running. */
     public Optional<Job> review(Map<String, Group> all, boolean loopLate, Moment now) {
         groups = all;
+badNodes.update(facts.nodes(), now.wall());
         ClusterView view = ClusterView.of(
-                facts, agents, all.values().stream().map(Group::state), grants, loopLate, now);
+                facts, agents, all.values().stream().map(Group::state), grants, badNodes, loopLate, now);
         cluster = Optional.of(view);
         for (Group group : all.values()) {
             // A member's failure or lost stream ends its group's rest.
             if (!group.state().atRest()
                     || !group.planner().isIdle()
+|| (group.replaces() && group.pods().get().stream().anyMatch(PodFact::ending))
                     || (group.repairs()
                             && (!view.stale().isEmpty()
                                     || group.state().present().size()
@@ -88,8 +106,9 @@ public final class RepairPlanner {
             }
         }
         List<Job> releases = heldNodes.review(
-                view, key -> group(key).map(g -> g.spec().remediation()).orElse(RemediationPolicy.DEFAULT));
-        if (running.isPresent() || !now.leading()) {
+                view, key -> group(key).map(g -> g.spec().remediation()).orElse(RemediationPolicy.DEFAULT),
+mark -> group(mark.group()).flatMap(g -> g.planner().moves.acquittalOf(mark.move())));
+        if (running.isPresent() || !now.leading() || awaitsOwnTaint(now)) {
             return Optional.empty();
         }
         List<Group> repairing = all.values().stream().filter(Group::repairs).toList();
@@ -107,6 +126,14 @@ public final class RepairPlanner {
         return job;
     }
 
+    /** The cap on held nodes counts a taint only when the watch has brought it. */
+    private boolean awaitsOwnTaint(Moment now) {
+        lastTaint = lastTaint
+                .filter(job -> !badNodes.marks().containsKey(job.situation().pod().node()))
+                .filter(job -> now.secondsSince(job.plannedNanos()) < EvidenceRule.STEADY_SECONDS);
+        return lastTaint.isPresent();
+    }
+
     private long begin(Situation planned) {
         if (planned.action().kind() == Action.Kind.EVICT) {
             heldNodes.onOwnAction(planned.pod().uid());
@@ -116,7 +143,12 @@ public final class RepairPlanner {
                 .filter(open -> open.uid().equals(planned.pod().uid()))
                 .map(Case::epoch)
                 .findFirst()
-                .orElse(planned.epoch());
+                .or(() -> group(planned.spec().key())
+                        .filter(group -> planned.replacesLostPod())
+                        .flatMap(group -> group.state().incidents().stream().findFirst())
+                        .filter(incident -> incident.subjects().contains(planned.pod().uid()))
+                        .map(Incident::epoch))
+.orElse(planned.epoch());
     }
 
     /** Returns what the status of a reviewed group shows. */
@@ -129,7 +161,7 @@ public final class RepairPlanner {
         return shown.under(
                 spec.remediation(),
                 Stalls.of(group, shown.decisions(), view)
-                        .or(() -> rights.stall(spec.namespace(), MissingRights.needs(spec))));
+                        .or(() -> rights.stall(spec)));
     }
 
     /** Records the end of the running job. */
@@ -144,6 +176,7 @@ public final class RepairPlanner {
             case Job.Release release -> released(release, result, now);
             case Job.Repair repair -> {
                 GroupSpec spec = repair.situation().spec();
+lastTaint = repair.situation().badNodeMark().filter(mark -> result.equals(Result.DONE)).map(mark -> repair);
                 group(spec.key())
                         .filter(group -> group.spec().uid().equals(spec.uid()))
                         .ifPresent(group -> group.planner().ended(repair, result, incident, now));
@@ -165,7 +198,9 @@ public final class RepairPlanner {
                     result.blockedBy().map(Reason::message).orElse("")));
         }
         if (result.equals(Result.DONE) && action.isOnNode() && action.kind() != Action.Kind.REMEDIATION_TEMPLATE) {
-            String why = planned.why() + ". Repair the node, and Fusebox releases it";
+            String why = planned.why() + planned.badNodeMark()
+                    .map(mark -> ". The pod moves, and the node stays out for " + mark.hold().toHours() + " h unless the failure follows it. Check the node's hardware")
+                    .orElse(". Repair the node, and Fusebox releases it");
             emit.accept(new HealthEvent.NodeCordoned(action.node(), action.uid(), why));
         }
     }
@@ -178,10 +213,24 @@ public final class RepairPlanner {
                         node.name(),
                         node.uid(),
                         "it is being drained, so it stays cordoned; run kubectl uncordon after the work")
-                : new HealthEvent.NodeUncordoned(node.name(), node.uid(), "it has been healthy for long enough");
+                : new HealthEvent.NodeUncordoned(node.name(), node.uid(), whyReleased(release));
         group(release.group())
                 .filter(group -> result.equals(Result.DONE))
                 .ifPresent(group -> events.accept(group.spec(), event));
+    }
+
+    private static String whyReleased(Job.Release release) {
+        if (BadNodeMark.of(release.node()).isEmpty()) {
+            return "it has been healthy for long enough";
+        }
+        return release.acquittal()
+                .map(found -> found.why() + ". Fusebox does not repeat this move for six hours")
+                .orElse(release.node().tainted() ? "its time as a bad node is over" : "its taint was removed");
+    }
+
+    /** Returns the nodes that were held as bad at the last review, by name. From any thread. */
+    public Map<String, BadNodeMark> badNodes() {
+        return badNodes.marks();
     }
 
     /** Records that the Eviction API was called for the pod. */

@@ -17,7 +17,7 @@ final class Stalls {
 
     static Optional<Stall> of(RepairPlanner.Group group, List<Decision> decisions, ClusterView cluster) {
         GroupSpec spec = group.spec();
-        if (group.state().fuse() == Fuse.BURNT && !spec.reformsAutomatically()) {
+        if (group.awaitsResume()) {
             return stall(
                     Kind.REFORM_MANUAL,
                     "The fuse burnt, and reform is Manual. Find the cause, then give the annotation " + GroupSpec.RESUME
@@ -25,11 +25,15 @@ final class Stalls {
         }
         if (group.planner()
                 .history()
-                .filter(stored -> stored.current(spec, cluster.now().wall()).exhausted())
+                .filter(stored -> stored.current(spec, cluster.now().wall()).isLatched(spec.remediation()))
                 .isPresent()) {
             return stall(Kind.BUDGET_EXHAUSTED, "No repair is made: " + Reason.BUDGET_EXHAUSTED.message() + ".");
         }
         for (Decision decision : decisions) {
+            Optional<Reason> delay = decision.blockedBy().filter(reason -> reason == Reason.BACKING_OFF || reason == Reason.BUDGET_DELAYS);
+            if (delay.isPresent() && !decision.action().isOnNode()) {
+                return stall(Kind.REPLACEMENTS_CANNOT_START, "Pod " + decision.podName() + " is not replaced yet: " + delay.get().message() + ".");
+            }
             if (decision.blockedBy().equals(Optional.of(Reason.PDB_BLOCKED))) {
                 return stall(
                         Kind.PDB_BLOCKED,
@@ -44,7 +48,8 @@ final class Stalls {
                         enforces ? decisions : List.of(),
                         cluster::lease,
                         cluster.now().wall())
-                .or(() -> ofNodeActions(spec, cluster));
+                .or(group.planner().replacements::stall)
+.or(() -> ofNodeActions(spec, cluster));
     }
 
     private static Optional<Stall> ofNodeActions(GroupSpec spec, ClusterView cluster) {

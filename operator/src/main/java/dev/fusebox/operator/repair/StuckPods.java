@@ -82,7 +82,7 @@ final class StuckPods {
     }
 
     private static String obstacle(Decision forced) {
-        return "The setting forceDelete has not removed the pod: "
+        return "Fusebox has not deleted the pod by force: "
                 + forced.blockedBy().map(Reason::message).orElse("check its finalizers");
     }
 

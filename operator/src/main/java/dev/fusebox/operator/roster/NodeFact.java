@@ -26,7 +26,17 @@ public record NodeFact(
         boolean unschedulable,
         boolean tainted,
         String marker,
-        Set<String> conditions) {
+        Set<String> conditions,
+ Closure closure) {
+    /** What the taints of other tools say about a node. */
+    public enum Closure {
+        NONE,
+        /** A taint for maintenance keeps new pods away. */
+        CLOSED,
+        /** Its cloud, or a fencing operator, says that the machine is off. */
+        POWERED_OFF
+    }
+
     /** Label or annotation with which a pod or node opts out. */
     public static final String EXCLUDE = "fusebox.dev/exclude-from-remediation";
 
@@ -35,4 +45,9 @@ public record NodeFact(
 
     /** The node annotation that has the {@link NodeMark} of a remediation. */
     public static final String REMEDIATED = "fusebox.dev/remediated-by";
+
+    /** Returns whether the scheduler may still put a replacement here. */
+    public boolean takesPods() {
+        return ready == ConditionStatus.TRUE && !tainted && !unschedulable && closure == Closure.NONE;
+    }
 }

@@ -158,6 +158,14 @@ public record PodFact(
         return finished && !ending && failure().isEmpty();
     }
 
+    /** Returns whether only the kubelet, or a deletion by force, can end the pod for its controller. */
+    public boolean needsKubeletToEnd() {
+        // The phase stays Running until the sidecars have ended too.
+        return !finished
+                || (running && !hasSucceeded())
+                || command.deletion().filter(d -> d.graceSeconds() > 0).isPresent();
+    }
+
     /** Returns why the pod failed; empty if it has not failed. */
     public String failure() {
         return containers.failure();

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.roster;
 
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -13,7 +14,22 @@ public final class RankOrder {
     private static final Pattern INDEX = Pattern.compile("[0-9]{1,6}");
     private static final long INDEXES = 1_000_000;
 
+    /** The labels that give a pod its place in a workload. Its replacement has the same values. */
+    private static final List<String> PLACE_LABELS = List.of(
+            "statefulset.kubernetes.io/pod-name",
+            POD_INDEX,
+            JOB_INDEX,
+            "training.kubeflow.org/replica-type",
+            "training.kubeflow.org/replica-index",
+"volcano.sh/task-spec",
+"volcano.sh/task-index");
+
     private RankOrder() {}
+
+    /** Returns what a pod has in common with its replacement. Pods that their controller does not number share a place. */
+    public static List<String> place(PodFact pod) {
+        return PLACE_LABELS.stream().map(label -> pod.labels().getOrDefault(label, "")).toList();
+    }
 
     /** Returns a number from 1 that depends on this pod alone. An absent or invalid index counts as 0. */
     public static long of(PodFact pod) {

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.rules;
 
+import dev.fusebox.operator.roster.RemediationPolicy;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,8 +42,12 @@ public enum Reason {
     NODE_HAS_LIVE_MEMBERS("a member on the node still answers, so the node is left alone; check its kubelet"),
     OTHER_NODES_NOT_FINE("over a tenth of the nodes are silent, so none is touched; check the cluster's network"),
     NODE_PACING("Fusebox already holds a tenth of the nodes that still run; repair one of them to go on"),
+    OPERATOR_MAY_BE_CUT_OFF("the operator hears too few agents or nodes, so the pod stays; check the network between them"),
+    SHARED_CAUSE("most pods cannot reach each other, so new ones would not help; check the network policies"),
+    BACKING_OFF("two new pods of this rank have not helped, so Fusebox waits up to an hour; check their events"),
     LEDGER_UNKNOWN("past repairs cannot be read or recorded, so none is made; see the operator's log"),
     BUDGET_EXHAUSTED("maxActions is used up; find the cause, then give the annotation fusebox.dev/resume a new value"),
+    BUDGET_DELAYS("maxActions is used up, so Fusebox waits until an earlier repair is older than windowSeconds"),
     TOO_SOON("the group has just had a repair, so Fusebox waits for minIntervalSeconds"),
     WARMING_UP("the leader is new, or has just regained the API server, so Fusebox waits up to a minute"),
     LOOP_LATE("the operator is overloaded, so Fusebox waits; give it more CPU"),
@@ -74,6 +79,11 @@ public enum Reason {
     /** Returns the name that conditions, events and metrics show. */
     public String text() {
         return camelCase(name());
+    }
+
+    /** Returns the reason of a group that has used up its maxActions. */
+    public static Reason ofSpentBudget(RemediationPolicy policy) {
+        return policy.replace() ? BUDGET_DELAYS : BUDGET_EXHAUSTED;
     }
 
     /** Converts the name of a constant. */

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.rules;
 
+import java.util.Optional;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import java.time.Instant;
@@ -13,6 +14,9 @@ import java.util.stream.Stream;
  * @param exhausted whether maxActions was reached, which lasts until that annotation has a new value
  */
 public record RepairHistory(String resume, List<Entry> actions, boolean exhausted) {
+    /** For this long, remediation.replace remembers a rank's failures, and what it has done about them. */
+    public static final int MEMORY_SECONDS = 6 * 3_600;
+
     /** For this long, another attempt at a recorded action is not counted again. */
     private static final int RETRY_SECONDS = 600;
 
@@ -20,6 +24,11 @@ public record RepairHistory(String resume, List<Entry> actions, boolean exhauste
 
     /** One action, with the UID of its pod or node. */
     public record Entry(String id, String action, String uid, Instant at) {
+        /** Returns the parts of the id, if remediation.replace has made the entry. */
+        public Optional<RemovalId> removal() {
+            return RemovalId.parse(id);
+        }
+
         private boolean isYoungerThan(int seconds, Instant now) {
             return at.plusSeconds(seconds).isAfter(now);
         }
@@ -50,16 +59,44 @@ public record RepairHistory(String resume, List<Entry> actions, boolean exhauste
 
     /** Returns whether maxActions allows no further action. */
     public boolean isSpent(RemediationPolicy policy, Instant now) {
-        return exhausted || within(policy.windowSeconds(), now).count() >= policy.maxActions();
+        List<Optional<RemovalId>> ids = within(policy.windowSeconds(), now).map(Entry::removal).toList();
+        long removals = ids.stream()
+                .flatMap(Optional::stream)
+                .filter(id -> id.kind() != RemovalId.Kind.STAY)
+                .map(RemovalId::ofAllRanks)
+                .distinct()
+                .count();
+        return isLatched(policy) || removals + ids.stream().filter(Optional::isEmpty).count() >= policy.maxActions();
+    }
+
+    /** Returns whether only a person can allow further actions. Under remediation.replace, a budget only delays. */
+    public boolean isLatched(RemediationPolicy policy) {
+        return exhausted && !policy.replace();
+    }
+
+    /** Returns whether the budget has counted the action, or another one of the same repair. */
+    boolean hasCounted(String id, Instant now) {
+        Optional<RemovalId> repair = RemovalId.parse(id).map(RemovalId::ofAllRanks);
+        return repair.isEmpty()
+                ? contains(id, now)
+                : within(RETRY_SECONDS, now).anyMatch(entry -> entry.removal().map(RemovalId::ofAllRanks).equals(repair));
+    }
+
+    /** Returns the newest entry of that kind about that rank, unless it is too old to count. */
+    public Optional<Entry> latest(RemovalId.Kind kind, String rank, Instant now) {
+        return within(MEMORY_SECONDS, now)
+                .filter(entry -> entry.removal().filter(id -> id.kind() == kind && id.rank().equals(rank)).isPresent())
+                .findFirst();
     }
 
     /** Returns the history with one more action, and without those that no rule looks at any more. */
     public RepairHistory with(Entry added, RemediationPolicy policy) {
-        List<Entry> kept = Stream.concat(
-                        Stream.of(added), within(Math.max(RETRY_SECONDS, policy.windowSeconds()), added.at))
+        int seconds = Math.max(policy.replace() ? MEMORY_SECONDS : RETRY_SECONDS, policy.windowSeconds());
+List<Entry> kept = Stream.concat(
+                        Stream.of(added), within(seconds, added.at))
                 .limit(MAX_ENTRIES)
                 .toList();
-        return new RepairHistory(resume, kept, new RepairHistory(resume, kept, false).isSpent(policy, added.at));
+        return new RepairHistory(resume, kept, !policy.replace() && new RepairHistory(resume, kept, false).isSpent(policy, added.at));
     }
 
     Stream<Entry> within(int seconds, Instant now) {

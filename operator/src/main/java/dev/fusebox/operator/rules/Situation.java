@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  *
  * @param onNode whether the decision is about nodeAction, or about podAction
  * @param history empty if the status has none yet
+ * @param removal present if the decision is about remediation.replace instead
  */
 public record Situation(
         boolean onNode,
@@ -28,23 +29,24 @@ public record Situation(
         Optional<RepairHistory> history,
         PodFact pod,
         Optional<NodeFact> node,
-        Instant now) {
+        Instant now,
+Optional<Removal> removal) {
     /** Asks the rules, and returns the first reason against the action. */
     public Optional<Reason> blockedBy() {
-        return Stream.of(
-                        PermissionRule.against(this),
-                        limits.against(policy()),
-                        EvidenceRule.against(this),
-                        TimingRule.against(this))
+        Stream<List<Reason>> guards = removal.map(known -> Stream.of(ReplaceRule.against(this, known)))
+                .orElseGet(() -> Stream.of(PermissionRule.against(this), limits.against(policy()), EvidenceRule.against(this)));
+        boolean withheld = limits.cluster().grants().withholds(spec, action().kind());
+        return Stream.concat(guards, Stream.of(TimingRule.against(this)))
                 .flatMap(List::stream)
-                .findFirst();
+                .findFirst()
+                .or(() -> withheld ? Optional.of(Reason.RIGHTS_MISSING) : Optional.empty());
     }
 
     /** Returns the action that the spec calls for. */
     public Action action() {
         if (onNode) {
             return new Action(
-                    Action.Kind.valueOf(policy().nodeAction().name()),
+                    removal.isPresent() ? Action.Kind.TAINT : Action.Kind.onNodes(spec),
                     pod.node(),
                     node.map(NodeFact::uid).orElse(""),
                     pod.node());
@@ -59,12 +61,15 @@ public record Situation(
                 && !evidence.lease().isStale()
                 && !hasNodeFault()
                 && !pod.containers().unhealthyDevice();
-        boolean evicts = isFate() || (kind == Action.Kind.RESTART && !inPlace);
+        boolean evicts = removal.isPresent() || isFate() || (kind == Action.Kind.RESTART && !inPlace);
         return new Action(evicts ? Action.Kind.EVICT : kind, pod.name(), pod.uid(), pod.node());
     }
 
     /** Returns the action's id. Every attempt, by any leader, has the same; so have all evictions after one burn. */
     public String id() {
+if (removal.isPresent()) {
+return removal.get().id().text();
+}
         if (clearsDeadNode()) {
             return deadNodeId(spec, pod.node());
         }
@@ -90,6 +95,9 @@ public record Situation(
 
     /** Returns the evidence for an allowed action, for users. */
     public String why() {
+if (removal.isPresent()) {
+return removal.get().ground().about(pod.name());
+}
         String failure =
                 switch (evidence.selfReport()) {
                     case BURNT -> "the fuse burnt, and the fate is RestartPods";
@@ -113,7 +121,17 @@ public record Situation(
 
     /** Returns whether the action is a forced deletion. Only a terminating pod gets one, which respects disruption budgets. */
     public boolean isForced() {
-        return clearsDeadNode() && policy().forceDelete() && pod.ending() && !pod.finished();
+        return pod.ending() && (removal.isPresent() ? replacesLostPod() : clearsDeadNode() && policy().forceDelete() && !pod.finished());
+    }
+
+    /** Returns whether the action removes a lost pod for remediation.replace. */
+    public boolean replacesLostPod() {
+        return removal.filter(known -> !known.isMove()).isPresent();
+    }
+
+    /** Returns the mark that the action leaves, if it taints a bad node. */
+    public Optional<BadNodeMark> badNodeMark() {
+        return removal.filter(known -> onNode).map(move -> new BadNodeMark(spec.key(), move.id(), move.ground().text(), now));
     }
 
     /** Returns whether the action on the pod has to meet the stricter rules for a dead node. */

@@ -21,9 +21,9 @@ public final class TimingRule {
         found.add(Reason.LEDGER_UNKNOWN, now.history().isEmpty());
         now.history()
                 .map(stored -> stored.current(now.spec(), time))
-                .filter(history -> !history.contains(now.id(), time))
+                .filter(history -> !history.hasCounted(now.id(), time))
                 .ifPresent(history -> {
-                    found.add(Reason.BUDGET_EXHAUSTED, history.isSpent(policy, time));
+                    found.add(Reason.ofSpentBudget(policy), history.isSpent(policy, time));
                     found.add(
                             Reason.TOO_SOON,
                             history.within(policy.minIntervalSeconds(), time)
@@ -32,7 +32,7 @@ public final class TimingRule {
                 });
         found.add(Reason.WARMING_UP, now.limits().cluster().leadingSeconds() < Limits.WARM_UP_SECONDS);
         found.add(Reason.LOOP_LATE, now.limits().cluster().loopLate());
-        if (!now.onNode()) {
+        if (!now.onNode() && now.removal().isEmpty()) {
             boolean restarts = now.pod().containers().comingBack().orElse(KUBELET_RESTARTS) < KUBELET_RESTARTS;
             int patienceSeconds = now.isFate() ? FATE_SECONDS : policy.patienceSeconds();
             found.add(Reason.KUBELET_RESTARTS, restarts && !now.isFate() && !now.isNodeBroken());

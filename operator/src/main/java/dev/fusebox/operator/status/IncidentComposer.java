@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 final class IncidentComposer {
     private static final int MAX_INCIDENTS = 5;
     private static final int MAX_PODS = 32;
+private static final int MAX_MESSAGE_LENGTH = 640;
     private static final String NO_ACTION = "None";
 
     private IncidentComposer() {}
@@ -72,8 +73,19 @@ final class IncidentComposer {
                 .or(() -> forbidden(burn, state))
                 .or(() -> existing.map(s -> s.result))
                 .orElse(null);
-        incident.message = sentence(incident);
+        incident.message = withNote(sentence(incident), burn, state, existing);
         return incident;
+    }
+
+    /** A new leader does not know the note, and keeps a stored message that goes on after the same sentences. */
+    private static String withNote(String sentences, Incident burn, GroupState state, Optional<IncidentStatus> existing) {
+        String message = state.remediation().done().stream()
+                .filter(done -> done.epoch() == burn.epoch() && !done.note().isEmpty())
+                .findFirst()
+                .map(done -> sentences + " " + done.note())
+                .or(() -> existing.map(stored -> stored.message).filter(stored -> stored.startsWith(sentences)))
+                .orElse(sentences);
+        return message.substring(0, Math.min(message.length(), MAX_MESSAGE_LENGTH));
     }
 
     private static void addDetails(IncidentDetails details, IncidentStatus incident) {

@@ -1,5 +1,7 @@
 package dev.fusebox.operator.worker;
 
+import dev.fusebox.operator.rules.BadNodeMark;
+import dev.fusebox.operator.rules.RemovalId;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.kubernetes.Answer;
 import dev.fusebox.operator.kubernetes.KubernetesApi;
@@ -66,7 +68,8 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
 
     private Result lockAndRepair(Job.Repair job) throws Blocked {
         String node = job.situation().pod().node();
-        NodeRepairLock.State lock = isDryRun(job.situation())
+        // A lost pod is replaced also while another tool works on its node.
+NodeRepairLock.State lock = isDryRun(job.situation()) || job.situation().replacesLostPod()
                 ? NodeRepairLock.State.NOT_USED
                 : api.nodeLock().acquire(node);
         require(lock != NodeRepairLock.State.UNKNOWN, Reason.NODE_LEASE_UNKNOWN);
@@ -86,9 +89,14 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
         Read<PodFact> pod = api.pod(plan.pod().namespace(), plan.pod().name());
         Read<NodeFact> node = api.node(action.node());
         require(found(api.leading()), Reason.NOT_LEADING);
-        require(pod.found().isPresent(), Reason.READ_NOT_FRESH);
+        // A controller may have recreated the pod that crashed on a bad node.
+        boolean outlivesPod = plan.badNodeMark().isPresent() && !(pod instanceof Read.Unknown<PodFact>);
+        PodFact subject = outlivesPod
+                ? pod.found().filter(read -> read.uid().equals(plan.pod().uid())).orElse(plan.pod())
+                : found(pod);
+        require(node.found().isPresent() || (plan.node().isEmpty() && node instanceof Read.Absent<NodeFact>), Reason.READ_NOT_FRESH);
         String version = plan.onNode() ? node.version() : pod.version();
-        rehearse(plan, found(node), version);
+        rehearse(plan, node, version);
         // The group is read last, so that only the record comes between the owner's wish and the effect.
         Read<GroupNow> group = api.group(plan.spec().key());
         Situation now = new Situation(
@@ -98,9 +106,7 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
                 plan.limits(),
                 spec(group),
                 found(group).history(),
-                found(pod),
-                node.found(),
-                clock.get().wall());
+                subject, node.found(), clock.get().wall(), plan.removal());
         Optional<Reason> obstacle = now.blockedBy();
         if (obstacle.isPresent()) {
             throw new Blocked(obstacle.get());
@@ -109,7 +115,7 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
         require(
                 now.isSameRepairAs(plan)
                         && now.pod().uid().equals(plan.pod().uid())
-                        && found(node).ready() == plan.node().orElseThrow().ready(),
+                        && node.found().map(NodeFact::ready).equals(plan.node().map(NodeFact::ready)),
                 Reason.READ_NOT_FRESH);
         if (isDryRun(now)) {
             return Result.DRY_RUN;
@@ -126,10 +132,11 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
     }
 
     /** Finds what would refuse the action, before it counts against the budget. */
-    private void rehearse(Situation plan, NodeFact node, String version) throws Blocked {
+    private void rehearse(Situation plan, Read<NodeFact> read, String version) throws Blocked {
         Action.Kind kind = plan.action().kind();
         if (kind == Action.Kind.REMEDIATION_TEMPLATE) {
-            String template = plan.policy().template();
+            NodeFact node = found(read);
+String template = plan.policy().template();
             require(result(api.findTemplate(template)).equals(Result.DONE), Reason.TEMPLATE_MISSING);
             // Another group may have used another template.
             String used = NodeMark.parse(node.marker())
@@ -177,7 +184,7 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
         Read<PodFact> read = api.pod(pod.namespace(), pod.name());
         return read instanceof Read.Absent<PodFact>
                 || !found(read).uid().equals(pod.uid())
-                || found(read).finished();
+                || !found(read).needsKubeletToEnd();
     }
 
     private static Answer request(KubernetesApi server, Situation now, String version) {
@@ -194,7 +201,7 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
         Action.Kind kind = now.action().kind();
         String template =
                 kind == Action.Kind.REMEDIATION_TEMPLATE ? now.policy().template() : "";
-        return new NodeMark(now.spec().key(), now.id(), kind == Action.Kind.TAINT, template);
+        return now.badNodeMark().map(BadNodeMark::stored).orElse(new NodeMark(now.spec().key(), now.id(), kind == Action.Kind.TAINT, template));
     }
 
     private void requireFresh(Job.Repair job) throws Blocked {
@@ -224,10 +231,23 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
         RemediationPolicy policy = group instanceof Read.Absent<GroupNow>
                 ? RemediationPolicy.DEFAULT
                 : spec(group).remediation();
-        require(node.equals(job.node()) && (job.drained() || job.rule().allows(node, policy)), Reason.READ_NOT_FRESH);
+        require(node.equals(job.node()) && job.isDue(policy, clock.get().wall()), Reason.READ_NOT_FRESH);
+        if (job.acquittal().isPresent() && group.found().isPresent()) {
+            recordStay(job.acquittal().get().stay(), node, group);
+        }
         Result result = result(api.release(node.name(), node.uid(), read.version(), job.drained()));
         LOG.info("removed the mark {} from node {}, drained={}", node.marker(), node.name(), job.drained());
         return result;
+    }
+
+    private void recordStay(RemovalId stay, NodeFact node, Read<GroupNow> group) throws Blocked {
+        GroupSpec spec = spec(group);
+        Instant now = clock.get().wall();
+        RepairHistory history = found(group).history().orElse(RepairHistory.empty(spec)).current(spec, now);
+        if (!history.contains(stay.text(), now)) {
+            RepairHistory.Entry entry = new RepairHistory.Entry(stay.text(), "Release", node.uid(), now);
+            save(spec, history.with(entry, spec.remediation()), group.version());
+        }
     }
 
     private static boolean isDryRun(Situation situation) {

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.kubernetes;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.model.Moment;
@@ -69,7 +70,7 @@ class CordonTest {
                         (pod, id, term, why) -> OrderResult.Outcome.OUTCOME_UNSPECIFIED,
                         () -> 1,
                         () -> new Moment(0, Instant.EPOCH, true, 0))
-                .run(new Job.Release("shop/cart", planned, new ReleaseRule(30, 0), false));
+                .run(new Job.Release("shop/cart", planned, new ReleaseRule(30, 0), false, Optional.empty()));
     }
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.repair;
 
+import dev.fusebox.operator.rules.Grants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.model.RemediationView.Stall;
@@ -24,7 +25,7 @@ class MissingRightsTest {
     private static final String EVICT = "create pods/eviction";
     private static final long MINUTE = 60_000_000_000L;
 
-    private final MissingRights rights = new MissingRights();
+    private final MissingRights rights = new MissingRights(Grants.DEFAULT);
     private final Set<String> given = new HashSet<>();
     private long nowNanos;
 
@@ -44,7 +45,7 @@ class MissingRightsTest {
             rights.ended(ask, may ? Result.DONE : Result.blocked(Reason.RIGHTS_MISSING), nowNanos);
             due = rights.due(MissingRights.needs(spec), nowNanos);
         }
-        return rights.stall("b", MissingRights.needs(spec)).map(Stall::message);
+        return rights.stall(spec).map(Stall::message);
     }
 
     @ParameterizedTest
@@ -64,7 +65,7 @@ class MissingRightsTest {
             Mode mode, PodAction ofPod, NodeAction ofNode, Fate fate, String value) {
         Optional<String> told = told(group(mode, ofPod, ofNode, fate));
         assertThat(told.map(message -> message.replaceAll(".*--set ", ""))).isEqualTo(Optional.ofNullable(value));
-        assertThat(rights.stall("b", MissingRights.needs(group(Mode.OBSERVE, ofPod, ofNode, fate))))
+        assertThat(rights.stall(group(Mode.OBSERVE, ofPod, ofNode, fate)))
                 .isEmpty();
     }
 
@@ -135,15 +136,15 @@ class MissingRightsTest {
     @Test
     void missingWatchPermissionsStallTheAffectedGroupsWithASortedList() {
         rights.watches(Map.of("watch pods in namespace b", "b"));
-        assertThat(rights.stall("a", Stream.empty())).isEmpty();
-        rights.watches(Map.of("watch pods in namespace b", "b", "list nodes", ""));
-        assertThat(rights.stall("b", Stream.empty()))
+        assertThat(rights.stall(new TestingSpec().spec())).isEmpty();
+        rights.watches(Map.of("watch pods in namespace shop", "shop", "list nodes", ""));
+        assertThat(rights.stall(group(Mode.OBSERVE, PodAction.NONE, NodeAction.NONE, Fate.NOTIFY)))
                 .contains(new Stall(
                         Stall.Kind.RIGHTS_MISSING,
-                        "The operator's service account may not list nodes, watch pods in namespace b. Grant that right,"
+                        "The operator's service account may not list nodes, watch pods in namespace shop. Grant that right,"
                                 + " as the chart's roles do."));
         rights.watches(Map.of());
-        assertThat(rights.stall("b", Stream.empty())).isEmpty();
+        assertThat(rights.stall(group(Mode.OBSERVE, PodAction.NONE, NodeAction.NONE, Fate.NOTIFY))).isEmpty();
     }
 
     @Test

@@ -62,6 +62,9 @@ final class Scene {
     String marker = "";
     String condition = "GpuXidError=False";
     long epoch = 2;
+NodeFact.Closure closure = NodeFact.Closure.NONE;
+boolean tainted;
+Optional<Removal> removal = Optional.empty();
     Optional<RepairHistory> history = Optional.of(new RepairHistory("0", List.of(), false));
 
     /** Asks about the node. */
@@ -174,10 +177,9 @@ final class Scene {
                 controlPlane,
                 nodeExcluded,
                 maintenance,
-                unschedulable,
-                false,
+                unschedulable, tainted,
                 marker,
-                Set.of(condition));
+                Set.of(condition), closure);
     }
 
     Situation situation() {
@@ -208,6 +210,6 @@ final class Scene {
                 history,
                 pod.fact(),
                 Optional.of(nodeFact()).filter(any -> nodeKnown),
-                NOW);
+                NOW, removal);
     }
 }

@@ -1,5 +1,7 @@
 package dev.fusebox.operator.health.epoch;
 
+import java.util.Optional;
+import java.util.function.Supplier;
 import static dev.fusebox.operator.health.model.PodUids.uids;
 
 import dev.fusebox.operator.health.barrier.BarrierMessages;
@@ -45,14 +47,15 @@ public final class EpochFormation {
     /**
      * Moves the group on to its next phase if it is time, or records what it waits for.
      *
-     * @param handsOver whether commands have yet to exit for their controller
+     * @param otherWait what else the next epoch has to wait for; asked once, when the barrier is up to date
      */
-    public void advance(Evaluation now, boolean handsOver) {
+    public void advance(Evaluation now, Supplier<Optional<String>> otherWait) {
         barrier.update(
                 now, epoch.number(), epoch.phase().hasEpoch() ? epoch.members().uids() : Set.of());
+        Optional<String> awaited = otherWait.get();
         switch (epoch.phase()) {
             case TAKING_OVER -> waiting.on("the agents to connect to the operator's new leader");
-            case GATHERING -> gather(now, handsOver);
+            case GATHERING -> gather(now, awaited);
             case FORMING -> becomeIntact();
             case INTACT -> {}
             case AWAITING_RESUME -> waiting.onResume();
@@ -63,7 +66,7 @@ public final class EpochFormation {
         }
     }
 
-    private void gather(Evaluation now, boolean handsOver) {
+    private void gather(Evaluation now, Optional<String> otherWait) {
         GroupPods pods = now.pods();
         long nowNanos = now.nowNanos();
         if (pods.isIdle()) {
@@ -77,8 +80,8 @@ public final class EpochFormation {
         boolean mayBegin = epoch.persisted().mayBegin(epoch.life(), epoch.burntNanos(), tooFewOut, nowNanos);
         if (!next.awaited().isEmpty() || next.ready().size() < minMembers) {
             waiting.onPods(pods.selected(), minMembers, next);
-        } else if (handsOver) {
-            waiting.on("the commands to exit, so that their controller can act");
+        } else if (otherWait.isPresent()) {
+            waiting.on(otherWait.get());
         } else if (!mayBegin && epoch.persisted().isOverdue(nowNanos)) {
             waiting.on("the API server to store the group's status, which the next epoch needs");
         } else if (!mayBegin || !settled || next.isTooSoon()) {

@@ -29,6 +29,10 @@ record CommandReport(
     private static final Pattern PEER =
             Pattern.compile("(?:peer|Read error|recv from|send to|[Cc]onnect to) \\[?([0-9a-f.:]+)[\\]<]");
 
+    /** As CUDA, Python, C++, XLA and the kernel say it. */
+    private static final Pattern NO_MEMORY = Pattern.compile(
+            "(?i)out.?of.?memory|OOMKilled|\\b(_Array)?MemoryError|bad_alloc|RESOURCE_EXHAUSTED|STATUS_ALLOC_FAILED|can(no|')t allocate memory");
+
     static CommandReport of(PodFact pod, CommandFailure failure, long nowNanos) {
         List<String> lines = failure.getError().getLinesList();
         String headline = lines.reversed().stream()
@@ -61,6 +65,10 @@ record CommandReport(
     /** Returns whether a process has ended, and not visibly because of a peer. */
     boolean isFatal() {
         return symptom == Symptom.KILLED || symptom == Symptom.RAISED || symptom == Symptom.EXITED;
+    }
+
+    boolean ranOutOfMemory() {
+        return failure.getError().getLinesList().stream().anyMatch(NO_MEMORY.asPredicate());
     }
 
     boolean isOnlyPrinted() {

@@ -73,7 +73,9 @@ public record RemediationView(
             TOO_MANY_MEMBERS,
             /** The operator refuses agents of the group, because it has as many as it can serve. */
             AGENT_LIMIT_REACHED,
-            /** The operator lacks a right that it needs. */
+            /** Most agents do not reach the operator, or each other, so no pod counts as lost. */
+AGENTS_UNREACHABLE,
+/** The operator lacks a right that it needs. */
             RIGHTS_MISSING
         }
     }
@@ -85,6 +87,12 @@ public record RemediationView(
      * @param epoch of the case, which is the epoch of its incident
      * @param action its name
      * @param result how it ended, one CamelCase word
+     * @param note whole sentences for the incident's message, or empty
      */
-    public record Done(String caseUid, long epoch, String action, String result, Instant at) {}
+    public record Done(String caseUid, long epoch, String action, String result, Instant at, String note) {
+        /** Creates an action without a note. */
+        public Done(String caseUid, long epoch, String action, String result, Instant at) {
+            this(caseUid, epoch, action, result, at, "");
+        }
+    }
 }

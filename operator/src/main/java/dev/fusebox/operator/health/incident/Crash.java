@@ -1,0 +1,18 @@
+package dev.fusebox.operator.health.incident;
+
+import java.util.Optional;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RankOrder;
+/**
+ * An end of an epoch by the program, which a bad node can have caused.
+ *
+ * @param alone the pod that has caused it; empty if several have, or if that is unclear
+ * @param ranNanos for how long the epoch had run
+ */
+public record Crash(long epoch, Optional<PodFact> alone, ProgramFailure failure, long atNanos, long ranNanos) {
+    /** Returns whether one rank alone has caused both, on one node. Its controller may have recreated the pod. */
+    boolean isAtSamePlaceAs(Crash other) {
+        return alone.map(PodFact::node).equals(other.alone.map(PodFact::node))
+                && alone.map(RankOrder::place).equals(other.alone.map(RankOrder::place));
+    }
+}

@@ -1,0 +1,183 @@
+package dev.fusebox.operator.repair;
+
+import dev.fusebox.operator.rules.EvidenceRule;
+import dev.fusebox.proto.v1.Fate;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.GroupState;
+import java.time.Instant;
+import dev.fusebox.operator.rules.Lease;
+import java.util.List;
+import dev.fusebox.operator.roster.NodeFact;
+import java.util.Optional;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.rules.Reason;
+import dev.fusebox.operator.rules.Removal;
+import dev.fusebox.operator.rules.RemovalId;
+import dev.fusebox.operator.rules.RepairHistory;
+import java.util.Set;
+import java.util.stream.Stream;
+import dev.fusebox.operator.health.input.Supervisor;
+import dev.fusebox.operator.rules.Removal.Ground;
+
+/**
+ * Finds, at one review, the pods that a supervised group waits for and that are lost. docs/reference/judgement.md has
+ * the rule. Pure.
+ */
+final class LostPods {
+    private final RepairPlanner.Group group;
+    private final GroupState state;
+    private final ClusterView cluster;
+    private final PeerSilence silence;
+    private final RepairHistory history;
+    private final Set<String> accused;
+
+    /** Whether fewer than half of the agents reach the operator. */
+    final boolean hearsTooFew;
+
+    /** Whether most pods fail each other's probes. Two pods that do so may have a single fault between them. */
+    final boolean mostAreSilent;
+
+    /** Whether all members have gone silent at once. They may still work together, and no fence would stop them. */
+    private final boolean mayWorkUnheard;
+
+    /** Takes the pods whose agents have run. */
+    LostPods(RepairPlanner.Group group, List<PodFact> started, PeerSilence silence, RepairHistory history, ClusterView cluster) {
+        this.group = group;
+        this.state = group.state();
+        this.cluster = cluster;
+        this.silence = silence;
+        this.history = history;
+        accused = state.faulty();
+        List<PodFact> live = started.stream().filter(PodFact::live).toList();
+        hearsTooFew = 2 * live.stream().filter(cluster::hears).count() < live.size();
+        mostAreSilent = live.stream().filter(silence::isSilent).count() > Math.max(2, live.size() / 2);
+        mayWorkUnheard = state.epoch() > 0
+                && state.incidents().stream().noneMatch(incident -> incident.epoch() == state.epoch())
+                && started.stream().noneMatch(pod -> cluster.hears(pod) && holdsEpoch(pod))
+                && started.stream().filter(pod -> !cluster.hears(pod) && !isOff(pod)).count() >= state.minMembers();
+    }
+
+    /** Returns why the pod has to go, given what an earlier review has found. */
+    Optional<Removal> find(PodFact pod, Optional<Removal> earlier) {
+        if (pod.ending() && !mayForce(pod)) {
+            return Optional.empty();
+        }
+        Optional<RemovalId> recorded = history.actions().stream()
+                .filter(entry -> entry.uid().equals(pod.uid()))
+                .flatMap(entry -> entry.removal().stream())
+                .filter(id -> id.kind() == RemovalId.Kind.REPLACE)
+                .findFirst();
+        // The eviction ends the pod's case, and its controller may delete the witnesses.
+        Optional<Ground> evicted = earlier.map(Removal::ground)
+                .or(() -> recorded.map(id -> Ground.NO_ANSWER))
+                .filter(ground -> pod.ending());
+        return ground(pod)
+                .filter(ground -> ground != Ground.NO_ANSWER || evicted.isEmpty())
+                .or(() -> evicted)
+                .map(ground -> new Removal(
+                        ground,
+                        recorded.orElseGet(() -> nextId(pod)),
+                        Stream.concat(
+                                        evicted.isPresent() ? Stream.empty() : doubt(pod, ground).stream(),
+                                        mayStillSave(pod, ground) ? Stream.of(Reason.WITHIN_FENCE_TIME) : Stream.<Reason>empty())
+                                .toList()));
+    }
+
+    private Optional<Ground> ground(PodFact pod) {
+        boolean unkillable = group.unkillable().contains(pod.name()) || outlivesItsDeletion(pod);
+        if (!unkillable && !isAwaited(pod)) {
+            return Optional.empty();
+        }
+        if (cluster.isDeleted(pod.node())) {
+            return Optional.of(Ground.DELETED_NODE);
+        }
+        if (unkillable && (cluster.hears(pod) || cluster.lease(pod.node()) == Lease.FRESH)) {
+            return Optional.of(Ground.UNKILLABLE);
+        }
+        if (cluster.lease(pod.node()).isStale()) {
+            return Optional.of(Ground.SILENT_NODE);
+        }
+        return silence.isSilent(pod) ? Optional.of(Ground.NO_ANSWER) : Optional.empty();
+    }
+
+    /** A pod that has only lost its kubelet can work, and so can one that has lost the operator in an intact epoch. */
+    private boolean isAwaited(PodFact pod) {
+        if (!pod.live() || (isOff(pod) && !cluster.hears(pod))) {
+            return true;
+        }
+        if (cluster.hears(pod) && !silence.isSilent(pod)) {
+            Supervisor supervisor = cluster.agents().supervisors(pod.uid()).state(pod, state.key());
+            boolean needsKubelet = supervisor == Supervisor.EXPECTED || supervisor == Supervisor.ENDED;
+            return state.fuse() != Fuse.INTACT && (needsKubelet || cluster.isDeleted(pod.node()));
+        }
+        boolean leftOut = accused.contains(pod.uid()) || !holdsEpoch(pod);
+        return state.fuse() != Fuse.INTACT || (leftOut && (!pod.running() || silence.hasLasted(pod, cluster.now())));
+    }
+
+    private Optional<Reason> doubt(PodFact pod, Ground ground) {
+        if (ground == Ground.DELETED_NODE || isOff(pod)) {
+            return Optional.empty();
+        }
+        boolean mostNodesAreSilent = 2 * cluster.figures().stale() > cluster.figures().nodes();
+        boolean hearsHalf = !hearsTooFew && !state.selected().isEmpty();
+        if (ground == Ground.SILENT_NODE ? mayWorkUnheard || (mostNodesAreSilent && !hearsHalf) : hearsTooFew) {
+            return Optional.of(Reason.OPERATOR_MAY_BE_CUT_OFF);
+        }
+        if (cluster.lease(pod.node()) == Lease.UNKNOWN) {
+            return Optional.of(Reason.CHANNEL_UNKNOWN);
+        }
+        if (ground != Ground.NO_ANSWER) {
+            return Optional.empty();
+        }
+        if (mostAreSilent) {
+            return Optional.of(Reason.SHARED_CAUSE);
+        }
+        return silence.hasLasted(pod, cluster.now()) ? Optional.empty() : Optional.of(Reason.PEERS_NOT_STABLE);
+    }
+
+    /** Only fusebox-run ends a command that the kubelet cannot end, and it does not under fate None. */
+    private boolean mayForce(PodFact pod) {
+        boolean neverStarted = !pod.running() && !pod.command().running() && !pod.command().terminated();
+        return neverStarted || (cluster.isSupervised(pod, state.key()) && group.spec().fate() != Fate.NONE);
+    }
+
+    /** A deletion by force would cut the save of a pod in contact short, or hide a command from the barrier. */
+    private boolean mayStillSave(PodFact pod, Ground ground) {
+        return pod.ending()
+                && ground != Ground.UNKILLABLE
+                && cluster.now().nanos() < group.deadlines().mayRunUntilNanos(pod.uid())
+                && (cluster.hears(pod) || !group.deadlines().coversForcedDeletion(pod.uid()));
+    }
+
+    private boolean outlivesItsDeletion(PodFact pod) {
+        return pod.command().running()
+                && pod.command().deletion().stream()
+                        .anyMatch(deletion -> cluster.now().wall().isAfter(deletion.deadline().plusSeconds(EvidenceRule.STEADY_SECONDS)));
+    }
+
+    private RemovalId nextId(PodFact pod) {
+        String rank = RemovalId.rankOf(pod);
+        int earlierRounds = history.latest(RemovalId.Kind.REPLACE, rank, cluster.now().wall())
+                .filter(last -> !hasRunSince(pod, last.at()))
+                .flatMap(RepairHistory.Entry::removal)
+                .map(RemovalId::round)
+                .orElse(0);
+        return new RemovalId(RemovalId.Kind.REPLACE, state.epoch(), rank, earlierRounds + 1);
+    }
+
+    /** If this leader has never heard the pod, a later burn shows that there was an epoch. */
+    private boolean hasRunSince(PodFact pod, Instant replaced) {
+        return cluster.agents().connection(pod.uid()).isPresent()
+                ? cluster.agents().supervisors(pod.uid()).of(state.key()).anyMatch(report -> report.getEpoch() > 0)
+                : state.incidents().stream().anyMatch(incident -> incident.at().isAfter(replaced));
+    }
+
+    private boolean holdsEpoch(PodFact pod) {
+        return cluster.agents().epochOf(pod.uid(), state.key()) == state.epoch();
+    }
+
+    private boolean isOff(PodFact pod) {
+        return cluster.lease(pod.node()).isStale()
+                && cluster.facts().node(pod.node()).filter(node -> node.closure() == NodeFact.Closure.POWERED_OFF).isPresent();
+    }
+}

@@ -1,0 +1,62 @@
+package dev.fusebox.operator.rules;
+
+import java.util.List;
+import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RemediationPolicy;
+/**
+ * All that can forbid a {@link Removal}. A job that waits for a pod does no work, and the barrier keeps the old command
+ * and the new one apart. So the guards for servers that still serve do not apply: quorum, breaker and maintenance.
+ */
+final class ReplaceRule {
+    private static final int ROUNDS_WITHOUT_PAUSE = 2;
+    private static final int LONGEST_PAUSE_SECONDS = 3_600;
+
+    private ReplaceRule() {}
+
+    static List<Reason> against(Situation now, Removal removal) {
+        Obstacles found = new Obstacles();
+        PodFact pod = now.pod();
+        found.add(Reason.MODE_OBSERVE, now.policy().mode() == RemediationPolicy.Mode.OBSERVE);
+        found.add(Reason.PAUSED, !now.policy().pauseRequests().isEmpty());
+        found.add(Reason.NO_ACTION_CONFIGURED, !now.policy().replace() || !now.spec().selects(pod));
+        found.add(Reason.POD_EXCLUDED, pod.excluded());
+        found.add(Reason.NOBODY_REPLACES_IT, pod.owner().uid().isEmpty() && !pod.ending());
+        found.add(Reason.NODE_UNKNOWN, now.node().isEmpty() != (removal.ground() == Removal.Ground.DELETED_NODE));
+        found.add(Reason.NODE_EXCLUDED, now.node().filter(NodeFact::excluded).isPresent());
+        removal.doubts().forEach(reason -> found.add(reason, true));
+        if (removal.isMove()) {
+            now.node().ifPresent(node -> checkMove(now, node, found));
+        } else {
+            boolean open = now.node().filter(NodeFact::takesPods).isPresent();
+            found.add(Reason.NODE_STILL_READY, removal.ground() == Removal.Ground.SILENT_NODE && open);
+            found.add(Reason.BACKING_OFF, backsOff(now, removal.id()));
+        }
+        return found.all();
+    }
+
+    private static void checkMove(Situation now, NodeFact node, Obstacles found) {
+        Limits.Cluster cluster = now.limits().cluster();
+        if (now.onNode()) {
+            found.add(Reason.NODE_ACTIONS_NOT_ALLOWED, !cluster.grants().allowsOnLiveNodes(now.spec(), Action.Kind.TAINT));
+            found.add(Reason.CONTROL_PLANE_NODE, node.controlPlane());
+            found.add(Reason.ALREADY_CORDONED, !node.marker().isEmpty() || node.tainted());
+            found.add(Reason.NODE_PACING, cluster.heldAlive() >= cluster.tenth());
+        } else {
+            found.add(Reason.POD_ENDING, !now.pod().live());
+            found.add(Reason.NODE_STILL_READY, !node.tainted());
+        }
+    }
+
+    /** The third replacement in a row comes four minutes after the second, and each further pause is twice as long. */
+    private static boolean backsOff(Situation now, RemovalId id) {
+        long pauseSeconds = (long) Math.min(LONGEST_PAUSE_SECONDS, Math.scalb(30.0, id.round()));
+        return id.round() > ROUNDS_WITHOUT_PAUSE
+                && now.history()
+                        .map(stored -> stored.current(now.spec(), now.now()))
+                        .flatMap(history -> history.latest(RemovalId.Kind.REPLACE, id.rank(), now.now()))
+                        .filter(last -> !last.uid().equals(now.pod().uid()))
+                        .filter(last -> now.now().isBefore(last.at().plusSeconds(pauseSeconds)))
+                        .isPresent();
+    }
+}
