@@ -17,6 +17,7 @@ spec:
     additionalPrinterColumns:
     - {name: Mode, type: string, jsonPath: .spec.remediation.mode}
     - {name: Readiness, type: boolean, jsonPath: .spec.readiness}
+    - {name: Extends, type: string, jsonPath: .spec.extends}
     - {name: Age, type: date, jsonPath: .metadata.creationTimestamp}
     schema:
       openAPIV3Schema:
@@ -34,7 +35,20 @@ spec:
             x-kubernetes-validations:
             - rule: "!has(self.size) || has(self.groupBy)"
               message: "size is used only with groupBy, because a known workload has its own: remove it, or add groupBy"
+            # Release 0.3.0 has stored a default for each of these fields.
+            - rule: >-
+                !has(self.extends) || has(oldSelf.extends) || !(has(self.readiness) &&
+                has(self.detection.suspicionTimeoutMilliseconds) && has(self.detection.unresponsiveTimeoutMilliseconds) &&
+                has(self.remediation.mode) && has(self.remediation.podAction) && has(self.remediation.nodeAction) &&
+                has(self.remediation.maxActions) && has(self.remediation.minIntervalSeconds))
+              message: >-
+                this profile was stored with all its defaults, which would override what it inherits: add extends with
+                kubectl replace, or delete the profile and create it again
             properties:
+              extends:
+                type: string
+                description: The built-in profile that gives each field which this one leaves out.
+                enum: [training, serving, unattended]
               groupBy:
                 type: array
                 description: >-
@@ -57,4 +71,3 @@ spec:
               readiness:
                 type: boolean
                 description: Whether a pod is ready only while its group is intact at full size, as under serving.
-                default: false

@@ -30,7 +30,47 @@ class ProfileCrdTest {
         settings.withObject("/remediation/default").remove("pauseRequests");
         crd.at(SPEC).withObjectProperty("properties").setAll(settings);
         crd.at(SPEC).withArrayProperty(RULES).addAll(group.withArrayProperty(RULES));
+        inherit(crd.at(SPEC));
         return crd;
+    }
+
+    /** Removes the defaults of the fields that a built-in profile sets, and lets the rules read the effective values. */
+    private static void inherit(JsonNode spec) {
+        JsonNode detection = spec.at("/properties/detection");
+        JsonNode remediation = spec.at("/properties/remediation");
+        JsonNode suspicion = detection.at("/default/suspicionTimeoutMilliseconds");
+        // Only a rule of the spec can read extends.
+        ObjectNode moved = (ObjectNode) detection.withArrayProperty(RULES).remove(0);
+        moved.put("rule", moved.path("rule").asText().replace("self.", "self.detection."));
+        spec.withArrayProperty(RULES).add(moved.put("fieldPath", ".detection"));
+        whereAbsent(
+                spec,
+                "self.detection.suspicionTimeoutMilliseconds",
+                "has(self.extends) && self.extends != 'serving' ? 10000 : " + suspicion);
+        whereAbsent(
+                spec,
+                "self.remediation.nodeAction",
+                "has(self.extends) && self.extends == 'unattended' ? 'Taint' : 'None'");
+        // These rules give the same result for the default and for each inherited value.
+        whereAbsent(spec, "self.remediation.maxActions", "1");
+        whereAbsent(remediation, "self.nodeAction", "'None'");
+        removeDefaults(detection, "suspicionTimeoutMilliseconds", "unresponsiveTimeoutMilliseconds");
+        removeDefaults(remediation, "mode", "podAction", "nodeAction", "maxActions", "minIntervalSeconds");
+    }
+
+    private static void whereAbsent(JsonNode schema, String field, String value) {
+        assertThat(schema.path(RULES).toString()).contains(field);
+        String effective = "(has(" + field + ") ? " + field + " : " + value + ")";
+        for (JsonNode rule : schema.path(RULES)) {
+            ((ObjectNode) rule).put("rule", rule.path("rule").asText().replace(field + " ", effective + " "));
+        }
+    }
+
+    private static void removeDefaults(JsonNode block, String... fields) {
+        for (String field : fields) {
+            block.withObjectProperty("default").remove(field);
+            block.withObject("/properties/" + field).remove("default");
+        }
     }
 
     @Test
@@ -50,6 +90,6 @@ class ProfileCrdTest {
         assertThat(generated().at(SPEC + "/properties").propertyStream().map(Map.Entry::getKey))
                 .as("add a new field to the operator's class Profile, and to docs/reference/profiles.md")
                 .containsExactlyInAnyOrder(
-                        "groupBy", "size", "readiness", "detection", "onLeave", "fate", "reform", "remediation");
+                        "extends", "groupBy", "size", "readiness", "detection", "onLeave", "fate", "reform", "remediation");
     }
 }
