@@ -38,6 +38,7 @@ spec:
     mode: Observe                            # Observe | DryRun | Enforce
     podAction: Restart                       # None | Restart | Evict | Delete
     forceDelete: false                       # of pods on a dead node; docs/guides/repairs.md states the risk
+    replace: false                           # lost pods and bad nodes, as under the profile unattended
     patienceSeconds: 30                      # for the kubelet to mend a pod first
     nodeAction: None                         # None | Cordon | Taint | RemediationTemplate
     # Goes with nodeAction RemediationTemplate, and with no other:

@@ -20,7 +20,7 @@ spec:
       template: &pod
         metadata:
           labels:
-            fusebox.dev/group: training
+            fusebox.dev/group: unattended
             fusebox.dev/run: torchrun
         spec:
           # The program's time to end, also before a restart. Raise it above your slowest save.

@@ -12,7 +12,7 @@ spec:
     metadata:
       labels:
         app: shards
-        fusebox.dev/group: training
+        fusebox.dev/group: unattended
         fusebox.dev/run: plain
     spec:
       terminationGracePeriodSeconds: 10

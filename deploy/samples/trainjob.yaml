@@ -33,7 +33,7 @@ spec:
               metadata:
                 # A TrainJob's own labels do not reach its pods, so these belong in the runtime.
                 labels:
-                  fusebox.dev/group: training
+                  fusebox.dev/group: unattended
                   fusebox.dev/run: torchrun
               spec:
                 # The program's time to end, also before a restart. Raise it above your slowest save.

@@ -31,6 +31,12 @@ groupsByLabel:
   # namespaces. Before you switch it off, read docs/reference/profiles.md.
   enabled: true
 
+unattended:
+  # The namespaces in which the profile unattended takes effect; elsewhere it behaves as training. For their groups with
+  # remediation.replace, the operator may evict and delete pods, and taint nodes. Other groups gain and lose nothing.
+  # A job can make a healthy node look bad, so list only namespaces that you trust. They must exist and be watched.
+  namespaces: []
+
 podActions:
   # Whether the operator may evict and delete pods, for FailureGroups in mode Enforce that ask for it: podAction Evict
   # or Delete, forceDelete, fate RestartPods, and on Kubernetes before 1.36 podAction Restart. Restarts in place need no

@@ -23,7 +23,7 @@ spec:
         template:
           metadata:
             labels:
-              fusebox.dev/group: training
+              fusebox.dev/group: unattended
               fusebox.dev/run: torchrun
           spec:
             restartPolicy: Never

@@ -21,6 +21,9 @@ spec:
     - name: "Readiness"
       type: "boolean"
       jsonPath: ".spec.readiness"
+    - name: "Extends"
+      type: "string"
+      jsonPath: ".spec.extends"
     - name: "Age"
       type: "date"
       jsonPath: ".metadata.creationTimestamp"
@@ -45,16 +48,40 @@ spec:
             - rule: "!has(self.size) || has(self.groupBy)"
               message: "size is used only with groupBy, because a known workload has\
                 \ its own: remove it, or add groupBy"
+            - rule: "!has(self.extends) || has(oldSelf.extends) || !(has(self.readiness)\
+                \ && has(self.detection.suspicionTimeoutMilliseconds) && has(self.detection.unresponsiveTimeoutMilliseconds)\
+                \ && has(self.remediation.mode) && has(self.remediation.podAction)\
+                \ && has(self.remediation.nodeAction) && has(self.remediation.maxActions)\
+                \ && has(self.remediation.minIntervalSeconds))"
+              message: "this profile was stored with all its defaults, which would\
+                \ override what it inherits: add extends with kubectl replace, or\
+                \ delete the profile and create it again"
             - message: "fate RestartContainers or RestartPods needs remediation.maxActions\
                 \ of at least 1: raise it, or set fate to Notify"
-              rule: "!(self.fate in ['RestartContainers', 'RestartPods']) || self.remediation.maxActions\
-                \ > 0"
+              rule: "!(self.fate in ['RestartContainers', 'RestartPods']) || (has(self.remediation.maxActions)\
+                \ ? self.remediation.maxActions : 1) > 0"
             - message: "remediation.nodeAction needs detection.observersPerMember\
                 \ of at least 2, because one observer cannot confirm that a node has\
                 \ failed: raise it, or set nodeAction to None"
-              rule: "self.remediation.nodeAction == 'None' || self.detection.observersPerMember\
-                \ >= 2"
+              rule: "(has(self.remediation.nodeAction) ? self.remediation.nodeAction\
+                \ : has(self.extends) && self.extends == 'unattended' ? 'Taint' :\
+                \ 'None') == 'None' || self.detection.observersPerMember >= 2"
+            - message: "suspicionTimeoutMilliseconds must be at least heartbeatIntervalMilliseconds,\
+                \ because a suspected member needs one interval to answer: raise it,\
+                \ or shorten the interval"
+              rule: "(has(self.detection.suspicionTimeoutMilliseconds) ? self.detection.suspicionTimeoutMilliseconds\
+                \ : has(self.extends) && self.extends != 'serving' ? 10000 : 250)\
+                \ >= self.detection.heartbeatIntervalMilliseconds"
+              fieldPath: ".detection"
             properties:
+              extends:
+                type: "string"
+                description: "The built-in profile that gives each field which this\
+                  \ one leaves out."
+                enum:
+                - "training"
+                - "serving"
+                - "unattended"
               groupBy:
                 type: "array"
                 description: "Label keys. Pods that have all of them, with the same\
@@ -77,7 +104,6 @@ spec:
                 type: "boolean"
                 description: "Whether a pod is ready only while its group is intact\
                   \ at full size, as under serving."
-                default: false
               detection:
                 default:
                   detector: "PhiAccrual"
@@ -86,8 +112,6 @@ spec:
                   phiThresholdMilli: 8000
                   observersPerMember: 5
                   indirectProbes: 3
-                  suspicionTimeoutMilliseconds: 250
-                  unresponsiveTimeoutMilliseconds: 2000
                   startupGraceSeconds: 30
                   onLinkFailure: "Tolerate"
                 description: "How members are watched. By default, a dead member is\
@@ -269,7 +293,6 @@ spec:
                     minimum: 1.0
                     type: "integer"
                   suspicionTimeoutMilliseconds:
-                    default: 250
                     description: "How long a quorum of observers must miss a member\
                       \ before it is declared failed. 50 to 60000 ms."
                     maximum: 60000.0
@@ -283,7 +306,6 @@ spec:
                     minimum: 10.0
                     type: "integer"
                   unresponsiveTimeoutMilliseconds:
-                    default: 2000
                     description: "How long a process may be silent while its host\
                       \ still accepts connections; it may be short of CPU. Frozen\
                       \ processes are detected that much later. 0 to 60000 ms."
@@ -292,10 +314,6 @@ spec:
                     type: "integer"
                 type: "object"
                 x-kubernetes-validations:
-                - message: "suspicionTimeoutMilliseconds must be at least heartbeatIntervalMilliseconds,\
-                    \ because a suspected member needs one interval to answer: raise\
-                    \ it, or shorten the interval"
-                  rule: "self.suspicionTimeoutMilliseconds >= self.heartbeatIntervalMilliseconds"
                 - message: "timeoutMilliseconds must be at least heartbeatIntervalMilliseconds,\
                     \ because between two heartbeats every member is silent: raise\
                     \ it, or shorten the interval"
@@ -337,16 +355,11 @@ spec:
                 type: "string"
               remediation:
                 default:
-                  mode: "Observe"
-                  podAction: "Restart"
-                  nodeAction: "None"
                   patienceSeconds: 30
                   maxUnhealthy: "25%"
                   restartDelayMilliseconds: 0
                   actOnPeersOnly: false
-                  maxActions: 5
                   windowSeconds: 3600
-                  minIntervalSeconds: 60
                   stormCooldownSeconds: 60
                   healthyDelaySeconds: 30
                 description: "Which repairs the operator may make. By default, none."
@@ -372,7 +385,6 @@ spec:
                     minimum: 0.0
                     type: "integer"
                   maxActions:
-                    default: 5
                     description: "Number of repairs allowed in windowSeconds. After\
                       \ that, the group is Stalled until the annotation fusebox.dev/resume\
                       \ has a new value. Each agent also counts its own restarts against\
@@ -395,14 +407,12 @@ spec:
                     pattern: "^(100|[1-9][0-9]?)%$"
                     x-kubernetes-int-or-string: true
                   minIntervalSeconds:
-                    default: 60
                     description: "Shortest time between two repairs of this group.\
                       \ 0 to 86400 s."
                     maximum: 86400.0
                     minimum: 0.0
                     type: "integer"
                   mode:
-                    default: "Observe"
                     description: "Observe only reports failures. DryRun also reports\
                       \ the repairs that it would make. Enforce makes them."
                     enum:
@@ -411,7 +421,6 @@ spec:
                     - "Observe"
                     type: "string"
                   nodeAction:
-                    default: "None"
                     description: "The repair of a failed node. RemediationTemplate\
                       \ creates an object from remediationTemplate, for a fencing\
                       \ operator. Needs the chart's nodeActions.enabled."
@@ -455,7 +464,6 @@ spec:
                     minimum: 0.0
                     type: "integer"
                   podAction:
-                    default: "Restart"
                     description: "The repair of a failed pod. Restart restarts its\
                       \ containers in place (see fate for side effects), and falls\
                       \ back to Evict if the agent does not answer, its container\
@@ -495,6 +503,13 @@ spec:
                     - "kind"
                     - "name"
                     type: "object"
+                  replace:
+                    description: "If true, a group under fusebox-run gets a new pod\
+                      \ for each lost one, and leaves a node on which one pod keeps\
+                      \ failing, whatever podAction and nodeAction say. In mode Enforce,\
+                      \ a command is killed 30 s after its pod's last contact. Off\
+                      \ if absent."
+                    type: "boolean"
                   restartDelayMilliseconds:
                     default: 0
                     description: "Under fate RestartContainers: time for the application\
@@ -522,7 +537,9 @@ spec:
                 - message: "nodeAction RemediationTemplate needs remediationTemplate:\
                     \ name the template's apiVersion, kind and name, or set nodeAction\
                     \ to None"
-                  rule: "self.nodeAction != 'RemediationTemplate' || has(self.remediationTemplate)"
+                  rule: "(has(self.nodeAction) ? self.nodeAction : 'None') != 'RemediationTemplate'\
+                    \ || has(self.remediationTemplate)"
                 - message: "remediationTemplate is used by nodeAction RemediationTemplate\
                     \ only: remove it, or set nodeAction to RemediationTemplate"
-                  rule: "self.nodeAction == 'RemediationTemplate' || !has(self.remediationTemplate)"
+                  rule: "(has(self.nodeAction) ? self.nodeAction : 'None') == 'RemediationTemplate'\
+                    \ || !has(self.remediationTemplate)"

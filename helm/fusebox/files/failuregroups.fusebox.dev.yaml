@@ -513,6 +513,13 @@ spec:
                     - "kind"
                     - "name"
                     type: "object"
+                  replace:
+                    description: "If true, a group under fusebox-run gets a new pod\
+                      \ for each lost one, and leaves a node on which one pod keeps\
+                      \ failing, whatever podAction and nodeAction say. In mode Enforce,\
+                      \ a command is killed 30 s after its pod's last contact. Off\
+                      \ if absent."
+                    type: "boolean"
                   restartDelayMilliseconds:
                     default: 0
                     description: "Under fate RestartContainers: time for the application\

@@ -42,7 +42,8 @@ seccompProfile:
 {{- range .Values.watchNamespaces | default (list "") }}
 {{- range (lookup "fusebox.dev/v1alpha1" "FailureGroup" . "").items }}
 {{- $remediation := .spec.remediation | default dict }}
-{{- if and (eq "Enforce" ($remediation.mode | default "")) (or (eq "RestartPods" (.spec.fate | default "")) (has $remediation.podAction (list "Evict" "Delete" $restarts))) }}
+{{- $granted := and $remediation.replace (has .metadata.namespace (($.Values.unattended).namespaces | default list)) }}
+{{- if and (or (not $granted) (eq "Delete" ($remediation.podAction | default ""))) (eq "Enforce" ($remediation.mode | default "")) (or (eq "RestartPods" (.spec.fate | default "")) (has $remediation.podAction (list "Evict" "Delete" $restarts))) }}
   {{ .metadata.namespace }}/{{ .metadata.name }}
 {{- end }}
 {{- end }}

@@ -50,6 +50,12 @@
   verbs: [get]
 {{- end }}
 {{- if (.Values.podActions).enabled }}
+{{ include "fusebox.podRules" . }}
+{{- end }}
+{{- end }}
+
+{{/* The rights to remove pods. */}}
+{{- define "fusebox.podRules" -}}
 # Used only in mode Enforce. Each request names the UID and version of the failed pod.
 - apiGroups: [""]
   resources: [pods/eviction]
@@ -62,7 +68,6 @@
 - apiGroups: [""]
   resources: [pods/status]
   verbs: [patch]
-{{- end }}
 {{- end }}
 
 {{/*
@@ -84,6 +89,12 @@ templates. RBAC cannot limit a plain create to one name.
   resources: [configmaps]
   resourceNames: [fusebox-ledger]
   verbs: [get]
+{{- if .Values.watchNamespaces }}
+# New fields are written only while no older replica runs.
+- apiGroups: [""]
+  resources: [pods]
+  verbs: [list]
+{{- end }}
 {{- if include "fusebox.identity" . }}
 - apiGroups: [""]
   resources: [secrets]

@@ -1,4 +1,4 @@
-{{- if .Values.nodeActions.enabled }}
+{{- if or .Values.nodeActions.enabled (.Values.unattended).namespaces }}
 {{- /* RBAC cannot limit a patch to some fields of a node. This policy limits the operator to those of a repair. */}}
 {{- $name := printf "%s-node-actions" (include "fusebox.clusterwide" .) }}
 apiVersion: admissionregistration.k8s.io/v1
@@ -42,6 +42,10 @@ spec:
       object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences &&
       object.spec.?providerID == oldObject.spec.?providerID &&
       object.spec.?podCIDR == oldObject.spec.?podCIDR
+  {{- if not .Values.nodeActions.enabled }}
+  - message: the operator may cordon a node only with nodeActions.enabled
+    expression: "!object.spec.?unschedulable.orValue(false) || oldObject.spec.?unschedulable.orValue(false)"
+  {{- end }}
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -52,10 +56,10 @@ spec:
   policyName: {{ $name }}
   validationActions: [Deny]
 {{- end }}
-{{- if (.Values.podActions).enabled }}
+{{- if or (.Values.podActions).enabled (.Values.unattended).namespaces }}
 {{- /*
 The right to patch pods/status also covers a pod's addresses and labels. This policy limits the operator to the condition
-DisruptionTarget, and to the phase Failed for a terminating pod. It must be rendered whenever _rules.tpl grants that right.
+DisruptionTarget, and to the phase Failed for a terminating pod. It must be rendered whenever the chart grants that right.
 */}}
 {{- $name := printf "%s-pod-actions" (include "fusebox.clusterwide" .) }}
 ---
@@ -87,7 +91,7 @@ spec:
     expression: dyn(oldObject.status)
   # A Job replaces a pod that was deleted by force only once it has failed.
   - name: failsTerminatingPod
-    expression: has(oldObject.metadata.deletionTimestamp) && oldObject.status.phase == 'Running' && object.status.phase == 'Failed'
+    expression: has(oldObject.metadata.deletionTimestamp) && oldObject.status.phase != 'Succeeded' && object.status.phase == 'Failed'
   validations:
   - message: the operator may change conditions only, and mark a terminating pod as Failed
     expression: >-

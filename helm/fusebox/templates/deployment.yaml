@@ -54,6 +54,15 @@ spec:
         {{- with .Values.nodeActions.namespaces }}
         - --node-action-namespaces={{ join "," . }}
         {{- end }}
+        {{- with (.Values.unattended).namespaces }}
+        - --unattended-namespaces={{ join "," . }}
+        {{- if not ($.Values.podActions).enabled }}
+        - --no-pod-actions
+        {{- end }}
+        {{- if not $.Values.nodeActions.enabled }}
+        - --no-node-actions
+        {{- end }}
+        {{- end }}
         {{- if not .Values.leaderElection }}
         - --no-leader-election
         {{- end }}

@@ -57,8 +57,8 @@ spec:
     expression: "object.metadata.?ownerReferences.orValue([]).map(owner, owner.kind)"
   - name: namespaceProfile
     expression: "variables.namespaceLabels[?'fusebox.dev/group'].orValue('')"
-  # The pod's profile, or ''. That of a namespace applies only to pods that can get a group. A profile that is not built
-  # in may have groupBy keys for other owners.
+  # The pod's profile, or ''. That of a namespace applies only to pods that can get a group. Any other profile may have
+  # groupBy keys for other owners. That includes unattended, because a FailureGroupProfile can have that name.
   - name: profile
     expression: >-
       'fusebox.dev/group' in variables.labels ? variables.labels['fusebox.dev/group'] :
@@ -120,7 +120,7 @@ spec:
         '--warm' in c.command + c.?args.orValue([]) && !c.?lifecycle.?postStart.hasValue())
   - name: agentPath
     expression: "'/spec/initContainers/' + string(size(object.spec.?initContainers.orValue([])))"
-  # The rule limits the nodes that a pod fits, and the built-in profiles restart nothing.
+  # The rule limits the nodes that a pod fits, and these two profiles restart nothing.
   - name: restartsInPlace
     expression: >-
       variables.labels[?'fusebox.dev/restart-in-place'].or(variables.namespaceLabels[?'fusebox.dev/restart-in-place']).orValue(

@@ -58,7 +58,7 @@ rules:
   verbs: [list, watch]` }}
 {{- include "fusebox.grant" (dict "root" $ "name" $name "namespace" "kube-node-lease" "rules" $rules) }}
 {{- end }}
-{{- if .Values.nodeActions.enabled }}
+{{- if or .Values.nodeActions.enabled (.Values.unattended).namespaces }}
 {{- $rules := `
 - apiGroups: [""]
   resources: [nodes]

@@ -42,13 +42,13 @@ The agent's image and settings are those of the installed chart.`,
 	}
 	flags := cmd.Flags()
 	flags.StringArrayVarP(&c.files, "filename", "f", nil, "a `FILE` in YAML or JSON, or - for standard input; may be repeated")
-	flags.StringVar(&c.group, "group", "", "ask for a group with this `PROFILE`, such as training or serving")
+	flags.StringVar(&c.group, "group", "", "ask for a group with this `PROFILE`, such as training, unattended or serving")
 	flags.StringVar(&c.run, "run", "", "put fusebox-run in front of the command; `MODE` is torchrun or plain")
 	flags.StringVar(&c.release, "release", "", "take the settings of the Helm release `NAMESPACE/NAME`")
 	flags.StringVar(&c.settingsFile, "settings", "", "take them from a `FILE` with the chart's ConfigMap, and ask no cluster")
 	flags.BoolVar(&c.offline, "offline", false, "take the chart's defaults, and ask no cluster")
 	flags.StringVar(&c.image, "agent-image", "", "take the agent from this `IMAGE`")
-	completeFlag(cmd, "group", oneOf("training", "serving"))
+	completeFlag(cmd, "group", oneOf("training", "unattended", "serving"))
 	completeFlag(cmd, "run", oneOf("torchrun", "plain"))
 	return cmd
 }

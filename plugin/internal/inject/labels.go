@@ -23,11 +23,12 @@ func (p *pod) label(key, value string) {
 	}
 }
 
-func isBuiltIn(profile string) bool { return profile == "training" || profile == "serving" }
+// isReserved leaves out unattended, because a FailureGroupProfile can have that name.
+func isReserved(profile string) bool { return profile == "training" || profile == "serving" }
 
-// canJoin says whether the profile can give the pod a group. One that is not built in may have groupBy keys.
+// canJoin says whether the profile can give the pod a group. A FailureGroupProfile may have groupBy keys.
 func (p *pod) canJoin(profile string) bool {
-	if isBuiltIn(profile) {
+	if isReserved(profile) {
 		return p.owner == "Job" || p.owner == "StatefulSet" || p.owner == "PyTorchJob"
 	}
 	return p.owner != "ReplicaSet" && p.owner != "DaemonSet"
@@ -45,13 +46,13 @@ func (p *pod) profile() string {
 	}
 }
 
-// The rule limits the nodes that a pod fits, and the built-in profiles restart nothing.
+// The rule limits the nodes that a pod fits, and training and serving restart nothing.
 func (p *pod) restartsInPlace() bool {
 	const label = "fusebox.dev/restart-in-place"
 	if choice := cmp.Or(p.Labels[label], p.namespaceLabel(label)); choice != "" {
 		return choice != "false"
 	}
-	return !isBuiltIn(p.profile()) || p.Labels[injectLabel] == "true" || p.namespaceLabel(injectLabel) == "true"
+	return !isReserved(p.profile()) || p.Labels[injectLabel] == "true" || p.namespaceLabel(injectLabel) == "true"
 }
 
 // annotate lets the autoscaler remove the node, and the agent bypass a mesh, whose proxy would answer for dead peers.

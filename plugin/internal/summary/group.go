@@ -83,6 +83,8 @@ func (c Condition) isProblem() bool {
 		return c.Status != "True"
 	case "ApplicationProgressing":
 		return c.Status == "False"
+	case "RemediationAllowed":
+		return c.Reason == "UnattendedNotApplied"
 	default:
 		return c.Type == "Stalled" && c.Status == "True"
 	}

@@ -68,9 +68,9 @@ def test_sample_gets_one_agent_per_template_keeps_its_lines_and_does_not_change_
 
 @pytest.mark.parametrize("name", ["jobset", "trainjob", "pytorchjob", "leaderworkerset"])
 def test_options_give_the_same_result_as_the_labels_of_the_sample(program, name):
-    labelled = (SAMPLES / f"{name}.yaml").read_text().replace("group: serving", "group: training")
+    labelled = (SAMPLES / f"{name}.yaml").read_text().replace("group: serving", "group: unattended")
     plain = "".join(line for line in labelled.splitlines(keepends=True) if "fusebox.dev/" not in line)
-    by_options = program.output(*OFFLINE, "-", *LABELS, stdin=plain)
+    by_options = program.output(*OFFLINE, "-", "--group=unattended", "--run=torchrun", stdin=plain)
     by_labels = program.output(*OFFLINE, "-", stdin=labelled)
     assert list(yaml.safe_load_all(by_options)) == list(yaml.safe_load_all(by_labels))
 

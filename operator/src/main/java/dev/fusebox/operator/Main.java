@@ -18,6 +18,7 @@ import dev.fusebox.operator.kubernetes.GroupReconciler;
 import dev.fusebox.operator.kubernetes.KubernetesApi;
 import dev.fusebox.operator.kubernetes.RbacPermission;
 import dev.fusebox.operator.kubernetes.Read;
+import dev.fusebox.operator.kubernetes.ReplaceSupport;
 import dev.fusebox.operator.leader.LeaderCandidate;
 import dev.fusebox.operator.leader.Leadership;
 import dev.fusebox.operator.leader.Redirects;
@@ -26,6 +27,7 @@ import dev.fusebox.operator.leader.TakeoverCalls;
 import dev.fusebox.operator.loop.HubLoop;
 import dev.fusebox.operator.status.EventComposer;
 import dev.fusebox.operator.worker.RepairWorker;
+import dev.fusebox.operator.workload.ProfileGate;
 import dev.fusebox.operator.workload.sync.GroupsByLabel;
 import dev.fusebox.operator.workload.sync.PodIndex;
 import dev.fusebox.proto.v1.Refusal;
@@ -283,8 +285,10 @@ public final class Main implements Callable<Integer> {
             GroupReconciler groups,
             EventQueue events,
             BooleanSupplier mayWrite) {
+        ReplaceSupport replace = new ReplaceSupport(client, System::nanoTime);
         GroupsByLabel.Environment environment = new GroupsByLabel.Environment(
                 !noGroupsByLabel,
+                namespace -> new ProfileGate(unattendedNamespaces.contains(namespace), replace::inAllReplicas),
                 ApiRequests.of(client),
                 events::offer,
                 loop.orElseThrow()::submit,

@@ -94,10 +94,7 @@ final class MixedReplicas {
                 return Readers.OLDER;
             }
             definitionIsOlder = false;
-            return compare(client.pods()
-                    .withLabel("app.kubernetes.io/name", "fusebox-operator")
-                    .list()
-                    .getItems());
+            return compare(live(client));
         } catch (KubernetesClientException | JsonProcessingException fault) {
             if (latest.filter(known -> known.readers() == Readers.UNKNOWN).isEmpty()) {
                 LOG.warn(
@@ -108,17 +105,26 @@ final class MixedReplicas {
         }
     }
 
-    private static Readers compare(List<Pod> pods) {
-        List<Pod> replicas = pods.stream().filter(pod -> !hasEnded(pod)).toList();
-        if (replicas.stream().flatMap(MixedReplicas::images).distinct().count() == 1) {
-            return Readers.ALIKE;
-        }
-        return replicas.stream().anyMatch(MixedReplicas::isOlder) ? Readers.OLDER : Readers.DIFFERENT;
+    static List<Pod> live(KubernetesClient client) {
+        return client.pods().withLabel("app.kubernetes.io/name", "fusebox-operator").list().getItems().stream()
+                .filter(pod -> !hasEnded(pod))
+                .toList();
     }
 
-    private static boolean isOlder(Pod pod) {
+    private static Readers compare(List<Pod> replicas) {
+        if (runOneImage(replicas)) {
+            return Readers.ALIKE;
+        }
+        return replicas.stream().anyMatch(pod -> isOlder(pod, OLDER_VERSION)) ? Readers.OLDER : Readers.DIFFERENT;
+    }
+
+    static boolean runOneImage(List<Pod> replicas) {
+        return replicas.stream().flatMap(MixedReplicas::images).distinct().count() == 1;
+    }
+
+    static boolean isOlder(Pod pod, Pattern older) {
         String version = pod.getMetadata().getLabels().get("app.kubernetes.io/version");
-        return version == null || Stream.concat(Stream.of(version), images(pod)).anyMatch(OLDER_VERSION.asPredicate());
+        return version == null || Stream.concat(Stream.of(version), images(pod)).anyMatch(older.asPredicate());
     }
 
     private static Stream<String> images(Pod pod) {

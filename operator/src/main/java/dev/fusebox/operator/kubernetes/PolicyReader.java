@@ -3,6 +3,7 @@ package dev.fusebox.operator.kubernetes;
 import dev.fusebox.api.v1alpha1.RemediationSpec;
 import dev.fusebox.api.v1alpha1.TemplateReference;
 import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.roster.Unattended;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -23,7 +24,7 @@ final class PolicyReader {
      *
      * @throws IllegalArgumentException if a value is invalid; the message says what to change
      */
-    static RemediationPolicy policy(@Nullable RemediationSpec spec) {
+    static RemediationPolicy policy(@Nullable RemediationSpec spec, Unattended unattended) {
         RemediationPolicy standard = RemediationPolicy.DEFAULT;
         if (spec == null) {
             return standard;
@@ -48,7 +49,8 @@ final class PolicyReader {
                 Stream.ofNullable(spec.nodeConditions)
                         .flatMap(List::stream)
                         .map(c -> c.type + "=" + c.status)
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()),
+                unattended);
     }
 
     private static <T> T given(@Nullable T value, T otherwise) {

@@ -18,15 +18,21 @@ final class ServedSchema {
     /** The OpenAPI document of the FailureGroup. Unlike the CustomResourceDefinition, every account may read it. */
     static final String PATH = "/openapi/v3/apis/fusebox.dev/v1alpha1";
 
-    private static final String STATUS = "/components/schemas/dev.fusebox.v1alpha1.FailureGroup/properties/status";
+    private static final String GROUP = "/components/schemas/dev.fusebox.v1alpha1.FailureGroup/properties";
+    private static final String STATUS = GROUP + "/status";
+    private static final String REPLACE = GROUP + "/spec/properties/remediation/properties/replace";
 
     private ServedSchema() {}
 
-    /** Returns the fields and values of the status that the document lacks; none if it does not describe the status. */
+    /** Returns the written fields and values that the document lacks; none if it does not describe the status. */
     static List<String> missing(JsonNode openApi) {
         JsonNode status = openApi.at(STATUS);
+        // The operator also writes this field, which an older definition would drop without an error.
+        Stream<String> ofSpec = missing("spec.remediation.replace", Boolean.class, openApi.at(REPLACE));
         return status.has("properties")
-                ? missing("status", FailureGroupStatus.class, status).sorted().toList()
+                ? Stream.concat(ofSpec, missing("status", FailureGroupStatus.class, status))
+                        .sorted()
+                        .toList()
                 : List.of();
     }
 

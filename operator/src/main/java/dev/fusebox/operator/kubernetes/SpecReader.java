@@ -6,6 +6,7 @@ import dev.fusebox.api.v1alpha1.FailureGroupSpec;
 import dev.fusebox.api.v1alpha1.PodSelector;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.LabelRequirement;
+import dev.fusebox.operator.roster.Unattended;
 import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.Fate;
 import java.util.ArrayList;
@@ -58,7 +59,8 @@ public final class SpecReader {
                 PolicyReader.named(spec.fate, Fate.NOTIFY),
                 spec.onLeave == FailureGroupSpec.OnLeave.Burn,
                 spec.reform != FailureGroupSpec.Reform.Manual,
-                PolicyReader.policy(spec.remediation),
+                PolicyReader.policy(
+                        spec.remediation, Unattended.of(annotations.getOrDefault(Unattended.ANNOTATION, ""))),
                 ApplicationSpecReader.check(spec.detection.application),
                 resume(annotations),
                 "controller".equals(annotations.get(GroupSpec.RANKS)),

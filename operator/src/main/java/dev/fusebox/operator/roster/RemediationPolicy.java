@@ -25,6 +25,7 @@ import java.util.Set;
  * @param healthyDelaySeconds how long a node must be healthy before Fusebox undoes its cordon
  * @param pauseRequests reasons; any stops new actions
  * @param nodeConditions those that count as a fault, each as {@code Type=Status}
+ * @param unattended whether a created group has got the replacements of its profile
  */
 public record RemediationPolicy(
         Mode mode,
@@ -43,7 +44,8 @@ public record RemediationPolicy(
         int stormCooldownSeconds,
         int healthyDelaySeconds,
         List<String> pauseRequests,
-        Set<String> nodeConditions) {
+        Set<String> nodeConditions,
+        Unattended unattended) {
     /** The default policy, which changes nothing in the cluster. */
     public static final RemediationPolicy DEFAULT = new RemediationPolicy(
             Mode.OBSERVE,
@@ -62,7 +64,8 @@ public record RemediationPolicy(
             60,
             30,
             List.of(),
-            Set.of());
+            Set.of(),
+            Unattended.NOT_ASKED);
 
     public RemediationPolicy {
         forceDelete = forceDelete && podAction != PodAction.NONE;

@@ -31,6 +31,7 @@ final class ConditionReason {
     static final String LINKS_DEGRADED = "LinksDegraded";
     static final String INTACT = "Intact";
     static final String MODE_OBSERVE = "ModeObserve";
+    static final String UNATTENDED_NOT_APPLIED = "UnattendedNotApplied";
     static final String MODE_DRY_RUN = "ModeDryRun";
     static final String PAUSED = "Paused";
     static final String ALLOWED = "Allowed";

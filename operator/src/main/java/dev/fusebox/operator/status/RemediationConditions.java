@@ -46,6 +46,10 @@ private RemediationConditions() {}
      */
     static ConditionDraft allowed(GroupState state) {
         RemediationView view = state.remediation();
+        Optional<String> withheld = view.policy().unattended().whyWithheld();
+        if (view.policy().mode() == Mode.OBSERVE && withheld.isPresent()) {
+            return not(ConditionReason.UNATTENDED_NOT_APPLIED, withheld.get());
+        }
         if (view.policy().mode() == Mode.OBSERVE) {
             return not(
                     ConditionReason.MODE_OBSERVE,

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.Owner;
+import dev.fusebox.operator.roster.Unattended;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -67,16 +68,25 @@ record DesiredGroup(Workload workload, Owner owner, Membership membership, boole
         ObjectNode before = object();
         group.annotations().forEach(before::put);
         before.retain(ExistingGroup.OWNER, ExistingGroup.APPLIED, GroupSpec.READINESS);
+        if (workload.profile().found().isPresent()) {
+            Optional.ofNullable(group.annotations().get(Unattended.ANNOTATION))
+                    .ifPresent(state -> before.put(Unattended.ANNOTATION, state));
+            if (!group.hasReplaceField() && applied.path("remediation") instanceof ObjectNode remediation) {
+                // The definition of release 0.3.0 drops this field during a rollback.
+                remediation.remove("replace");
+            }
+        }
+        ObjectNode changes = difference(applied, spec);
         ObjectNode annotations = difference(before, annotations(spec));
         String profile = workload.profile().found().isPresent() ? workload.profileName() : group.profile();
-        if (annotations.isEmpty() && profile.equals(group.profile())) {
+        if (annotations.isEmpty() && changes.isEmpty() && profile.equals(group.profile())) {
             return Optional.empty();
         }
         ObjectNode patch = object();
         ObjectNode metadata = patch.putObject("metadata").put("uid", group.uid());
         metadata.putObject("labels").put(ExistingGroup.PROFILE, profile);
         metadata.set("annotations", annotations);
-        patch.set("spec", difference(applied, spec));
+        patch.set("spec", changes);
         return Optional.of(patch);
     }
 
@@ -103,6 +113,11 @@ record DesiredGroup(Workload workload, Owner owner, Membership membership, boole
                         ExistingGroup.OWNER,
                         String.join(" ", owner.apiVersion(), owner.kind(), owner.name(), owner.uid()))
                 .put(ExistingGroup.APPLIED, spec.toString());
+        workload.profile()
+                .found()
+                .map(Profile::unattended)
+                .filter(state -> state != Unattended.NOT_ASKED)
+                .ifPresent(state -> annotations.put(Unattended.ANNOTATION, state.text()));
         return readiness ? annotations.put(GroupSpec.READINESS, "group") : annotations;
     }
 

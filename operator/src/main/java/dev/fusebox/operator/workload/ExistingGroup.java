@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param profile the profile from which it was created
  * @param owner the workload for which it was created; {@link Owner#NONE} if it is hand-written
  * @param collectable whether it has an owner reference, so that the garbage collector may delete it
+ * @param hasReplaceField whether remediation.replace is set, to either value
  */
 public record ExistingGroup(
         String name,
@@ -25,7 +26,8 @@ public record ExistingGroup(
         Owner owner,
         Map<String, String> annotations,
         boolean collectable,
-        boolean paused) {
+        boolean paused,
+        boolean hasReplaceField) {
     static final String PROFILE = "fusebox.dev/profile";
     static final String OWNER = "fusebox.dev/owner";
     static final String APPLIED = "fusebox.dev/applied";
@@ -52,7 +54,8 @@ public record ExistingGroup(
                 spec.map(s -> s.remediation)
                         .map(r -> r.pauseRequests)
                         .filter(all -> !all.isEmpty())
-                        .isPresent());
+                        .isPresent(),
+                spec.map(s -> s.remediation).map(r -> r.replace).isPresent());
     }
 
     /** Returns whether the operator created the group. It never changes another one. */

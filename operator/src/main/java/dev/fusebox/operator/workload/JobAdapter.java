@@ -9,9 +9,16 @@ import dev.fusebox.operator.roster.WorkloadState;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** A Job, or the template of one. */
 record JobAdapter(JsonNode object) implements WorkloadAdapter {
+    private static final int DEFAULT_BACKOFF_LIMIT = 6;
+
+    /** A limit, and the reason with which the Job fails beyond it. That is empty if only one index is given up. */
+    record Failure(String reason, ReplacementLimit limit) {}
+
     @Override
     public Membership membership(Workload workload) {
         Selector own = Selector.in(spec());
@@ -62,17 +69,67 @@ record JobAdapter(JsonNode object) implements WorkloadAdapter {
 
     /** Returns the first rule of the podFailurePolicy that matches, or a missing node. */
     JsonNode ruleFor(String container, int exitCode) {
+        return firstRule(rule -> matchesExit(rule, container, exitCode));
+    }
+
+    private JsonNode firstRule(Predicate<JsonNode> matches) {
         return spec().at("/podFailurePolicy/rules")
                 .valueStream()
-                .filter(rule -> {
-                    JsonNode codes = rule.path("onExitCodes");
-                    return codes.isObject()
-                            && codes.path("containerName").asText(container).equals(container)
-                            && lists(codes.path("values"), exitCode)
-                                    == codes.path("operator").asText().equals("In");
-                })
+                .filter(matches)
                 .findFirst()
                 .orElse(MissingNode.getInstance());
+    }
+
+    private static boolean matchesExit(JsonNode rule, String container, int exitCode) {
+        JsonNode codes = rule.path("onExitCodes");
+        return codes.isObject()
+                && codes.path("containerName").asText(container).equals(container)
+                && lists(codes.path("values"), exitCode)
+                        == codes.path("operator").asText().equals("In");
+    }
+
+    private static boolean matchesDisruption(JsonNode rule) {
+        return rule.path("onPodConditions")
+                .valueStream()
+                .anyMatch(each -> each.path("type").asText().equals("DisruptionTarget")
+                        && each.path("status").asText("True").equals("True"));
+    }
+
+    @Override
+    public Stream<ReplacementLimit> replacementLimits(String role, String container) {
+        return failuresByReplacement(container).map(Failure::limit);
+    }
+
+    /** A pod on a dead node has no exit code, and one on a live node has that of a signal. */
+    Stream<Failure> failuresByReplacement(String container) {
+        Stream<JsonNode> onLiveNode = ReplacementLimit.EXIT_CODES.stream()
+                .map(code -> firstRule(rule -> matchesDisruption(rule) || matchesExit(rule, container, code)));
+        return Stream.concat(Stream.of(firstRule(JobAdapter::matchesDisruption)), onLiveNode)
+                .flatMap(rule -> switch (rule.path("action").asText()) {
+                    case "Ignore" -> Stream.<Failure>empty();
+                    case "FailJob" -> Stream.of(failure("PodFailurePolicy", 0, "matches a rule FailJob"));
+                    case "FailIndex" -> Stream.of(failure(reasonOfFailedIndex(), 0, "matches a rule FailIndex"));
+                    default -> countedFailures();
+                });
+    }
+
+    private Stream<Failure> countedFailures() {
+        JsonNode perIndex = spec().path("backoffLimitPerIndex");
+        int total = spec().path("backoffLimit").asInt(perIndex.isNumber() ? Integer.MAX_VALUE : DEFAULT_BACKOFF_LIMIT);
+        return Stream.of(
+                failure("BackoffLimitExceeded", total, "counts against backoffLimit"),
+                failure(reasonOfFailedIndex(), perIndex.asInt(Integer.MAX_VALUE), "counts against backoffLimitPerIndex"))
+                .filter(failure -> failure.limit().survived() < Integer.MAX_VALUE);
+    }
+
+    private String reasonOfFailedIndex() {
+        return isZero("maxFailedIndexes") ? "MaxFailedIndexesExceeded" : "";
+    }
+
+    private static Failure failure(String reason, int survived, String effect) {
+        String why = "A replaced pod " + effect + ". With restartPolicy Never, begin the Job's podFailurePolicy with"
+                + " the rule {action: Ignore, onPodConditions: [{type: DisruptionTarget}]}.";
+        return new Failure(reason, new ReplacementLimit(survived, why));
     }
 
     @Override

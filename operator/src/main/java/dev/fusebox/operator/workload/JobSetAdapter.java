@@ -9,6 +9,7 @@ import dev.fusebox.operator.roster.WorkloadState;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A JobSet, also that of a TrainJob. Its roles are its replicated jobs. */
 record JobSetAdapter(JsonNode object) implements WorkloadAdapter {
@@ -107,9 +108,24 @@ record JobSetAdapter(JsonNode object) implements WorkloadAdapter {
                 || recreatesAllPods(role);
     }
 
-    private boolean restartsAfter(String role, String reason) {
-        JsonNode policy = object.at("/spec/failurePolicy");
-        String action = policy.path("rules")
+    @Override
+    public Stream<ReplacementLimit> replacementLimits(String role, String container) {
+        long runs = object.at("/spec/failurePolicy/maxRestarts").asLong() + 1;
+        return job(role).failuresByReplacement(container).flatMap(failure -> {
+            ReplacementLimit ofJob = failure.limit();
+            String action = actionAfter(role, failure.reason());
+            if (failure.reason().isEmpty() || !action.startsWith("Restart")) {
+                return Stream.of(ofJob);
+            }
+            return action.endsWith("IgnoreMaxRestarts")
+                    ? Stream.<ReplacementLimit>empty()
+                    : Stream.of(new ReplacementLimit(
+                            (ofJob.survived() + 1) * runs - 1, ofJob.why() + " Or raise failurePolicy.maxRestarts."));
+        });
+    }
+
+    private String actionAfter(String role, String reason) {
+        return object.at("/spec/failurePolicy/rules")
                 .valueStream()
                 .filter(rule -> targets(rule, role)
                         && (rule.path("onJobFailureReasons").isEmpty()
@@ -117,10 +133,14 @@ record JobSetAdapter(JsonNode object) implements WorkloadAdapter {
                 .map(rule -> rule.path("action").asText())
                 .findFirst()
                 .orElse("RestartJobSet");
+    }
+
+    private boolean restartsAfter(String role, String reason) {
+        String action = actionAfter(role, reason);
         return action.equals("RestartJobSetAndIgnoreMaxRestarts")
                 || (action.equals("RestartJobSet")
                         && object.at("/status/restartsCountTowardsMax").asInt()
-                                < policy.path("maxRestarts").asInt());
+                                < object.at("/spec/failurePolicy/maxRestarts").asInt());
     }
 
     private static boolean targets(JsonNode policy, String role) {

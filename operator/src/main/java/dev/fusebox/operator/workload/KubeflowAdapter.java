@@ -60,6 +60,18 @@ record KubeflowAdapter(WorkloadKind kind, JsonNode object) implements WorkloadAd
                         && object.at("/spec/runPolicy/backoffLimit").asInt(1) > 0);
     }
 
+    /** An evicted pod has the phase Failed before it is gone. */
+    @Override
+    public Stream<ReplacementLimit> replacementLimits(String role, String container) {
+        if (restartPolicy(role).equals("Never")) {
+            return Stream.of(
+                    new ReplacementLimit(0, "Under restartPolicy Never, an evicted pod fails the job. Use OnFailure."));
+        }
+        return object.at("/spec/runPolicy/backoffLimit").asInt(1) == 0
+                ? Stream.of(new ReplacementLimit(0, "Its runPolicy.backoffLimit allows no failed pod. Raise it."))
+                : Stream.empty();
+    }
+
     /** The workers' init container waits for the master's Service, which hides an unready pod. */
     @Override
     public boolean holdsUpPeers(String role, Workload workload) {

@@ -3,45 +3,98 @@ package dev.fusebox.operator.workload;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.fusebox.operator.roster.Unattended;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /**
- * A built-in profile, or a FailureGroupProfile.
+ * A FailureGroupProfile. A built-in profile is one that has only the field extends.
  *
- * @param size the size of a group that is formed by groupBy; 0 if the pods must state it
- * @param readiness whether a pod is ready only while its group is intact
- * @param settings fields of a FailureGroup's spec, which the API server validates; must not be changed
+ * @param spec which the API server validates; must not be changed
+ * @param unattended whether the replacements that it asks for are in effect
  */
-public record Profile(List<String> groupBy, int size, boolean readiness, ObjectNode settings) {
-    private static final Map<String, Profile> BUILT_IN = Map.of(
-            "training", new Profile(List.of(), 0, false, patientSettings()),
-            "serving", new Profile(List.of(), 0, true, JsonNodeFactory.instance.objectNode()));
+public record Profile(JsonNode spec, Unattended unattended) {
+    static final String TRAINING = "training";
+    static final String SERVING = "serving";
+    static final String UNATTENDED = "unattended";
 
     /** Reads the spec of a FailureGroupProfile. */
     public static Profile of(JsonNode spec) {
-        ObjectNode settings =
-                spec instanceof ObjectNode fields ? fields.deepCopy() : JsonNodeFactory.instance.objectNode();
-        settings.retain("detection", "onLeave", "fate", "reform", "remediation");
         return new Profile(
-                spec.path("groupBy").valueStream().map(JsonNode::asText).toList(),
-                spec.path("size").asInt(),
-                spec.path("readiness").asBoolean(),
-                settings);
+                spec, spec.path("extends").asText().equals(UNATTENDED) ? Unattended.ACTIVE : Unattended.NOT_ASKED);
     }
 
-    static Optional<Profile> builtIn(String name) {
-        return Optional.ofNullable(BUILT_IN.get(name));
+    static Profile builtIn(String name) {
+        return of(JsonNodeFactory.instance.objectNode().put("extends", name));
     }
 
-    /** docs/guides/tuning.md explains these values. */
-    private static ObjectNode patientSettings() {
+    Profile withheld(Unattended why) {
+        return new Profile(spec, why);
+    }
+
+    List<String> groupBy() {
+        return spec.path("groupBy").valueStream().map(JsonNode::asText).toList();
+    }
+
+    /** Returns the size of a group that is formed by groupBy; 0 if the pods must state it. */
+    int size() {
+        return spec.path("size").asInt();
+    }
+
+    /** Returns whether a pod is ready only while its group is intact. */
+    boolean readiness() {
+        return spec.path("readiness").asBoolean(isBasedOn(SERVING));
+    }
+
+    boolean hasReadinessOfServing() {
+        return isBasedOn(SERVING) && !spec.has("readiness");
+    }
+
+    boolean asksForReplacements() {
+        return spec.at("/remediation/replace").asBoolean(isBasedOn(UNATTENDED));
+    }
+
+    /** Returns new fields for a FailureGroup's spec. */
+    ObjectNode settings() {
+        ObjectNode settings = inherited();
+        spec.<JsonNode>deepCopy().forEachEntry((name, value) -> {
+            if (value instanceof ObjectNode block) {
+                settings.withObjectProperty(name).setAll(block);
+            } else {
+                settings.set(name, value);
+            }
+        });
+        boolean withheld = unattended.whyWithheld().isPresent();
+        if (withheld && isBasedOn(UNATTENDED)) {
+            // Without the inherited fields, its own would select other repairs than its author meant.
+            settings.remove("remediation");
+        } else if (withheld || !asksForReplacements()) {
+            settings.withObjectProperty("remediation").remove("replace");
+        }
+        return settings.retain("detection", "onLeave", "fate", "reform", "remediation");
+    }
+
+    /** docs/guides/tuning.md explains the timeouts. The definition of profiles has no defaults for these fields. */
+    private ObjectNode inherited() {
         ObjectNode settings = JsonNodeFactory.instance.objectNode();
-        settings.putObject("detection")
-                .put("suspicionTimeoutMilliseconds", 10_000)
-                .put("unresponsiveTimeoutMilliseconds", 60_000)
-                .put("refusedTimeoutMilliseconds", 0);
+        if (isBasedOn(TRAINING) || isBasedOn(UNATTENDED)) {
+            settings.putObject("detection")
+                    .put("suspicionTimeoutMilliseconds", 10_000)
+                    .put("unresponsiveTimeoutMilliseconds", unattended == Unattended.ACTIVE ? 30_000 : 60_000)
+                    .put("refusedTimeoutMilliseconds", 0);
+        }
+        if (unattended == Unattended.ACTIVE) {
+            settings.putObject("remediation")
+                    .put("mode", "Enforce")
+                    .put("replace", true)
+                    .put("podAction", "None")
+                    .put("nodeAction", "Taint")
+                    .put("maxActions", 100)
+                    .put("minIntervalSeconds", 0);
+        }
         return settings;
+    }
+
+    private boolean isBasedOn(String builtIn) {
+        return spec.path("extends").asText().equals(builtIn);
     }
 }

@@ -85,16 +85,12 @@ record RulePlanner(Workload workload, NamespaceView view, WorkloadAdapter adapte
         if (membership.kind() == Membership.Obstacle.NOT_TOGETHER || adapter.isWatchedOnly() || !pod.needsRanks()) {
             return false;
         }
-        Stream<WorkloadPod> peers = isBare(pod)
+        Stream<WorkloadPod> peers = pod.isBare()
                 ? view.pods().stream()
-                        .filter(other -> isBare(other) && view.groupsOf(other).isEmpty())
+                        .filter(other -> other.isBare() && view.groupsOf(other).isEmpty())
                 : workload.pods().stream()
                         .filter(other -> membership.obstacle().isPresent()
                                 || workload.roleOf(other).equals(workload.roleOf(pod)));
         return peers.filter(WorkloadPod::needsRanks).count() > 1;
-    }
-
-    private static boolean isBare(WorkloadPod pod) {
-        return pod.controller().uid().equals(pod.uid());
     }
 }

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 /** A Job of Volcano. Its roles are its tasks. */
 record VolcanoAdapter(JsonNode object) implements WorkloadAdapter {
     private static final int DEFAULT_MAX_RETRY = 3;
+    private static final List<String> ENDING_ACTIONS = List.of("AbortJob", "TerminateJob", "CompleteJob");
 
     @Override
     public Membership membership(Workload workload) {
@@ -104,6 +105,22 @@ record VolcanoAdapter(JsonNode object) implements WorkloadAdapter {
     @Override
     public boolean allowsRetry(String role) {
         return restartsContainers(role) || actionOn("PodFailed", role).startsWith("Restart");
+    }
+
+    /** An evicted pod has the phase Failed before it is gone. Without a policy, Volcano creates it again. */
+    @Override
+    public Stream<ReplacementLimit> replacementLimits(String role, String container) {
+        Stream<String> afterFailure = ReplacementLimit.EXIT_CODES.stream()
+                .flatMap(code -> policies(role)
+                        .filter(policy -> isFor("PodFailed", policy) || policy.path("exitCode").asInt() == code)
+                        .limit(1))
+                .map(policy -> policy.path("action").asText());
+        int retries = Math.max(0, object.at("/spec/maxRetry").asInt(DEFAULT_MAX_RETRY) - 1);
+        return Stream.concat(Stream.of(actionOn("PodEvicted", role)), afterFailure)
+                .filter(action -> action.startsWith("Restart") || ENDING_ACTIONS.contains(action))
+                .map(action -> ENDING_ACTIONS.contains(action)
+                        ? new ReplacementLimit(0, "An evicted pod leads to " + action + ". Remove that policy.")
+                        : new ReplacementLimit(retries, "Each " + action + " counts against maxRetry. Raise it."));
     }
 
     private boolean restartsContainers(String role) {

@@ -33,7 +33,7 @@ public record Workload(
 
     /** Returns whether only the namespace's label asks for readiness, and nothing shows that the pods need each other. */
     boolean onlyInheritsReadiness() {
-        return profileName.equals("serving")
+        return profile.found().filter(Profile::hasReadinessOfServing).isPresent()
                 && !first.labels().containsKey(WorkloadPod.GROUP)
                 && key.kind() != WorkloadKind.LEADER_WORKER_SET
                 && pods.stream().noneMatch(WorkloadPod::supervised);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.fusebox.operator.roster.WorkloadState;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What the object of one kind of workload says about its pods, after Kueue's {@code GenericJob}. The defaults promise
@@ -40,6 +41,11 @@ interface WorkloadAdapter {
 
     default boolean allowsRetry(String role) {
         return true;
+    }
+
+    /** Returns the limits against which the eviction or forced deletion of such a pod can count. */
+    default Stream<ReplacementLimit> replacementLimits(String role, String container) {
+        return Stream.empty();
     }
 
     /** Returns whether other members cannot start until such a pod is ready. */

@@ -34,6 +34,21 @@ public final class WorkloadEvents {
                 "The workload allows no retry, but the label fusebox.dev/run starts its command again after a failure. A program that does not resume can overwrite its checkpoints. To prevent restarts, annotate the pod template fusebox.dev/run-options: --restarts=0.");
     }
 
+    static GroupEvent unattendedNotApplied(String why) {
+        return new GroupEvent(true, "UnattendedNotApplied", why);
+    }
+
+    static GroupEvent endsAtReplacement(ReplacementLimit limit) {
+        String when = limit.survived() == 0
+                ? "the first time that Fusebox replaces one of its pods. "
+                : "once Fusebox has replaced " + (limit.survived() + 1) + " of its pods. ";
+        return new GroupEvent(true, "EndsAtReplacement", "The workload's own policy can end it " + when + limit.why());
+    }
+
+    static GroupEvent podsNotReplaceable(String why) {
+        return new GroupEvent(true, "PodsNotReplaceable", "The workload may stay stuck after a lost pod. " + why);
+    }
+
     static GroupEvent readinessNotInherited() {
         return new GroupEvent(
                 true,

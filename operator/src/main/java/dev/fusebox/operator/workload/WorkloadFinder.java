@@ -17,7 +17,10 @@ import java.util.stream.Collectors;
  * @param profiles its FailureGroupProfiles by name; absent if the cluster lacks their definition
  */
 public record WorkloadFinder(
-        NamespaceView view, Supplier<Read<String>> namespaceLabel, Supplier<Read<Map<String, Profile>>> profiles) {
+        NamespaceView view,
+        Supplier<Read<String>> namespaceLabel,
+        Supplier<Read<Map<String, Profile>>> profiles,
+        ProfileGate gate) {
     /** Pods with a profile of their own come first. The leader of a LeaderWorkerSet replica has the first name. */
     private static final Comparator<WorkloadPod> ORDER = Comparator.comparing(
                     (WorkloadPod pod) -> !pod.labels().containsKey(WorkloadPod.GROUP))
@@ -48,7 +51,11 @@ public record WorkloadFinder(
                 .filter(this::isCandidate)
                 .findFirst()
                 .map(first -> new Workload(
-                        key, first, pods, groups, profileName(first).found().orElse(""), profile(first)));
+                        key, first, pods, groups, profileName(first).found().orElse(""), gated(profile(first), groups)));
+    }
+
+    private Read<Profile> gated(Read<Profile> read, List<ExistingGroup> groups) {
+        return read instanceof Read.Found<Profile> found ? new Read.Found<>(gate.apply(found.value(), groups)) : read;
     }
 
     private boolean isCandidate(WorkloadPod pod) {
@@ -82,11 +89,21 @@ public record WorkloadFinder(
     private Read<Profile> profile(WorkloadPod pod) {
         return switch (profileName(pod)) {
             case Read.Found<String> name ->
-                Profile.builtIn(name.value())
-                        .<Read<Profile>>map(Read.Found::new)
-                        .orElseGet(() -> custom(name.value()));
+                isBuiltIn(name.value()) ? new Read.Found<>(Profile.builtIn(name.value())) : custom(name.value());
             case Read.Unknown<String> failed -> new Read.Unknown<>(failed.why());
             case Read.Absent<String> none -> new Read.Absent<>();
+        };
+    }
+
+    /** The name unattended was free in release 0.3.0, so a FailureGroupProfile of that name wins. */
+    private boolean isBuiltIn(String name) {
+        if (!name.equals(Profile.UNATTENDED)) {
+            return name.equals(Profile.TRAINING) || name.equals(Profile.SERVING);
+        }
+        return switch (profiles.get()) {
+            case Read.Found<Map<String, Profile>> all -> !all.value().containsKey(name);
+            case Read.Unknown<Map<String, Profile>> failed -> false;
+            case Read.Absent<Map<String, Profile>> none -> true;
         };
     }
 
@@ -98,11 +115,11 @@ public record WorkloadFinder(
                         .<Read<Profile>>map(Read.Found::new)
                         .orElseGet(() -> new Read.Unknown<>(unknown + ". Create a FailureGroupProfile of that name in"
                                 + " this namespace, or set the label " + WorkloadPod.GROUP
-                                + " to training or serving."));
+                                + " to training, unattended or serving."));
             case Read.Unknown<Map<String, Profile>> failed -> new Read.Unknown<>(failed.why());
             case Read.Absent<Map<String, Profile>> none ->
                 new Read.Unknown<>(unknown + ", because the cluster lacks the CustomResourceDefinition of"
-                        + " FailureGroupProfile. Apply the chart's definition, or use training or serving.");
+                        + " FailureGroupProfile. Apply the chart's definition, or use a built-in profile.");
         };
     }
 }

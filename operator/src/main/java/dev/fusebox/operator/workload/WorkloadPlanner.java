@@ -111,6 +111,16 @@ public final class WorkloadPlanner {
                 .map(role -> WorkloadEvents.restartsWithoutRetry());
     }
 
+    /** Returns what keeps the group from replacing pods. Unlike a plan's problem, this holds up no command. */
+    public List<GroupEvent> replacementWarnings(WorkloadPlan plan) {
+        boolean hasGroup = plan.write().isPresent() || workload.groups().stream().anyMatch(this::isOwn);
+        return workload.profile()
+                .found()
+                .filter(profile -> hasGroup && (!workload.key().kind().isKnown() || exists()))
+                .map(new ReplacementWarnings(workload, members, object, adapter)::under)
+                .orElse(List.of());
+    }
+
     private boolean waits(WorkloadPod pod) {
         return pod.wrapped().isPresent() ? rules.needsRanks(pod) : pod.supervised();
     }

@@ -102,6 +102,10 @@ public record WorkloadPod(
         return wrapped.filter(WrappedCommand::needsRanks).isPresent();
     }
 
+    boolean isBare() {
+        return controller.uid().equals(uid);
+    }
+
     boolean optsOut() {
         return "false".equals(labels.get(INJECT));
     }

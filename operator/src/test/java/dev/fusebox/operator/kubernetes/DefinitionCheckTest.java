@@ -63,6 +63,14 @@ class DefinitionCheckTest {
     }
 
     @Test
+    void definitionThatWouldDropTheFieldReplaceIsTooOld() throws IOException {
+        ObjectNode old = schema();
+        old.withObject("/properties/spec/properties/remediation/properties").remove("replace");
+        serve(old);
+        assertThat(DefinitionCheck.missing(client)).containsExactly("spec.remediation.replace");
+    }
+
+    @Test
     void startGoesOnIfTheApiServerKeepsRefusingItsSchema() throws InterruptedException {
         api.forbidden.add("list " + ServedSchema.PATH);
         check.await();

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +90,26 @@ class MixedReplicasTest {
         assertThat(replicas.protect(burnt, Optional.of(withHistory()), client, 0))
                 .isSameAs(burnt);
         assertThat(api.requests).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"operator:0.3.0, 0.4.0, false", "operator:own-tag, 0.3.0, false", "operator:0.5.0, 0.5.0, true"})
+    void replaceIsSupportedOnceNoOlderReplicaRuns(String image, String chart, boolean supported) throws IOException {
+        AtomicLong nanos = new AtomicLong();
+        ReplaceSupport support = new ReplaceSupport(client, nanos::get);
+        replica("a", "operator:0.4.0", "Running", "0.4.0");
+        replica("b", image, "Running", chart);
+        assertThat(support.inAllReplicas()).contains(supported);
+        replica("b", image, "Failed", chart);
+        assertThat(support.inAllReplicas()).as("from the previous answer").contains(supported);
+        nanos.addAndGet(10_000_000_000L);
+        assertThat(support.inAllReplicas()).contains(true);
+    }
+
+    @Test
+    void supportOfReplaceIsUnknownIfTheReplicasCannotBeListed() {
+        api.close();
+        assertThat(new ReplaceSupport(client, () -> 0).inAllReplicas()).isEmpty();
     }
 
     private static FailureGroupStatus withHistory() {

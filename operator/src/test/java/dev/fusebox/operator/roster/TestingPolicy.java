@@ -17,6 +17,7 @@ public final class TestingPolicy {
     private int restartDelayMilliseconds;
     private boolean forceDelete;
     private boolean replace;
+    private Unattended unattended = Unattended.NOT_ASKED;
     private boolean actOnPeersOnly;
     private int maxActions = RemediationPolicy.DEFAULT.maxActions();
     private int windowSeconds = RemediationPolicy.DEFAULT.windowSeconds();
@@ -38,6 +39,11 @@ public final class TestingPolicy {
 
     public TestingPolicy replace() {
         replace = true;
+        return this;
+    }
+
+    public TestingPolicy unattended(Unattended state) {
+        unattended = state;
         return this;
     }
 
@@ -110,6 +116,7 @@ public final class TestingPolicy {
                 standard.stormCooldownSeconds(),
                 standard.healthyDelaySeconds(),
                 pauses,
-                nodeConditions);
+                nodeConditions,
+                unattended);
     }
 }

@@ -19,6 +19,8 @@ import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.RemediationView.Stall.Kind;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
+import dev.fusebox.operator.roster.TestingPolicy;
+import dev.fusebox.operator.roster.Unattended;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Decision;
 import dev.fusebox.operator.rules.Reason;
@@ -42,6 +44,15 @@ class RemediationConditionsTest {
 
     private static RemediationView view(RemediationPolicy policy, Reason... against) {
         return new RemediationView(policy, List.of(), Set.of(), Optional.empty(), List.of(against), List.of(), false);
+    }
+
+    @Test
+    void remediationAllowedNamesTheMissingGrantOfTheProfileUnattended() {
+        Condition withheld = allowed(view(new TestingPolicy(Mode.OBSERVE)
+                .unattended(Unattended.NOT_GRANTED)
+                .policy()));
+        says(withheld, "False", "UnattendedNotApplied");
+        assertThat(withheld.getMessage()).contains("unattended.namespaces");
     }
 
     @Test

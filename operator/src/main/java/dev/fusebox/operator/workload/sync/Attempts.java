@@ -1,6 +1,9 @@
 package dev.fusebox.operator.workload.sync;
 
 import dev.fusebox.operator.status.GroupEvent;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -23,6 +26,7 @@ final class Attempts {
     private long pauseNanos;
     private Optional<GroupEvent> problem = Optional.empty();
     private long reportNanos;
+    private final Map<GroupEvent, Long> warnedNanos = new HashMap<>();
 
     /** Creates the schedule. No change brings an attempt before {@code firstDueNanos}. */
     Attempts(long firstDueNanos) {
@@ -46,6 +50,16 @@ final class Attempts {
 
     long nanosSinceFirstDue(long nowNanos) {
         return nowNanos - firstDueNanos;
+    }
+
+    /** Returns those of the workload's current warnings that are new, or due again. */
+    List<GroupEvent> dueWarnings(List<GroupEvent> current, long nowNanos) {
+        warnedNanos.keySet().retainAll(current);
+        warnedNanos.values().removeIf(atNanos -> nowNanos - atNanos >= REPEAT_NANOS);
+        List<GroupEvent> due =
+                current.stream().filter(each -> !warnedNanos.containsKey(each)).toList();
+        due.forEach(each -> warnedNanos.put(each, nowNanos));
+        return due;
     }
 
     /**

@@ -10,13 +10,20 @@ import dev.fusebox.operator.workload.Workload;
 import dev.fusebox.operator.workload.WorkloadEvents;
 import dev.fusebox.operator.workload.WorkloadPlan;
 import dev.fusebox.operator.workload.WorkloadPlanner;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** Reads what {@link WorkloadPlanner} needs for a workload, and carries out its plan. */
 record GroupWriter(NamespaceApi api, BiConsumer<Owner, GroupEvent> events, Consumer<Map<String, RunRules>> rules) {
-    Outcome sync(Workload workload, String firstPodUid, long seenNanos, NamespaceView view) {
+    Outcome sync(
+            Workload workload,
+            String firstPodUid,
+            long seenNanos,
+            NamespaceView view,
+            UnaryOperator<List<GroupEvent>> dueWarnings) {
         WorkloadPlanner planner = new WorkloadPlanner(
                 workload,
                 view,
@@ -27,6 +34,7 @@ record GroupWriter(NamespaceApi api, BiConsumer<Owner, GroupEvent> events, Consu
         rules.accept(planner.rules(
                 seenNanos, plan.problem().filter(problem -> plan.write().isEmpty())));
         Owner subject = planner.eventSubject();
+        dueWarnings.apply(planner.replacementWarnings(plan)).forEach(warning -> events.accept(subject, warning));
         Outcome planned = new Outcome(plan.problem().isEmpty(), subject, plan.problem());
         if (plan.write().isEmpty()) {
             return planned;

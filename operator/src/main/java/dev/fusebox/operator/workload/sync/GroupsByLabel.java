@@ -5,6 +5,7 @@ import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.kubernetes.ApiRequests;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.status.GroupEvent;
+import dev.fusebox.operator.workload.ProfileGate;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -43,6 +45,7 @@ public final class GroupsByLabel {
      * What all namespaces share.
      *
      * @param enabled whether groups are created and updated. Those that exist go with their workloads in any case
+     * @param gates by namespace
      * @param hub receives what the workloads say about their pods
      * @param mayWrite whether this replica leads, and its watches are up to date
      * @param clock monotonic nanoseconds
@@ -50,6 +53,7 @@ public final class GroupsByLabel {
      */
     public record Environment(
             boolean enabled,
+            Function<String, ProfileGate> gates,
             ApiRequests requests,
             Events events,
             Consumer<HubInput> hub,

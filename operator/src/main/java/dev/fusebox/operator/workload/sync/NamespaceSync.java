@@ -6,6 +6,7 @@ import dev.fusebox.operator.status.GroupEvent;
 import dev.fusebox.operator.workload.ExistingGroup;
 import dev.fusebox.operator.workload.NamespaceView;
 import dev.fusebox.operator.workload.Profile;
+import dev.fusebox.operator.workload.ProfileGate;
 import dev.fusebox.operator.workload.Workload;
 import dev.fusebox.operator.workload.WorkloadFinder;
 import dev.fusebox.operator.workload.WorkloadKey;
@@ -146,7 +147,8 @@ final class NamespaceSync {
     }
 
     private List<Task> workloadTasks(NamespaceView view) {
-        List<Workload> workloads = new ArrayList<>(new WorkloadFinder(view, label, profiles).find());
+        ProfileGate gate = environment.gates().apply(namespace);
+        List<Workload> workloads = new ArrayList<>(new WorkloadFinder(view, label, profiles, gate).find());
         workloads.sort(Comparator.comparingInt(workload -> workload.groups().size()));
         feed.retainRules(workloads);
         Map<WorkloadKey, String> kept = new HashMap<>();
@@ -160,8 +162,12 @@ final class NamespaceSync {
                     workload.key(),
                     workload,
                     delayNanos,
-                    attempts ->
-                            writer.sync(workload, firstPodUid, attempts.firstDueNanos() - CREATE_DELAY_NANOS, view)));
+                    attempts -> writer.sync(
+                            workload,
+                            firstPodUid,
+                            attempts.firstDueNanos() - CREATE_DELAY_NANOS,
+                            view,
+                            warnings -> attempts.dueWarnings(warnings, nowNanos()))));
         }
         firstPodUids = kept;
         return tasks;

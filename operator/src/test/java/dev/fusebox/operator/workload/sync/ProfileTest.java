@@ -6,7 +6,13 @@ import static dev.fusebox.operator.workload.sync.TestingWorkloads.TRAINING;
 import static dev.fusebox.operator.workload.sync.TestingWorkloads.UNLABELLED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.fusebox.api.v1alpha1.FailureGroupSpec;
+import dev.fusebox.operator.kubernetes.SpecReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +32,47 @@ class ProfileTest {
         assertThat(spec.detection.unresponsiveTimeoutMilliseconds).isEqualTo(unresponsiveMilliseconds);
         assertThat(spec.remediation.mode).hasToString("Observe");
         assertThat(spec.fate).hasToString("Notify");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"training", "serving", "unattended"})
+    void defaultsOfTheDefinitionOverrideNothingThatAProfileInherits(String builtIn) throws IOException {
+        Path definition = Path.of("../api/src/main/crd/failuregroupprofiles.fusebox.dev.yaml");
+        ObjectNode profile = TestingNamespace.yaml("{metadata: {name: custom}, spec: {extends: " + builtIn + "}}");
+        fillDefaults(
+                profile,
+                TestingNamespace.yaml(Files.readString(definition)).at("/spec/versions/0/schema/openAPIV3Schema"));
+        assertThat(profile.at("/spec/detection").has("detector")).isTrue();
+        ml.add("failuregroupprofiles", profile);
+        ml.granted = true;
+        workloads.job("a", "parallelism: 2", CUSTOM).start(2);
+        workloads.job("b", "parallelism: 2", "fusebox.dev/group: " + builtIn).start(2);
+        ml.run(3);
+        assertThat(SpecReader.spec(ml.groups().get(0)))
+                .usingRecursiveComparison()
+                .ignoringFields("name", "uid", "selector")
+                .isEqualTo(SpecReader.spec(ml.groups().get(1)));
+    }
+
+    private static void fillDefaults(ObjectNode object, JsonNode schema) {
+        schema.path("properties").forEachEntry((name, field) -> {
+            if (field.has("default")) {
+                object.putIfAbsent(name, field.path("default"));
+            }
+            if (object.path(name) instanceof ObjectNode inner) {
+                fillDefaults(inner, field);
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"extends: serving, false", "'extends: serving, readiness: true', true"})
+    void inheritedReadinessOfANamespacesProfileSparesAStoreAsServingDoes(String profile, boolean applied) {
+        workloads.customProfile(profile);
+        ml.label(CUSTOM);
+        workloads.statefulSet("db", "replicas: 3, podManagementPolicy: Parallel", UNLABELLED).start(3);
+        ml.run(3);
+        assertThat(SpecReader.spec(ml.group()).groupReadiness()).isEqualTo(applied);
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.fusebox.operator.kubernetes.SpecReader;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.operator.roster.WorkloadState;
+import dev.fusebox.operator.workload.ProfileGate;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.net.URLDecoder;
@@ -25,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -43,6 +45,8 @@ final class TestingNamespace implements ApiRequests {
     final List<WorkloadState> states = new ArrayList<>();
     private final Map<String, RunRules> rules = new HashMap<>();
     final PodIndex index = new PodIndex();
+    boolean granted;
+    Optional<Boolean> replicasKnowReplace = Optional.of(true);
     boolean leads = true;
     boolean podWatchWorks = true;
     boolean groupWatchWorks = true;
@@ -72,6 +76,7 @@ final class TestingNamespace implements ApiRequests {
                 () -> groupWatchWorks ? groups().stream() : Stream.empty(),
                 new GroupsByLabel.Environment(
                         enabled,
+                        namespace -> new ProfileGate(granted, () -> replicasKnowReplace),
                         this,
                         (namespace, subject, event) -> events.add(
                                 event.reason() + " " + subject.kind() + "/" + subject.name() + ": " + event.message()),

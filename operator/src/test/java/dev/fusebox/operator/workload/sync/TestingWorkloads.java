@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 record TestingWorkloads(TestingNamespace ml) {
     static final String TRAINING = "fusebox.dev/group: training";
     static final String SERVING = "fusebox.dev/group: serving";
+    static final String UNATTENDED = "fusebox.dev/group: unattended";
     static final String CUSTOM = "fusebox.dev/group: custom";
     static final String UNLABELLED = "team: a";
     static final String WITHOUT_AGENT = "spec: {initContainers: []}";

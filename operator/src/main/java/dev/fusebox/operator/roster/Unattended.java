@@ -1,0 +1,50 @@
+package dev.fusebox.operator.roster;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Whether a created group has got the replacements that its profile asks for. The group keeps it in an annotation. */
+public enum Unattended {
+    /** The profile is not based on the built-in unattended, and nothing of it is withheld. */
+    NOT_ASKED(""),
+    /** The built-in profile unattended is in effect. */
+    ACTIVE("Active"),
+    /** The chart's unattended.namespaces lacks the namespace. */
+    NOT_GRANTED("NotGranted"),
+    /** A replica of the operator may not know remediation.replace. */
+    AWAITS_UPGRADE("AwaitsUpgrade");
+
+    public static final String ANNOTATION = "fusebox.dev/unattended";
+
+    private final String text;
+
+    Unattended(String text) {
+        this.text = text;
+    }
+
+    /** Reads the annotation's value. An unknown one counts as none. */
+    public static Unattended of(String text) {
+        return Stream.of(values())
+                .filter(each -> each.text.equals(text))
+                .findFirst()
+                .orElse(NOT_ASKED);
+    }
+
+    /** Returns the annotation's value; empty if the group has no such annotation. */
+    public String text() {
+        return text;
+    }
+
+    /** Returns the sentences for a group that lacks what its profile asks for. */
+    public Optional<String> whyWithheld() {
+        return switch (this) {
+            case NOT_ASKED, ACTIVE -> Optional.empty();
+            case NOT_GRANTED ->
+                Optional.of(
+                        "The profile unattended is not granted to this namespace, so the group behaves as under training, and no lost pod is replaced. Ask the administrator to add the namespace to the chart's unattended.namespaces.");
+            case AWAITS_UPGRADE ->
+                Optional.of(
+                        "No lost pod is replaced yet, because a replica of the operator may be older than 0.4.0. Finish its upgrade, and let it list the pods of its own namespace.");
+        };
+    }
+}

@@ -1,0 +1,24 @@
+package dev.fusebox.operator.workload;
+
+import dev.fusebox.operator.roster.Unattended;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Withholds the replacements that a profile asks for, until administrator and operator are ready for them.
+ *
+ * @param granted whether the chart's unattended.namespaces names the namespace
+ * @param replicasKnowReplace whether all replicas of the operator know remediation.replace; empty if that is unknown
+ */
+public record ProfileGate(boolean granted, Supplier<Optional<Boolean>> replicasKnowReplace) {
+    /** Returns the profile as it applies to a workload with these groups. A failed request changes no group. */
+    Profile apply(Profile profile, List<ExistingGroup> groups) {
+        if (profile.unattended() == Unattended.ACTIVE && !granted) {
+            return profile.withheld(Unattended.NOT_GRANTED);
+        }
+        boolean mustWait = profile.asksForReplacements()
+                && !replicasKnowReplace.get().orElseGet(() -> groups.stream().anyMatch(ExistingGroup::hasReplaceField));
+        return mustWait ? profile.withheld(Unattended.AWAITS_UPGRADE) : profile;
+    }
+}

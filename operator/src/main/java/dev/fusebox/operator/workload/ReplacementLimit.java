@@ -1,0 +1,14 @@
+package dev.fusebox.operator.workload;
+
+import java.util.List;
+
+/**
+ * A workload's own limit on replaced pods.
+ *
+ * @param survived how many replacements a new run survives in the worst case
+ * @param why whole sentences that name the setting, and what the user can do
+ */
+record ReplacementLimit(long survived, String why) {
+    /** Those of a container that the kubelet ends with SIGKILL or SIGTERM. */
+    static final List<Integer> EXIT_CODES = List.of(137, 143);
+}

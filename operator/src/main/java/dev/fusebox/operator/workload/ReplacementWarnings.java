@@ -1,0 +1,75 @@
+package dev.fusebox.operator.workload;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.fusebox.operator.roster.WrappedCommand;
+import dev.fusebox.operator.status.GroupEvent;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds what defeats a profile that asks for lost pods to be replaced. Pure. */
+record ReplacementWarnings(Workload workload, List<WorkloadPod> members, JsonNode object, WorkloadAdapter adapter) {
+    /** The faults of a bad night. A limit that allows so many gets no warning. */
+    private static final int ENOUGH_REPLACEMENTS = 25;
+
+    private record Template(String role, String container) {}
+
+    List<GroupEvent> under(Profile profile) {
+        List<GroupEvent> warnings = new ArrayList<>();
+        profile.unattended().whyWithheld().map(WorkloadEvents::unattendedNotApplied).ifPresent(warnings::add);
+        if (profile.asksForReplacements()) {
+            whyNoNewPod().or(this::whySameNode).map(WorkloadEvents::podsNotReplaceable).ifPresent(warnings::add);
+            lowestLimit().map(WorkloadEvents::endsAtReplacement).ifPresent(warnings::add);
+        }
+        return warnings;
+    }
+
+    private Optional<String> whyNoNewPod() {
+        if (adapter.isWatchedOnly()) {
+            return Optional.of("Fusebox only watches this kind, and replaces none of its pods. Use the profile training.");
+        }
+        if (!members.stream().allMatch(WorkloadPod::supervised)) {
+            return Optional.of(
+                    "Fusebox replaces only pods whose command runs under fusebox-run. Label each pod template fusebox.dev/run, and check the group's condition MembersInjected.");
+        }
+        return members.stream().anyMatch(WorkloadPod::isBare)
+                ? Optional.of("A pod without a controller is not created again. Run the pods as a Job or StatefulSet.")
+                : Optional.empty();
+    }
+
+    private Optional<String> whySameNode() {
+        List<JsonNode> podSpecs = object.path("spec").findParents("containers");
+        if (podSpecs.stream().anyMatch(ReplacementWarnings::isPinned)) {
+            return Optional.of("A pod template names its node, so a new pod cannot leave it. Select a pool of nodes.");
+        }
+        return podSpecs.stream()
+                        .flatMap(spec -> spec.path("tolerations").valueStream())
+                        .anyMatch(ReplacementWarnings::toleratesOwnTaint)
+                ? Optional.of(
+                        "A pod template tolerates the taint fusebox.dev/unreachable, so a new pod can land on the same node. Tolerate only the keys that the pods need.")
+                : Optional.empty();
+    }
+
+    private static boolean isPinned(JsonNode podSpec) {
+        return !podSpec.path("nodeName").asText().isEmpty()
+                || podSpec.path("nodeSelector").has("kubernetes.io/hostname");
+    }
+
+    private static boolean toleratesOwnTaint(JsonNode toleration) {
+        return List.of("", "fusebox.dev/unreachable").contains(toleration.path("key").asText())
+                && List.of("", "NoSchedule").contains(toleration.path("effect").asText());
+    }
+
+    private Optional<ReplacementLimit> lowestLimit() {
+        return members.stream()
+                .filter(pod -> pod.supervised() && !adapter.isWatchedOnly())
+                .map(pod -> new Template(
+                        workload.roleOf(pod),
+                        pod.wrapped().map(WrappedCommand::container).orElse("")))
+                .distinct()
+                .flatMap(template -> adapter.replacementLimits(template.role(), template.container()))
+                .filter(limit -> limit.survived() < ENOUGH_REPLACEMENTS)
+                .min(Comparator.comparingLong(ReplacementLimit::survived));
+    }
+}

@@ -1,0 +1,187 @@
+package dev.fusebox.operator.workload.sync;
+
+import static dev.fusebox.operator.workload.sync.TestingNamespace.yaml;
+import static dev.fusebox.operator.workload.sync.TestingWorkloads.CUSTOM;
+import static dev.fusebox.operator.workload.sync.TestingWorkloads.TRAINING;
+import static dev.fusebox.operator.workload.sync.TestingWorkloads.UNATTENDED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.fusebox.operator.kubernetes.SpecReader;
+import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.roster.Unattended;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class UnattendedProfileTest {
+    private final TestingNamespace ml = new TestingNamespace();
+    private final TestingWorkloads workloads = new TestingWorkloads(ml);
+
+    UnattendedProfileTest() {
+        ml.granted = true;
+    }
+
+    private void start(String labels) {
+        workloads.job("train", "parallelism: 2, backoffLimit: 25", labels).start(2);
+        wrap();
+        ml.run(3);
+    }
+
+    private void wrap() {
+        ml.editPods("", "spec: {containers: [{name: main, command: [fusebox-run], env: [{name: FUSEBOX_RUN_OPTIONS}]}]}");
+    }
+
+    private RemediationPolicy policy() {
+        return SpecReader.spec(ml.group()).remediation();
+    }
+
+    private JsonNode applied() {
+        return yaml(ml.group().getMetadata().getAnnotations().getOrDefault("fusebox.dev/applied", ""));
+    }
+
+    private void assertBehavesAsTraining(Unattended why) {
+        TestingNamespace other = new TestingNamespace();
+        new TestingWorkloads(other).train(TRAINING);
+        other.run(3);
+        assertThat(ml.group().getSpec())
+                .usingRecursiveComparison()
+                .ignoringFields("selector")
+                .isEqualTo(other.group().getSpec());
+        assertThat(policy().unattended()).isEqualTo(why);
+    }
+
+    @Test
+    void grantedProfileReplacesPodsAndNeedsNoDefinitionOfProfiles() {
+        ml.failures.put("GET failuregroupprofiles", 404);
+        start(UNATTENDED);
+        ml.run(60);
+        assertThat(applied()).isEqualTo(yaml("""
+                detection: {suspicionTimeoutMilliseconds: 10000, unresponsiveTimeoutMilliseconds: 30000, refusedTimeoutMilliseconds: 0}
+                remediation: {mode: Enforce, replace: true, podAction: None, nodeAction: Taint, maxActions: 100, minIntervalSeconds: 0}
+                minMembers: 2
+                """));
+        assertThat(policy().unattended()).isEqualTo(Unattended.ACTIVE);
+        assertThat(ml.warnings()).isEmpty();
+        assertThat(ml.requests).doesNotContain("PATCH failuregroups");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {UNATTENDED, CUSTOM})
+    void groupWithoutTheGrantBehavesAsTrainingAndSaysSoFromItsStart(String label) {
+        workloads.customProfile("extends: unattended, remediation: {mode: Enforce, replace: true}");
+        ml.granted = false;
+        start(label);
+        assertBehavesAsTraining(Unattended.NOT_GRANTED);
+        assertThat(ml.warning()).startsWith("UnattendedNotApplied Job/train").contains("unattended.namespaces");
+        ml.run(40 * 60);
+        assertThat(ml.warnings()).hasSize(2);
+        assertThat(ml.rules("train-0").noGroup()).isEmpty();
+    }
+
+    @Test
+    void grantAndItsWithdrawalReachAnExistingGroup() {
+        ml.granted = false;
+        start(UNATTENDED);
+        ml.granted = true;
+        ml.run(3);
+        assertThat(policy().replace()).isTrue();
+        ml.granted = false;
+        ml.run(3);
+        assertBehavesAsTraining(Unattended.NOT_GRANTED);
+    }
+
+    @Test
+    void replaceWaitsForTheLastOlderReplicaAndAFailedListChangesNothing() {
+        ml.replicasKnowReplace = Optional.of(false);
+        start(UNATTENDED);
+        assertBehavesAsTraining(Unattended.AWAITS_UPGRADE);
+        ml.replicasKnowReplace = Optional.empty();
+        ml.run(3);
+        assertBehavesAsTraining(Unattended.AWAITS_UPGRADE);
+        ml.replicasKnowReplace = Optional.of(true);
+        ml.run(3);
+        ml.replicasKnowReplace = Optional.empty();
+        ml.restartOperator(true);
+        ml.run(3);
+        assertThat(policy().replace()).isTrue();
+    }
+
+    @Test
+    void replaceOfAnotherProfileNeedsNoGrantButWaitsForTheUpgrade() {
+        ml.granted = false;
+        ml.replicasKnowReplace = Optional.of(false);
+        workloads.customProfile("extends: serving, remediation: {mode: Enforce, replace: true}");
+        start(CUSTOM);
+        assertThat(applied().path("remediation")).isEqualTo(yaml("mode: Enforce"));
+        ml.replicasKnowReplace = Optional.of(true);
+        ml.run(3);
+        assertThat(policy().replace()).isTrue();
+        assertThat(policy().unattended()).isEqualTo(Unattended.NOT_ASKED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"null, true", "false, false"})
+    void replaceThatARollbackHasDroppedReturnsButAPersonsFalseStays(String written, boolean replaces) {
+        start(UNATTENDED);
+        ml.editGroup("spec: {remediation: {replace: " + written + "}}");
+        ml.run(30);
+        assertThat(policy().replace()).isEqualTo(replaces);
+    }
+
+    @Test
+    void ownProfileOfThatNameWinsAlsoIfItCannotBeReadAtFirst() {
+        ml.put("failuregroupprofiles", "unattended", "spec: {fate: None}");
+        ml.failures.put("GET failuregroupprofiles", 503);
+        start(UNATTENDED);
+        assertThat(ml.groups()).isEmpty();
+        ml.failures.clear();
+        ml.run(12);
+        assertThat(applied()).isEqualTo(yaml("{fate: None, detection: {}, remediation: {}, minMembers: 2}"));
+        assertThat(policy().unattended()).isEqualTo(Unattended.NOT_ASKED);
+    }
+
+    @Test
+    void ownFieldsOverrideInheritedOnesAndOutliveTheirProfile() {
+        workloads.customProfile("extends: unattended, remediation: {maxActions: 5}");
+        start(CUSTOM);
+        ml.remove("failuregroupprofiles", "custom");
+        ml.run(30);
+        assertThat(policy().maxActions()).isEqualTo(5);
+        assertThat(policy().replace()).isTrue();
+        assertThat(policy().unattended()).isEqualTo(Unattended.ACTIVE);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        backoffLimit: 0 | EndsAtReplacement Job/train: The workload's own policy can end it the first time
+        backoffLimit: 6 | once Fusebox has replaced 7 of its pods
+        template: {spec: {containers: [], nodeName: a}}                       | names its node
+        template: {spec: {containers: [], tolerations: [{operator: Exists}]}} | tolerates the taint
+        """)
+    void workloadThatDefeatsReplacementsGetsOneWarning(String spec, String warning) {
+        start(UNATTENDED);
+        ml.edit("jobs", "train", "spec: {" + spec + "}");
+        ml.run(120);
+        assertThat(ml.warning()).contains(warning);
+    }
+
+    @Test
+    void podsWithoutASupervisorGetAWarning() {
+        workloads.train(UNATTENDED);
+        ml.run(3);
+        assertThat(ml.warning()).startsWith("PodsNotReplaceable").contains("fusebox.dev/run");
+    }
+
+    @Test
+    void podsWithoutAControllerGetAWarning() {
+        workloads.customProfile("extends: unattended, groupBy: [run], size: 2");
+        workloads.foreign("a", CUSTOM + ", run: a").start(2);
+        ml.editPods("", "metadata: {ownerReferences: []}");
+        wrap();
+        ml.run(3);
+        assertThat(ml.warning()).contains("without a controller");
+    }
+}
