@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"os"
 	"runtime"
+	"runtime/debug"
 	"time"
 
 	"fusebox.dev/run/internal/agent"
@@ -28,7 +29,13 @@ var version = "0.4.0"
 // The command is killed when the thread that started it ends. Only the main thread lives as long as the process.
 func init() { runtime.LockOSThread() }
 
-func main() { os.Exit(run()) }
+// gcPercent also scales the smallest heap that Go collects. With the default, a supervisor keeps 4 MB of garbage.
+const gcPercent = 25
+
+func main() {
+	debug.SetGCPercent(gcPercent)
+	os.Exit(run())
+}
 
 func run() int {
 	o, err := options.Parse(os.Args[1:], os.Getenv, os.Stdout)

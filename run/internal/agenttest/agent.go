@@ -21,15 +21,16 @@ import (
 type Agent struct {
 	Endpoint string
 
-	mutex    sync.Mutex
-	changed  chan struct{}
-	groups   agent.Groups
-	dropping bool
-	calls    []string
-	leaves   []string
-	old      atomic.Bool
-	ranks    atomic.Value
-	first    agent.FirstError
+	mutex     sync.Mutex
+	changed   chan struct{}
+	groups    agent.Groups
+	dropping  bool
+	calls     []string
+	leaves    []string
+	old       atomic.Bool
+	snapshots atomic.Int64
+	ranks     atomic.Value
+	first     agent.FirstError
 	// barrier is what the operator says about the next epoch.
 	barrier agent.Answer
 }
@@ -63,6 +64,15 @@ func GroupOfThree(epoch int64) agent.Group {
 // SetGroup replaces the agent's groups with this one.
 func (a *Agent) SetGroup(group agent.Group) {
 	a.change("", func() { a.groups.Groups, a.groups.Removed = []agent.Group{group}, nil })
+}
+
+// RepeatSnapshot returns when the event streams have sent that many further snapshots.
+func (a *Agent) RepeatSnapshot(t testing.TB, times int64) {
+	goal := a.snapshots.Load() + times
+	testenv.Eventually(t, "the snapshots are sent", func() bool {
+		a.change("", func() {})
+		return a.snapshots.Load() >= goal
+	})
 }
 
 // Remove removes the member from its group.
@@ -293,11 +303,24 @@ func (a *Agent) events(w http.ResponseWriter, r *http.Request) {
 		}
 		sent += len(leaves)
 		fmt.Fprintf(w, "id: 1\nevent: snapshot\ndata: %s\n\n", now)
+		a.snapshots.Add(1)
+		if !keepAliveUntil(changed, w, r) {
+			return
+		}
+	}
+}
+
+// keepAliveUntil writes a comment every 10 s, as the real agent does. It returns false if the client has gone.
+func keepAliveUntil(changed <-chan struct{}, w http.ResponseWriter, r *http.Request) bool {
+	for {
 		w.(http.Flusher).Flush()
 		select {
 		case <-changed:
+			return true
 		case <-r.Context().Done():
-			return
+			return false
+		case <-time.After(10 * time.Second):
+			fmt.Fprint(w, ": keep-alive\n\n")
 		}
 	}
 }
