@@ -71,6 +71,7 @@ nav:
   - guides/faster-restarts.md
   - guides/application-checks.md
   - guides/react.md
+  - guides/unattended.md
   - guides/repairs.md
   - guides/tuning.md
 - Operate:

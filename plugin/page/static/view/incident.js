@@ -32,6 +32,8 @@ export function incidentCard(facts, key, incident, wanted) {
   const earlier = hangs || incident !== status?.incidents?.[0];
   const nodes = [...new Set(incident.members?.flatMap(({ node }) => node || []))];
   const steps = repeatedSteps(incident);
+  // The record of a move names the node and the evidence.
+  const repaired = incident.result === "Done";
   return card(
     { id: "incident", "data-incident": incident.id },
     `${earlier ? "Earlier incident" : "Incident"} ${incident.id}`,
@@ -53,7 +55,7 @@ export function incidentCard(facts, key, incident, wanted) {
     (incident.message || incident.cause) &&
       h(
         "details.record",
-        { open: incident.timeline ? undefined : "" },
+        { open: incident.timeline && !repaired ? undefined : "" },
         h("summary", {}, "The record in the status"),
         output([incident.cause || [], incident.message || []].flat()),
       ),
