@@ -20,6 +20,9 @@ const (
 	Aside = "aside"
 )
 
+// slowRequest is how much of a hard lease the way of a request to the agent may cost.
+const slowRequest = time.Second
+
 // SupervisorState is what a supervisor tells its agent.
 type SupervisorState struct {
 	Group string `json:"group"`
@@ -29,6 +32,8 @@ type SupervisorState struct {
 	GraceMilliseconds int64 `json:"graceMilliseconds"`
 	// FailureLimit is the number of failures at which the user's own options end the command; 0 for none.
 	FailureLimit int `json:"failureLimit,omitempty"`
+	// HardLeaseMilliseconds is the length of the hard lease that the command holds; 0 for none.
+	HardLeaseMilliseconds int64 `json:"hardLeaseMilliseconds,omitempty"`
 }
 
 // Answer is the agent's answer to a SupervisorState. For a command that runs, it renews the lease.
@@ -44,6 +49,13 @@ type Answer struct {
 	PeriodMilliseconds int64 `json:"periodMilliseconds"`
 	// SilenceMilliseconds is how long the agent has heard too few of its peers.
 	SilenceMilliseconds int64 `json:"silenceMilliseconds"`
+	// HardLeaseMilliseconds is how long after the last confirmed contact the command must be killed; 0 for never.
+	HardLeaseMilliseconds int64 `json:"hardLeaseMilliseconds"`
+	// HardLeaseEndMilliseconds is the end of that time, unless an earlier answer named a later one. It counts from
+	// RequestedAt, so an answer that is read late extends nothing.
+	HardLeaseEndMilliseconds int64 `json:"hardLeaseEndMilliseconds"`
+	// RequestedAt is when the request was sent. It is set only with a hard lease.
+	RequestedAt time.Time `json:"-"`
 	// Terminating is whether the kubelet has begun to end the pod.
 	Terminating bool `json:"terminating"`
 	// SupervisorAddress is where to listen while the command runs. It is empty if the group does not wait for a lost agent.
@@ -85,15 +97,19 @@ func (c Client) Report(ctx context.Context, state SupervisorState) (first Answer
 }
 
 // HoldLease reports that the command runs, and passes on each renewal until the context ends. It tells an agent that
-// has restarted again.
+// has restarted again. A new request also acknowledges a hard lease, or replaces a slow one.
 func (c Client) HoldLease(ctx context.Context, state SupervisorState, renewed func(Answer)) {
 	for pause := reconnectBackoff(); ; {
+		first, repeat := true, false
 		err := c.readAnswers(ctx, state, func(answer Answer) bool {
 			pause.Reset()
 			renewed(answer)
-			return true
+			slow := first && answer.HardLeaseMilliseconds > 0 && time.Since(answer.RequestedAt) > slowRequest
+			first, repeat = false, slow || answer.HardLeaseMilliseconds != state.HardLeaseMilliseconds
+			state.HardLeaseMilliseconds = answer.HardLeaseMilliseconds
+			return !repeat
 		})
-		if err == nil || !pause.Wait(ctx) {
+		if !repeat && (err == nil || !pause.Wait(ctx)) {
 			return
 		}
 	}
@@ -105,6 +121,7 @@ func (c Client) readAnswers(ctx context.Context, state SupervisorState, next fun
 	if err != nil {
 		return err
 	}
+	requestedAt := time.Now()
 	resp, err := c.send(ctx, "POST", "/v1/supervisor", string(body), c.timeout)
 	if err != nil {
 		return err
@@ -122,6 +139,9 @@ func (c Client) readAnswers(ctx context.Context, state SupervisorState, next fun
 		var answer Answer
 		if err := json.Unmarshal(lines.Bytes(), &answer); err != nil {
 			return err
+		}
+		if answer.HardLeaseMilliseconds > 0 {
+			answer.RequestedAt = requestedAt
 		}
 		// From here on, the lease is the deadline.
 		resp.conn.SetDeadline(time.Time{})

@@ -104,6 +104,7 @@ func (w *wait) tryToStart(ctx context.Context) (Start, error) {
 		return Start{}, finalError{err}
 	}
 	// The agent decides in one step that the epoch is intact and that a command runs in it.
+	w.fullName = world.Group
 	renewal, err := w.Client.Report(ctx, w.state(agent.Running, world.Epoch))
 	if err == nil && !renewal.Intact && renewal.TimeoutMilliseconds != 0 {
 		err = fmt.Errorf("the agent is not sure that epoch %d is still intact", world.Epoch)

@@ -19,6 +19,8 @@ type Group struct {
 	Client agent.Client
 	// Name may be empty where the pod is in one group only.
 	Name string
+	// fullName has the namespace too, from the first start on. A restarted agent needs it to renew a hard lease.
+	fullName string
 	// Timeout is how long to wait until the group is intact.
 	Timeout time.Duration
 	// Grace is the time between SIGTERM and SIGKILL, which is part of the group's fence time.
@@ -148,7 +150,8 @@ func (g *Group) Pause(ctx context.Context, epoch int64) {
 
 func (g *Group) state(state string, epoch int64) agent.SupervisorState {
 	return agent.SupervisorState{
-		Group: g.Name, State: state, Epoch: epoch, GraceMilliseconds: g.Grace.Milliseconds(), FailureLimit: g.FailureLimit,
+		Group: cmp.Or(g.fullName, g.Name), State: state, Epoch: epoch,
+		GraceMilliseconds: g.Grace.Milliseconds(), FailureLimit: g.FailureLimit,
 	}
 }
 

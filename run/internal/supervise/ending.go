@@ -37,6 +37,10 @@ func (m *machine) signalProcesses(left int) {
 		m.done = m.exited
 	case m.killed:
 		m.awaitTeardown(left)
+	case m.hard.hasExpired(m.now):
+		m.kill("neither the other members nor the operator have answered this pod for %v, so it may have been replaced: "+
+			"sending SIGKILL to %s without --grace; check the pod's agent and network, and the operator",
+			m.hard.length, processes(left))
 	case m.hasPassed(m.killAt):
 		m.kill("%s did not end within %s (%v): sending SIGKILL; raise %[2]s if a save needs longer",
 			processes(left), option, limit)

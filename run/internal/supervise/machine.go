@@ -66,6 +66,7 @@ type machine struct {
 	world                   ranks.World
 
 	lease lease
+	hard  hardLease
 	cause cause
 	ending
 	exited   bool
@@ -93,6 +94,7 @@ func (m machine) step(event any, now time.Time) (machine, actions) {
 	switch e := event.(type) {
 	case agent.Answer:
 		m.lease.renew(e)
+		m.hard.renew(e, now)
 	case agent.EpochEnd:
 		m.onEpochEnd(e)
 	case syscall.Signal:
@@ -116,7 +118,9 @@ func (m machine) step(event any, now time.Time) (machine, actions) {
 }
 
 // wakeAt returns when the next step is due if no event comes; zero for never.
-func (m *machine) wakeAt() time.Time {
+func (m *machine) wakeAt() time.Time { return m.hard.limit(m.nextTick(), m.now) }
+
+func (m *machine) nextTick() time.Time {
 	switch {
 	case m.cause == none && !m.lease.isLate() && !m.lease.isStale():
 		return m.lease.lateAt()
@@ -146,6 +150,12 @@ func (m *machine) onSignal(received syscall.Signal) {
 func (m *machine) isStale() bool { return m.lease.isStale() && !m.senderOwnsDeadline && !m.terminated }
 
 func (m *machine) checkLease() {
+	if m.hard.hasExpired(m.now) {
+		if m.cause == none {
+			m.end(leaseExpired)
+		}
+		return
+	}
 	if m.holdsSIGTERM && !m.isStale() {
 		m.holdsSIGTERM, m.senderOwnsDeadline = false, true
 		// The program gets one SIGTERM for a burn and a termination that come together.

@@ -17,7 +17,7 @@ import (
 	"fusebox.dev/run/internal/ranks"
 )
 
-var traceFiles = flag.String("traces", "../../../lab/world/target/traces/*.current", "the simulator's traces")
+var traceFiles = flag.String("traces", "../../../lab/world/target/traces*/*.current", "the simulator's traces")
 
 var tracedEnds = map[string]agent.EpochEnd{
 	"BURNT":            {Reason: "Unreachable b"},
@@ -119,7 +119,12 @@ func (p *tape) play(t *testing.T, event, arguments string) {
 		}).start()
 		go x.finish()
 	case "renewal":
+		var requested time.Duration
+		if len(strings.Fields(arguments)) > len(answer) {
+			answer = append(answer, &a.HardLeaseMilliseconds, &a.HardLeaseEndMilliseconds, &requested)
+		}
 		scan(t, arguments, answer...)
+		a.RequestedAt = p.begunAt.Add(requested)
 		p.renewed(a)
 	case "exit":
 		var code int

@@ -9,6 +9,7 @@ import dev.fusebox.agent.wire.GroupCodec;
 import dev.fusebox.agent.wire.RosterCodec;
 import dev.fusebox.core.hang.Progress;
 import dev.fusebox.core.member.GroupView;
+import dev.fusebox.core.member.LastAnswer;
 import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.member.PersistedState;
 import dev.fusebox.core.message.Evidence;
@@ -106,6 +107,11 @@ public final class PodAgentInfo implements AgentInfo {
     @Override
     public SupervisorReports supervisors() {
         return lifecycle.supervision().reports();
+    }
+
+    @Override
+    public List<LastAnswer> lastAnswers() {
+        return loop.lastAnswers();
     }
 
     @Override

@@ -23,11 +23,14 @@ import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.member.EpochStatus;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.message.Message;
+import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
+import dev.fusebox.core.roster.Roster;
 import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.BarrierStatus;
 import dev.fusebox.proto.v1.Blame;
 import dev.fusebox.proto.v1.CaseReport;
+import dev.fusebox.proto.v1.ContactRequest;
 import dev.fusebox.proto.v1.FirstError;
 import dev.fusebox.proto.v1.OrderResult;
 import dev.fusebox.proto.v1.ReadinessRule;
@@ -191,6 +194,26 @@ public final class PodLifecycle
     @Override
     public void longestGrace(String group, int milliseconds) {
         supervision.longestGrace(group, milliseconds);
+    }
+
+    @Override
+    public void hardLease(Roster roster, int milliseconds) {
+        supervision.hardLeases().onRoster(roster, milliseconds);
+    }
+
+    @Override
+    public void contactConfirmed(GroupEpoch epoch, long sentNanos) {
+        supervision.hardLeases().onConfirmed(epoch, sentNanos);
+    }
+
+    @Override
+    public long peerContactNanos(GroupEpoch epoch) {
+        return loop.contactNanos(epoch);
+    }
+
+    @Override
+    public void askOperator(List<ContactRequest> requests) {
+        operator.ifPresent(link -> link.askForContact(requests));
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.agent.supervisor.Supervision;
 import dev.fusebox.agent.supervisor.SupervisorAnswer;
 import dev.fusebox.agent.supervisor.SupervisorState;
+import dev.fusebox.agent.wire.ContactCodec;
 import dev.fusebox.agent.wire.PodCodec;
 import dev.fusebox.agent.wire.PrintableText;
 import dev.fusebox.core.roster.GroupEpoch;
@@ -50,6 +51,8 @@ final class SupervisorRoute {
         OptionalLong epoch = WholeNumber.parse(fields.getOrDefault("epoch", "0"), 0, Long.MAX_VALUE);
         OptionalLong grace = WholeNumber.parse(fields.getOrDefault("graceMilliseconds", "0"), 0, Long.MAX_VALUE);
         OptionalLong limit = WholeNumber.parse(fields.getOrDefault("failureLimit", "0"), 0, Integer.MAX_VALUE);
+        OptionalLong held = WholeNumber.parse(
+                fields.getOrDefault("hardLeaseMilliseconds", "0"), 0, ContactCodec.MAX_LEASE_MILLISECONDS);
         if (!caller.supervisor()) {
             responder.error(403, "only fusebox-run reports here");
         } else if ("aside".equals(fields.get("state"))) {
@@ -64,8 +67,8 @@ final class SupervisorRoute {
             responder.error(429, "there are " + MAX_LEASES + " leases already: close one");
         } else {
             int limitedGrace = (int) Math.min(grace.getAsLong(), PodCodec.MAX_GRACE_MILLISECONDS);
-            SupervisorState reported =
-                    new SupervisorState(group, state, epoch.getAsLong(), limitedGrace, (int) limit.orElse(0));
+            SupervisorState reported = new SupervisorState(
+                    group, state, epoch.getAsLong(), limitedGrace, (int) limit.orElse(0), (int) held.orElse(0));
             supervision.report(caller.process(), reported);
             if (state == State.RUNNING) {
                 new Lease(reported).begin(responder);
@@ -107,6 +110,10 @@ final class SupervisorRoute {
             json.writeBooleanField("exemptFromWait", answer.barrier().getExemptFromWait());
             json.writeBooleanField("cannotBegin", answer.barrier().getCannotBegin());
             json.writeStringField("whyDetached", whyDetached.get());
+            if (answer.hardLease().milliseconds() > 0) {
+                json.writeNumberField("hardLeaseMilliseconds", answer.hardLease().milliseconds());
+                json.writeNumberField("hardLeaseEndMilliseconds", answer.hardLease().endMilliseconds());
+            }
             if (!supervision.advice().equals(RunAdvice.getDefaultInstance())) {
                 write(supervision.advice(), json);
             }
@@ -114,12 +121,12 @@ final class SupervisorRoute {
     }
 
     private final class Lease implements StreamingBody.Listener {
-        private final SupervisorState supervisor;
+        private final Supplier<SupervisorAnswer> renewals;
         private Runnable cancelRenewal = () -> {};
         private boolean closed;
 
         Lease(SupervisorState supervisor) {
-            this.supervisor = supervisor;
+            this.renewals = supervision.renewals(supervisor);
         }
 
         void begin(HttpResponder responder) {
@@ -128,7 +135,7 @@ final class SupervisorRoute {
         }
 
         private void renew(StreamingBody body) {
-            SupervisorAnswer answer = supervision.answer(supervisor);
+            SupervisorAnswer answer = renewals.get();
             if (body.isWritable()) {
                 body.write(json(answer).strip() + "\n");
             }

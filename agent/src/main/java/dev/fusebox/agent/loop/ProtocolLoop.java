@@ -5,6 +5,7 @@ import dev.fusebox.core.member.Effect;
 import dev.fusebox.core.member.EpochStatus;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.Input;
+import dev.fusebox.core.member.LastAnswer;
 import dev.fusebox.core.member.Member;
 import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.member.Notice;
@@ -112,6 +113,16 @@ public final class ProtocolLoop {
     /** Returns how sure the member is of each group's epoch. Cheap, unlike {@link #views}. On the loop's thread. */
     public List<EpochStatus> epochs() {
         return member.epochs(clock.getAsLong());
+    }
+
+    /** See {@link Member#contactNanos}. On the loop's thread. */
+    public long contactNanos(GroupEpoch epoch) {
+        return member.contactNanos(epoch);
+    }
+
+    /** See {@link Member#lastAnswers}. On the loop's thread. */
+    public List<LastAnswer> lastAnswers() {
+        return member.lastAnswers();
     }
 
     /** Returns the current view of one group. On the loop's thread. */

@@ -4,8 +4,9 @@ import dev.fusebox.agent.loop.DelayScheduler;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ends a stream on which the operator does not acknowledge a burn. The operator may have been on the node that failed,
- * and gRPC's keepalive takes up to 15 s to notice that. One instance per stream; on the loop's thread.
+ * Ends a stream on which the operator does not acknowledge a burn, or a request for contact. The operator may have been
+ * on the node that failed, and gRPC's keepalive takes up to 15 s to notice that.
+ * One instance per stream; on the loop's thread.
  */
 final class AckDeadline {
     /** As long as the keepalive waits for its answer, so that a busy operator is left no sooner. */
@@ -24,7 +25,7 @@ final class AckDeadline {
     }
 
     /** Runs {@code missed} unless the operator acknowledges in time. */
-    void burnReported(Runnable missed) {
+    void expect(Runnable missed) {
         long before = acks;
         if (before > 0) {
             scheduler.after(TimeUnit.SECONDS.toNanos(SECONDS), () -> {

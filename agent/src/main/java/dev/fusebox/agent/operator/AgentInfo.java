@@ -3,6 +3,7 @@ package dev.fusebox.agent.operator;
 import dev.fusebox.agent.application.EpochSteps;
 import dev.fusebox.core.hang.Progress;
 import dev.fusebox.core.member.GroupView;
+import dev.fusebox.core.member.LastAnswer;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
@@ -45,6 +46,11 @@ public interface AgentInfo {
     /** Returns the application's first and last steps. */
     default EpochSteps steps() {
         return new EpochSteps();
+    }
+
+    /** Returns this member's last answers as a witness. */
+    default List<LastAnswer> lastAnswers() {
+        return List.of();
     }
 
     /** Returns whether a command still runs although its epoch is over. */

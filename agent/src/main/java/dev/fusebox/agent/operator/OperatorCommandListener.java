@@ -3,6 +3,8 @@ package dev.fusebox.agent.operator;
 import dev.fusebox.agent.pod.CaseSubject;
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.pod.RestartOrder;
+import dev.fusebox.core.roster.GroupEpoch;
+import dev.fusebox.core.roster.Roster;
 import dev.fusebox.proto.v1.BarrierStatus;
 import dev.fusebox.proto.v1.Blame;
 import dev.fusebox.proto.v1.FirstError;
@@ -23,6 +25,12 @@ public interface OperatorCommandListener {
 
     /** Takes the longest grace of the group's supervisors. */
     default void longestGrace(String group, int milliseconds) {}
+
+    /** Takes the hard lease of a roster, before the member gets that; 0 for none. */
+    default void hardLease(Roster roster, int milliseconds) {}
+
+    /** Takes the answer to {@link OperatorLink#askForContact}. */
+    default void contactConfirmed(GroupEpoch epoch, long sentNanos) {}
 
     /** Takes what a group waits for before its next epoch. */
     default void barrier(BarrierStatus status) {}

@@ -6,6 +6,8 @@ import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.agent.loop.NoticeListener;
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.wire.CallFailure;
+import dev.fusebox.agent.wire.ContactCodec;
+import dev.fusebox.agent.wire.GroupCodec;
 import dev.fusebox.agent.wire.OperatorCodec;
 import dev.fusebox.agent.wire.PodCodec;
 import dev.fusebox.core.member.GroupView;
@@ -19,6 +21,7 @@ import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.CaseReport;
 import dev.fusebox.proto.v1.CommandFailure;
+import dev.fusebox.proto.v1.ContactRequest;
 import dev.fusebox.proto.v1.ExitQuestion;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.IdleSummary;
@@ -65,6 +68,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     private AckDeadline acks;
     private final ProgressReporter progress = new ProgressReporter();
     private final StepReporter steps = new StepReporter();
+    private final LastAnswerReporter lastAnswers = new LastAnswerReporter();
     private @Nullable OperatorStream current;
     private Optional<OperatorCodec.Refused> refused = Optional.empty();
     private long attemptNanos;
@@ -72,6 +76,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     private final AttachmentLog attachment = new AttachmentLog(LOG);
     private boolean begun;
     private boolean answersExits;
+    private boolean predatesHardLeases;
     private ApplicationState reportedApplication = ApplicationState.APPLICATION_UNKNOWN;
     private SupervisorReports reportedSupervisors = SupervisorReports.getDefaultInstance();
 
@@ -184,6 +189,18 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         return answersExits;
     }
 
+    /** Asks the leader to confirm contacts. An operator of 0.3.0 cannot, so its open stream stands in for the answer. */
+    public void askForContact(List<ContactRequest> requests) {
+        if (predatesHardLeases) {
+            requests.forEach(one -> pod.contactConfirmed(GroupCodec.decode(one.getGroupEpoch()), one.getSentNanos()));
+        } else {
+            IdleSummary.Builder summary = summary().addAllContactRequests(requests);
+            put(
+                    new ReportQueue.Topic.Contact(),
+                    AgentMessage.newBuilder().setIdle(summary).build());
+        }
+    }
+
     /** Returns true if the queue is empty or no stream is open. */
     public boolean flushed() {
         OperatorStream stream = current;
@@ -206,6 +223,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     public void attached(OperatorStream stream) {
         reconnect.attached();
         progress.reset();
+        lastAnswers.reset();
         stream.send(AgentMessage.newBuilder()
                 .setHello(reports.hello(agent, clock.getAsLong()).toBuilder().setSupervisors(agent.supervisors()))
                 .build());
@@ -233,8 +251,10 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
                 return;
             }
             if (next.get().getGroup().getFuse() == FuseState.BURNT) {
-                acks.burnReported(() ->
+                acks.expect(() ->
                         stream.cancel("the operator did not acknowledge a burn within " + AckDeadline.SECONDS + " s"));
+            } else if (next.get().getIdle().getContactRequestsCount() > 0) {
+                acks.expect(() -> stream.cancel("the operator did not answer for " + AckDeadline.SECONDS + " s"));
             }
             stream.send(next.get());
         }
@@ -269,7 +289,11 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             case OperatorCodec.Advised advised -> pod.advise(advised.advice());
             case OperatorCodec.ReadinessSet set -> pod.readinessRule(set.rule());
             case OperatorCodec.WatchCases watching -> pod.watch(watching.subjects());
-            case OperatorCodec.Acknowledged acknowledged -> acks.acknowledged();
+            case OperatorCodec.Acknowledged acknowledged -> {
+                acks.acknowledged();
+                predatesHardLeases = !acknowledged.knowsHardLeases();
+            }
+            case OperatorCodec.ContactConfirmed one -> pod.contactConfirmed(one.groupEpoch(), one.sentNanos());
             case OperatorCodec.ExitAnswersOffered offer -> {
                 answersExits = true;
                 pod.podMayFinish(offer.podMayFinish());
@@ -311,6 +335,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             pod.blame(roster.groupEpoch().group(), wire.getBlame());
         }
         pod.longestGrace(roster.groupEpoch().group(), PodCodec.longestGraceMilliseconds(wire));
+        pod.hardLease(roster, ContactCodec.hardLeaseMilliseconds(wire));
         // Apply the pod rules first: the roster itself may burn the previous epoch.
         pod.rules(rules);
         inputs.accept(new Input.RosterReceived(roster));
@@ -323,6 +348,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         }
         current = null;
         answersExits = false;
+        predatesHardLeases = false;
         rosters = new StreamRosters();
         acks = new AckDeadline(scheduler);
         queue.clear();
@@ -389,6 +415,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     public void reportChanges() {
         if (agent.application() != reportedApplication
                 || !agent.supervisors().equals(reportedSupervisors)
+                || lastAnswers.hasChanged(agent.lastAnswers())
                 || steps.hasChanged(agent.steps())
                 || progress.hasChanged(agent.progress())) {
             idle();
@@ -413,6 +440,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         reportedSupervisors = agent.supervisors();
         return progress.addTo(agent.idle(), agent.progress()).toBuilder()
                 .addAllFirstSteps(steps.report(agent.steps(), clock.getAsLong()))
+                .addAllLastAnswers(lastAnswers.report(agent.lastAnswers(), clock.getAsLong()))
                 .addAllRefusedGroups(rosters.refused())
                 .setSupervisors(reportedSupervisors);
     }

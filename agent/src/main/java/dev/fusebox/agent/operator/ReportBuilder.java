@@ -72,6 +72,7 @@ final class ReportBuilder {
                 .setAcks(true)
                 .setExitQuestions(true)
                 .setReadinessAndRanks(true)
+                .setHardLeases(true)
                 .setRunAdvice(true);
         List<GroupReport> reports = new ArrayList<>();
         agent.views().forEach(view -> reports.add(group(view, nowNanos)));

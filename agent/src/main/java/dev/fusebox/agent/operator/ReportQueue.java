@@ -41,6 +41,8 @@ final class ReportQueue {
 
         record Failure() implements Topic {}
 
+        record Contact() implements Topic {}
+
         record Exit() implements Topic {}
     }
 

@@ -16,6 +16,7 @@ import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.RosterMember;
 import dev.fusebox.core.time.Nanos;
 import dev.fusebox.proto.v1.BarrierStatus;
+import dev.fusebox.proto.v1.ContactRequest;
 import dev.fusebox.proto.v1.RunAdvice;
 import dev.fusebox.proto.v1.SupervisorReport;
 import dev.fusebox.proto.v1.SupervisorReports;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -37,6 +39,7 @@ public final class Supervision implements NoticeListener {
 
     private final Environment environment;
     private final Supervisors supervisors;
+    private final HardLeases hardLeases;
     private final SequencedMap<String, Group> groups = new LinkedHashMap<>();
     private boolean earlierRelease;
     private RunAdvice advice = RunAdvice.getDefaultInstance();
@@ -51,6 +54,13 @@ public final class Supervision implements NoticeListener {
         void accept(Input input);
 
         List<EpochStatus> epochs();
+
+        long nowNanos();
+
+        /** See {@link dev.fusebox.core.member.Member#contactNanos}. */
+        long peerContactNanos(GroupEpoch epoch);
+
+        void askOperator(List<ContactRequest> requests);
 
         /** Returns whether the pod's own preStop hook has run. */
         boolean isTerminating();
@@ -86,6 +96,11 @@ public final class Supervision implements NoticeListener {
         this.environment = environment;
         this.supervisors = new Supervisors(
                 (nanos, action) -> environment.scheduler().after(nanos, action), this::supervisorsChanged);
+        this.hardLeases = new HardLeases(environment, supervisors);
+    }
+
+    public HardLeases hardLeases() {
+        return hardLeases;
     }
 
     /** Passes an input from the operator or a roster file to the member. A roster may have to wait. */
@@ -151,8 +166,18 @@ public final class Supervision implements NoticeListener {
         }
     }
 
+    /** Returns the source of all answers to a request that has just arrived. */
+    public Supplier<SupervisorAnswer> renewals(SupervisorState state) {
+        long requestNanos = environment.nowNanos();
+        return () -> answer(state, requestNanos);
+    }
+
     /** Returns what a supervisor in that state needs to know now. */
     public SupervisorAnswer answer(SupervisorState state) {
+        return answer(state, environment.nowNanos());
+    }
+
+    private SupervisorAnswer answer(SupervisorState state, long requestNanos) {
         Optional<EpochStatus> current = epochOf(state);
         Group group = groupOf(state);
         long timeout = current.map(Supervision::renewalMilliseconds).orElse(group.removed ? 0L : -1L);
@@ -166,7 +191,8 @@ public final class Supervision implements NoticeListener {
                 timeout > 0 ? Nanos.toMillis(current.orElseThrow().silenceNanos()) : 0,
                 environment.isTerminating(),
                 current.flatMap(now -> supervisorAddress(now.roster())).orElse(""),
-                environment.isAttached() ? group.barrier : BarrierStatus.getDefaultInstance());
+                environment.isAttached() ? group.barrier : BarrierStatus.getDefaultInstance(),
+                hardLeases.of(state, requestNanos));
     }
 
     /** Records a request by a {@code fusebox-run} of an earlier release, which never reports its state. */
@@ -228,6 +254,7 @@ public final class Supervision implements NoticeListener {
     }
 
     private void supervisorsChanged() {
+        hardLeases.supervisorsChanged();
         environment.supervisorsChanged();
         List<Roster> held =
                 groups.values().stream().flatMap(g -> g.heldBack.stream()).toList();

@@ -21,7 +21,8 @@ public record SupervisorAnswer(
         long silenceMilliseconds,
         boolean terminating,
         String supervisorAddress,
-        BarrierStatus barrier) {
+        BarrierStatus barrier,
+        HardLease hardLease) {
     private static final long LONGEST_PERIOD_MILLISECONDS = 1_000;
 
     /** Peers confirm an epoch within milliseconds, and the lease runs out in the meantime. */

@@ -66,8 +66,11 @@ public final class OperatorCodec {
      */
     public record Refused(String reason, String leaderAddress, int retryAfterMilliseconds) implements Command {}
 
-    /** The operator has received the hello, or the report of a burn. */
-    public record Acknowledged() implements Command {}
+    /** The operator has received the hello, the report of a burn, or a request for contact. */
+    public record Acknowledged(boolean knowsHardLeases) implements Command {}
+
+    /** The leader confirms the contact that the agent asked for at that time. */
+    public record ContactConfirmed(GroupEpoch groupEpoch, long sentNanos) implements Command {}
 
     /** The operator answers questions about the application's exit on this stream. */
     public record ExitAnswersOffered(boolean podMayFinish) implements Command {}
@@ -110,7 +113,11 @@ public final class OperatorCodec {
                         case BARRIER -> atBarrier(wire.getBarrier());
                         case ADVICE -> advised(wire.getAdvice());
                         case READINESS -> readiness(wire.getReadiness());
-                        case ACK -> new Acknowledged();
+                        case ACK -> new Acknowledged(wire.getAck().getHardLeases());
+                        case CONTACT ->
+                            new ContactConfirmed(
+                                    GroupCodec.decode(wire.getContact().getGroupEpoch()),
+                                    wire.getContact().getSentNanos());
                         case EXIT_ANSWER_OFFER ->
                             new ExitAnswersOffered(wire.getExitAnswerOffer().getPodMayFinish());
                         case EXIT_ANSWER ->

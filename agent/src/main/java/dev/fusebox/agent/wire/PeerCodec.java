@@ -47,6 +47,8 @@ public final class PeerCodec {
             case HelpResult result -> frame.setHelpResult(ProbeCodec.encode(result));
             case Message.ProgressStatus status -> frame.setProgressStatus(HangCodec.encode(status));
             case Message.ActivityReports reports -> frame.setActivityReports(HangCodec.encode(reports));
+            case Message.WitnessRequest request -> frame.setWitnessRequest(ContactCodec.encode(request));
+            case Message.WitnessAnswer answer -> frame.setWitnessAnswer(ContactCodec.encode(answer));
             case PathBeat beat -> frame.setPathBeat(CounterDetectorCodec.encode(beat));
             case Gossip gossip -> frame.setGossip(CounterDetectorCodec.encode(gossip));
         }
@@ -73,6 +75,8 @@ public final class PeerCodec {
                         case GOSSIP -> CounterDetectorCodec.decode(frame.getGossip());
                         case PROGRESS_STATUS -> HangCodec.decode(frame.getProgressStatus());
                         case ACTIVITY_REPORTS -> HangCodec.decode(frame.getActivityReports());
+                        case WITNESS_REQUEST -> ContactCodec.decode(frame.getWitnessRequest());
+                        case WITNESS_ANSWER -> ContactCodec.decode(frame.getWitnessAnswer());
                         case BODY_NOT_SET -> throw FieldValidator.unknown("body");
                     });
         } catch (IllegalArgumentException malformed) {

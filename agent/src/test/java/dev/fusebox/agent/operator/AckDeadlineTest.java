@@ -17,7 +17,7 @@ class AckDeadlineTest {
     @Test
     void burnReportThatTheOperatorDoesNotAcknowledgeMissesItsDeadline() {
         deadline.acknowledged();
-        deadline.burnReported(() -> missed++);
+        deadline.expect(() -> missed++);
         timers.forEach(Runnable::run);
         assertThat(missed).isOne();
     }
@@ -25,8 +25,8 @@ class AckDeadlineTest {
     @Test
     void oneAckFromTheOperatorCoversAllEarlierBurnReports() {
         deadline.acknowledged();
-        deadline.burnReported(() -> missed++);
-        deadline.burnReported(() -> missed++);
+        deadline.expect(() -> missed++);
+        deadline.expect(() -> missed++);
         deadline.acknowledged();
         timers.forEach(Runnable::run);
         assertThat(missed).isZero();
@@ -34,7 +34,7 @@ class AckDeadlineTest {
 
     @Test
     void burnReportHasNoAckDeadlineIfTheOperatorDidNotAcknowledgeTheHello() {
-        deadline.burnReported(() -> missed++);
+        deadline.expect(() -> missed++);
         assertThat(timers).isEmpty();
     }
 }

@@ -3,7 +3,9 @@ package dev.fusebox.agent.supervisor;
 import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.core.member.EpochStatus;
 import dev.fusebox.core.member.Input;
+import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
+import dev.fusebox.proto.v1.ContactRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +17,9 @@ public final class TestingAgent implements Supervision.Environment {
     List<EpochStatus> epochs = List.of();
     boolean attached = true;
     int changes;
+    long nowNanos;
+    long peerContactNanos = Long.MIN_VALUE;
+    final List<ContactRequest> requests = new ArrayList<>();
     private final List<Runnable> timers = new ArrayList<>();
 
     public void runTimers() {
@@ -44,6 +49,21 @@ public final class TestingAgent implements Supervision.Environment {
     @Override
     public List<EpochStatus> epochs() {
         return epochs;
+    }
+
+    @Override
+    public long nowNanos() {
+        return nowNanos;
+    }
+
+    @Override
+    public long peerContactNanos(GroupEpoch epoch) {
+        return peerContactNanos;
+    }
+
+    @Override
+    public void askOperator(List<ContactRequest> asked) {
+        requests.addAll(asked);
     }
 
     @Override

@@ -72,6 +72,9 @@ public sealed interface Input {
     /** The application's supervisor found out what it hangs in. */
     record HangDiagnosed(Diagnosis diagnosis) implements Input {}
 
+    /** The hard lease needs a new contact. The pod's commands hold one of that length, or 0. */
+    record ContactWanted(GroupEpoch groupEpoch, int heldMilliseconds) implements Input {}
+
     /** The application burns the fuse of a group. */
     record Signalled(String group, Trigger trigger, String reason) implements Input {}
 

@@ -115,7 +115,7 @@ public final class Member {
      */
     public List<Effect> receive(Input input, long atNanos) {
         wake(atNanos);
-        dispatch(input, clock.nowNanos());
+        dispatch(input, clock.nowNanos(), atNanos);
         // The deadline stands until it is checked, so a stall between two inputs is a stall too.
         clock.expect(Math.max(dueLoopNanos, clock.nowNanos()));
         return out.drain();
@@ -197,6 +197,18 @@ public final class Member {
                 .toList();
     }
 
+    /** Returns the monotonic time of the last contact that witnesses have confirmed, or {@link Long#MIN_VALUE}. */
+    public long contactNanos(GroupEpoch epoch) {
+        return groups.find(epoch).map(g -> g.witnesses().contactNanos()).orElse(Long.MIN_VALUE);
+    }
+
+    /** Returns this member's last answers as a witness, for the members that it answers no more. */
+    public List<LastAnswer> lastAnswers() {
+        List<LastAnswer> answers = new ArrayList<>();
+        groups.all().forEach(g -> answers.addAll(g.witnesses().lastAnswers()));
+        return answers;
+    }
+
     /** Returns a snapshot of one group. */
     public Optional<GroupView> view(String group, long atNanos) {
         return groups.find(group).map(g -> view(g, atNanos));
@@ -232,10 +244,10 @@ public final class Member {
         }
     }
 
-    private void dispatch(Input input, long nowNanos) {
+    private void dispatch(Input input, long nowNanos, long atNanos) {
         switch (input) {
             case Input.TimerFired fired -> {}
-            case Input.Received received -> receiver.received(received.from(), received.message(), nowNanos);
+            case Input.Received received -> receiver.received(received.from(), received.message(), nowNanos, atNanos);
             case Input.Malformed malformed -> out.count(MetricCounter.DROPPED_MALFORMED);
             case Input.StreamOpened opened -> peers.find(opened.peer()).ifPresent(p -> peers.opened(p, nowNanos));
             case Input.StreamClosed closed -> receiver.closed(closed.peer(), nowNanos);
@@ -250,6 +262,8 @@ public final class Member {
             case Input.FactReported fact -> factReported(fact, nowNanos);
             case Input.ApplicationSampled sampled -> hangs.onSample(sampled.sample());
             case Input.HangDiagnosed diagnosed -> hangs.onDiagnosis(diagnosed.diagnosis());
+            case Input.ContactWanted wanted ->
+                groups.find(wanted.groupEpoch()).ifPresent(g -> g.witnesses().ask(wanted.heldMilliseconds(), atNanos));
             case Input.Signalled signal -> signalled(signal, nowNanos);
             case Input.ApplicationEnded ended -> {
                 self.applicationEnded();

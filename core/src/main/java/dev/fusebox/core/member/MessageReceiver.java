@@ -69,7 +69,8 @@ final class MessageReceiver {
         this.out = out;
     }
 
-    void received(MemberId from, Message message, long nowNanos) {
+    /** Handles a message at that loop time, which is {@code atNanos} on the monotonic clock. */
+    void received(MemberId from, Message message, long nowNanos, long atNanos) {
         Optional<Peer> known = peers.find(from);
         if (known.isEmpty()) {
             out.count(MetricCounter.DROPPED_STRANGER);
@@ -105,6 +106,10 @@ final class MessageReceiver {
                 inForce(status.groupEpoch()).ifPresent(g -> hangs.onStatus(g, from, status));
             case Message.ActivityReports reports ->
                 inForce(reports.groupEpoch()).ifPresent(g -> hangs.onReports(g, from, reports.reports()));
+            case Message.WitnessRequest request ->
+                inForce(request.groupEpoch()).ifPresent(g -> g.witnesses().onRequest(from, request, atNanos));
+            case Message.WitnessAnswer answer ->
+                inForce(answer.groupEpoch()).ifPresent(g -> g.witnesses().onAnswer(from, answer));
             case PathBeat beat ->
                 inForce(beat.groupEpoch()).ifPresent(g -> g.feed().received(from, beat.heartbeat(), nowNanos));
             case Gossip gossip ->

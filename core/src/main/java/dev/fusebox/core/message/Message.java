@@ -30,6 +30,8 @@ public sealed interface Message
                 Message.HelpResult,
                 Message.PathBeat,
                 Message.Gossip,
+                Message.WitnessRequest,
+                Message.WitnessAnswer,
                 Message.ProgressStatus,
                 Message.ActivityReports {
 
@@ -194,6 +196,19 @@ public sealed interface Message
             CANNOT_TELL
         }
     }
+
+    /**
+     * Asks a witness to confirm a contact.
+     *
+     * @param sentNanos the sender's monotonic time
+     * @param revision that of the sender's roster, which determines its witnesses
+     * @param heldMilliseconds the hard lease that the sender's commands hold; 0 if one of them holds none
+     */
+    record WitnessRequest(GroupEpoch groupEpoch, long sentNanos, long revision, int witnesses, int heldMilliseconds)
+            implements Message {}
+
+    /** Confirms the request that was sent at that time. */
+    record WitnessAnswer(GroupEpoch groupEpoch, long sentNanos) implements Message {}
 
     /** A heartbeat that carries its path, for the HeartbeatPath detector. */
     record PathBeat(GroupEpoch groupEpoch, PathHeartbeat heartbeat) implements Message {}

@@ -173,6 +173,7 @@ this.stateBuilder = new GroupStateBuilder(epoch, formation.waiting(), cases, inc
         notifier.sendReadinessRules(now);
         notifier.sendDismissals(now);
         notifier.sendRosters(now);
+        barrier.deadlines().onSent(now.pushes());
     }
 
     /** Phase 5: updates the cases and describes the group. The other phases see new cases at the next evaluation. */

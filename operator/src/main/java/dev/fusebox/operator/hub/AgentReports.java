@@ -2,11 +2,17 @@ package dev.fusebox.operator.hub;
 
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
+import dev.fusebox.operator.health.model.AgentPush;
+import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.ingest.DropReason;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.CommandFailure;
+import dev.fusebox.proto.v1.ContactRequest;
 import dev.fusebox.proto.v1.FirstStep;
 import dev.fusebox.proto.v1.GroupEpoch;
+import dev.fusebox.proto.v1.IdleSummary;
+import dev.fusebox.proto.v1.LastAnswer;
+import dev.fusebox.proto.v1.OperatorMessage;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -41,6 +47,7 @@ record AgentReports(
                         .filter(group -> group.onProgress(uid, report, nowNanos))
                         .ifPresent(groups::markDirty));
                 message.getIdle().getFirstStepsList().forEach(first -> firstStep(uid, first, nowNanos));
+                message.getIdle().getLastAnswersList().forEach(last -> lastAnswer(uid, last, nowNanos));
                 if (message.getIdle().hasFailure()) {
                     commandFailed(uid, message.getIdle().getFailure(), nowNanos);
                 }
@@ -65,6 +72,31 @@ record AgentReports(
             case EXIT_QUESTION -> exits.asked(uid, message.getExitQuestion().getNumber(), nowNanos);
             case HELLO, BODY_NOT_SET -> {}
         }
+    }
+
+    /**
+     * Answers requests for contact, but only while this replica's claim is valid: the next leader counts from its
+     * takeover. A pod whose group is deleted keeps its time to save.
+     */
+    void confirmContacts(String uid, IdleSummary idle, Moment now) {
+        if (!now.leading()) {
+            return;
+        }
+        for (ContactRequest request : idle.getContactRequestsList()) {
+            boolean podExists = facts.pod(uid).isPresent();
+            if (groups.get(request.getGroupEpoch().getGroup())
+                    .map(group -> group.controller().deadlines().confirm(uid, podExists, request, now.nanos()))
+                    .orElse(podExists)) {
+                OperatorMessage answer =
+                        OperatorMessage.newBuilder().setContact(request).build();
+                effects.accept(new HubEffect.Send(new AgentPush(uid, answer)));
+            }
+        }
+    }
+
+    private void lastAnswer(String uid, LastAnswer last, long nowNanos) {
+        groups.get(last.getRequest().getGroupEpoch().getGroup())
+                .ifPresent(group -> group.controller().deadlines().onLastAnswer(uid, last, nowNanos));
     }
 
     private void firstStep(String uid, FirstStep first, long nowNanos) {

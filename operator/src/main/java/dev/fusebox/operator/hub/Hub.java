@@ -296,6 +296,7 @@ public final class Hub {
         switch (input) {
             case HubInput.AgentReported report -> {
                 reports.record(report.uid(), report.message(), now.nanos());
+                reports.confirmContacts(report.uid(), report.message().getIdle(), now);
                 advisor.reported(report.uid(), report.message().getIdle().getSupervisors());
             }
             case HubInput.AgentAttached(AgentHello hello) -> agentAttached(hello);
@@ -355,6 +356,7 @@ public final class Hub {
         GroupController controller = group.controller();
         controller.apiServerStored(epochStoredNanos);
         List<PodFact> pods = group.pods(facts);
+        controller.deadlines().leading(now.leading());
         controller.nodes(facts::isNodeReady);
 controller.crashes().nodes(facts::node);
         List<AgentPush> pushes = controller.evaluate(pods, facts.nodesGone(), now.nanos(), now.wall());

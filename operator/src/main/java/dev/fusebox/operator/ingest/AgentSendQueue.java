@@ -87,6 +87,7 @@ final class AgentSendQueue {
                         + message.getFact().getKind();
             case BARRIER -> "barrier/" + message.getBarrier().getGroup();
             case READINESS -> "readiness/" + message.getReadiness().getGroup();
+            case CONTACT -> "contact/" + message.getContact().getGroupEpoch().getGroup();
             case ADVICE -> "advice";
             case REFUSAL -> "refusal";
             case RESTART -> "restart/" + message.getRestart().getId();

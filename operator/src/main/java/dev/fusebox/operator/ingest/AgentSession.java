@@ -103,7 +103,7 @@ final class AgentSession implements StreamObserver<AgentGrpcMethods.Incoming> {
             drop(DropReason.TOO_FAST);
             return;
         }
-        if (message.getGroup().getFuse() == FuseState.BURNT) {
+        if (message.getGroup().getFuse() == FuseState.BURNT || message.getIdle().getContactRequestsCount() > 0) {
             acknowledge();
         }
         Optional<String> sender = uid;
@@ -187,7 +187,7 @@ final class AgentSession implements StreamObserver<AgentGrpcMethods.Incoming> {
     void acknowledge() {
         if (wantsAcks) {
             sendQueue.offer(OperatorMessage.newBuilder()
-                    .setAck(OperatorAck.getDefaultInstance())
+                    .setAck(OperatorAck.newBuilder().setHardLeases(true))
                     .build());
         }
     }

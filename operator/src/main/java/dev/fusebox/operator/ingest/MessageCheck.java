@@ -10,6 +10,7 @@ import dev.fusebox.proto.v1.Evidence;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
+import dev.fusebox.proto.v1.IdleSummary;
 import dev.fusebox.proto.v1.MemberReport;
 import dev.fusebox.proto.v1.ProgressReport;
 import dev.fusebox.proto.v1.SupervisorReports;
@@ -33,6 +34,8 @@ public final class MessageCheck {
     private static final long MAX_JSON_INTEGER = (1L << 53) - 1;
     private static final int MAX_HUNG_MEMBERS = 8;
     private static final int MAX_SUPERVISORS = 16;
+    private static final int MAX_LAST_ANSWERS = 64;
+    private static final int MAX_HARD_LEASE_MILLISECONDS = 3_600_000;
     private static final int MAX_GRACE_MILLISECONDS = 86_400_000;
     private static final int MAX_EXIT_CODE = 255;
     private static final int MAX_ERROR_LINES = 1_024;
@@ -127,6 +130,7 @@ public final class MessageCheck {
                         .findFirst()
                         .or(() -> refusedGroups(message.getIdle().getRefusedGroupsList()))
                         .or(() -> supervisors(message.getIdle().getSupervisors()))
+                        .or(() -> contacts(message.getIdle()))
                         .or(() -> message.getIdle().hasFailure()
                                 ? failure(message.getIdle().getFailure())
                                 : Optional.empty());
@@ -149,6 +153,18 @@ public final class MessageCheck {
             fault = fault.or(() -> group(report));
         }
         return fault;
+    }
+
+    private static Optional<String> contacts(IdleSummary idle) {
+        boolean inRange = idle.getContactRequestsCount() <= MAX_GROUPS
+                && idle.getLastAnswersCount() <= MAX_LAST_ANSWERS
+                && idle.getContactRequestsList().stream()
+                        .allMatch(one -> within(one.getHeldMilliseconds(), 0, MAX_HARD_LEASE_MILLISECONDS))
+                && idle.getLastAnswersList().stream()
+                        .allMatch(one -> one.getAgeMilliseconds() >= 0
+                                && one.getRequest().getWitnesses() > 0
+                                && within(one.getRequest().getHeldMilliseconds(), 0, MAX_HARD_LEASE_MILLISECONDS));
+        return inRange ? Optional.empty() : Optional.of("contact_requests or last_answers is out of range");
     }
 
     private static Optional<String> supervisors(SupervisorReports supervisors) {

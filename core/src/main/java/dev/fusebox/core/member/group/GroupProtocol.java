@@ -60,6 +60,7 @@ public final class GroupProtocol {
     private final ReportedFailures reported;
     private final VerdictBroadcast broadcast;
     private final LeaveTracker leaves;
+    private final Witnesses witnesses;
 
     /** Members that need a verdict regardless of votes: they left, failed locally, or were reported by the operator. */
     private final Set<MemberId> toJudge = new HashSet<>();
@@ -91,6 +92,7 @@ public final class GroupProtocol {
         this.isolation = new SelfIsolationDetector(
                 self.id(), monitors, verdicts, flapDamping, this::finalProbe, prober::roundLengthNanos, nowNanos);
         this.feed = new DetectorFeed(fuse, members, monitors, self, peers, out, nowNanos);
+        this.witnesses = new Witnesses(members, peers);
         this.leaves = new LeaveTracker(self, members, fuseTable, verdicts, reported, isolation, peers, out);
     }
 
@@ -120,6 +122,10 @@ public final class GroupProtocol {
                 expected.add(monitor.getKey());
             }
         }
+    }
+
+    public Witnesses witnesses() {
+        return witnesses;
     }
 
     VerdictBroadcast broadcast() {

@@ -54,6 +54,8 @@ public final class MembershipView {
     private long changes;
     private boolean ownLeave;
     private boolean everLeft;
+    private boolean leftBeforeBurn;
+    private Optional<Set<MemberId>> witnesses = Optional.empty();
 
     /** The relations derived from the members that take part. */
     private record Topology(
@@ -89,6 +91,7 @@ public final class MembershipView {
         }
         roster = newer;
         fullGraph = graphOf(newer);
+        witnesses = Optional.empty();
         fixedContacts = contactsIn(fullGraph, self);
         movedOn.removeIf(member -> !newer.contains(member));
         acknowledge(self, roster.revision());
@@ -134,6 +137,7 @@ public final class MembershipView {
         }
         ownLeave = left;
         everLeft |= left;
+        leftBeforeBurn |= left && !fuse.isBurnt();
         changed();
     }
 
@@ -145,6 +149,11 @@ public final class MembershipView {
     /** Returns whether this member has left this epoch at any time. Peers of earlier releases then send it no heartbeats. */
     boolean everLeft() {
         return everLeft;
+    }
+
+    /** Returns whether a peer can know of a leave of this member, and not of the burn. */
+    boolean leftBeforeBurn() {
+        return leftBeforeBurn;
     }
 
     // ---- joins ----
@@ -308,6 +317,16 @@ public final class MembershipView {
         Set<MemberId> near = new TreeSet<>(topology().observers);
         near.addAll(topology().subjects);
         return near;
+    }
+
+    /** Returns this member's neighbours if all members took part, sorted. They depend on the roster alone. */
+    Set<MemberId> witnesses() {
+        if (witnesses.isEmpty()) {
+            Set<MemberId> near = new TreeSet<>(fullGraph.observersOf(self));
+            near.addAll(fullGraph.subjectsOf(self));
+            witnesses = Optional.of(near);
+        }
+        return witnesses.get();
     }
 
     /** Returns whether the group is a full mesh, so that nothing needs forwarding. */

@@ -48,6 +48,8 @@ public final class MessageHash {
                 yield hash;
             }
             case Message.ProgressStatus status -> status.sequence();
+            case Message.WitnessRequest request -> request.sentNanos();
+            case Message.WitnessAnswer answer -> answer.sentNanos();
             case Message.ActivityReports reports -> reports.reports().size();
             case Message.Gossip gossip -> {
                 long hash = gossip.groupEpoch().epoch();

@@ -66,6 +66,13 @@ public final class MessageSize {
                                 + ID
                                 + 2
                                 + result.reply().map(r -> nested(reply(r))).orElse(0);
+                    case Message.WitnessRequest request ->
+                        groupEpoch(request.groupEpoch())
+                                + FIXED64
+                                + varint(request.revision())
+                                + varint(request.witnesses())
+                                + varint(request.heldMilliseconds());
+                    case Message.WitnessAnswer answer -> groupEpoch(answer.groupEpoch()) + FIXED64;
                     case Message.PathBeat beat ->
                         groupEpoch(beat.groupEpoch())
                                 + ID * beat.heartbeat().path().size();

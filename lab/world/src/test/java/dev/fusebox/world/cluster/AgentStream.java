@@ -62,10 +62,13 @@ final class AgentStream extends ClientCall<AgentMessage, OperatorMessage> {
         if (message.getOrderResult().getOutcome() == OrderResult.Outcome.OBEYED) {
             world.referee.onPodAction(pod, OperatorAction.Kind.RESTARTED);
         }
-        sendToOperator(pod.released ? withoutWholeSilence(message.toBuilder()) : message);
+        sendToOperator(pod.released ? asReleased(message.toBuilder()) : message);
     }
 
-    private static AgentMessage withoutWholeSilence(AgentMessage.Builder message) {
+    private static AgentMessage asReleased(AgentMessage.Builder message) {
+        if (message.hasHello()) {
+            message.getHelloBuilder().clearHardLeases();
+        }
         if (message.getIdle().hasSupervisors() || message.getHello().hasSupervisors()) {
             (message.hasHello()
                             ? message.getHelloBuilder().getSupervisorsBuilder()

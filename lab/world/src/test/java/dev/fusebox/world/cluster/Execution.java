@@ -28,7 +28,8 @@ final class Execution {
     private final AgentClient client;
     private final boolean mayRestart;
     private final SupervisorTrace trace;
-    private final AgentClient.Stream<SupervisorAnswer> renewals;
+    private Runnable stopRenewals = () -> {};
+    private int heldMilliseconds;
     private Runnable stopWatching;
     private Runnable cancelTimer = () -> {};
     private long tickAt = Nanos.NEVER;
@@ -36,6 +37,8 @@ final class Execution {
     private boolean reportBegun;
     private boolean reportPending;
     private boolean finished;
+
+    private record Renewal(SupervisorAnswer answer, long requestedAt) {}
 
     Execution(SimSupervisor supervisor, Ranks ranks, SupervisorAnswer first, boolean mayRestart) {
         this.supervisor = supervisor;
@@ -50,10 +53,20 @@ final class Execution {
         supervisor.job.addTrace(supervisor.pod, trace);
         command = new SimCommand(supervisor, ranks, trace, this::onProcessEnd);
         machine = new SupervisorMachine(command, settings, first, process.nowNanos());
-        SupervisorState running = supervisor.state(State.RUNNING, epoch);
-        renewals = client.hold((api, send) -> api.holdLease(supervisor.caller, running, send), this::onRenewal);
+        holdLease();
         stopWatching = supervisor.watch(epoch, this::onEpochEnd);
         advance();
+    }
+
+    /** A request counts from its arrival here. The real one counts from its sending, and is repeated if it was slow. */
+    private void holdLease() {
+        SupervisorState running = supervisor.state(State.RUNNING, epoch).holding(heldMilliseconds);
+        AgentClient.Route<Renewal> route = (api, send) -> {
+            long requestedAt = process.nowNanos();
+            return api.holdLease(supervisor.caller, running, answer -> send.accept(new Renewal(answer, requestedAt)));
+        };
+        stopRenewals.run();
+        stopRenewals = client.hold(route, renewal -> onRenewal(renewal.answer(), renewal.requestedAt()))::close;
     }
 
     /** Returns whether the machine takes the event. A timer that is due at the same time comes first. */
@@ -87,7 +100,7 @@ final class Execution {
         }
         if (command.hasEnded() && (!reportPending || machine.gotSigterm)) {
             finished = true;
-            renewals.close();
+            stopRenewals.run();
             stopWatching.run();
             supervisor.onFinished(this);
         }
@@ -98,7 +111,7 @@ final class Execution {
         long now = process.nowNanos();
         long lateAt = machine.lease.lateAt();
         boolean awaitsRenewal = tickAt == Nanos.NEVER || (supervisor.pod.released && lateAt > now);
-        timerAt = awaitsRenewal ? Math.min(tickAt, lateAt) : tickAt;
+        timerAt = machine.limit(awaitsRenewal ? Math.min(tickAt, lateAt) : tickAt);
         cancelTimer.run();
         if (timerAt != Nanos.NEVER) {
             cancelTimer = process.after(timerAt - now, this::advance);
@@ -106,9 +119,14 @@ final class Execution {
     }
 
     /** A supervisor of 0.3.0 sleeps through a renewal that says nothing new. */
-    private void onRenewal(SupervisorAnswer answer) {
-        if (!takes("renewal " + SupervisorTrace.of(answer))) {
+    private void onRenewal(SupervisorAnswer answer, long requestedAt) {
+        if (!takes("renewal " + trace.of(answer, requestedAt))) {
             return;
+        }
+        machine.renew(answer.hardLease(), requestedAt);
+        if (answer.hardLease().milliseconds() != heldMilliseconds) {
+            heldMilliseconds = answer.hardLease().milliseconds();
+            holdLease();
         }
         if (machine.lease.renew(answer) || !supervisor.pod.released) {
             advance();

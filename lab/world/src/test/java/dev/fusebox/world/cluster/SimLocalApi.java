@@ -5,6 +5,7 @@ import dev.fusebox.agent.application.ApplicationHealth;
 import dev.fusebox.agent.application.Caller;
 import dev.fusebox.agent.loop.NoticeListener;
 import dev.fusebox.agent.loop.ProtocolLoop;
+import dev.fusebox.agent.supervisor.HardLease;
 import dev.fusebox.agent.supervisor.SupervisorAnswer;
 import dev.fusebox.agent.supervisor.SupervisorState;
 import dev.fusebox.core.fuse.BurnCause;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The routes of an agent's {@code LocalApi} that {@code fusebox-run} calls, without HTTP, for a pod in one group. A
@@ -125,12 +127,11 @@ final class SimLocalApi implements NoticeListener {
 
     SupervisorAnswer report(Caller caller, SupervisorState state) {
         lifecycle.supervision().report(caller.process(), state);
-        return answer(state);
+        return ofRelease(lifecycle.supervision().answer(state));
     }
 
-    /** An agent of 0.3.0 reports a silence of up to a quarter of the timeout as none. */
-    private SupervisorAnswer answer(SupervisorState state) {
-        SupervisorAnswer whole = lifecycle.supervision().answer(state);
+    /** An agent of 0.3.0 reports a silence of up to a quarter of the timeout as none, and knows no hard lease. */
+    private SupervisorAnswer ofRelease(SupervisorAnswer whole) {
         boolean hides = released && whole.silenceMilliseconds() <= whole.timeoutMilliseconds() / 4;
         return new SupervisorAnswer(
                 whole.intact(),
@@ -139,17 +140,19 @@ final class SimLocalApi implements NoticeListener {
                 hides ? 0 : whole.silenceMilliseconds(),
                 whole.terminating(),
                 whole.supervisorAddress(),
-                whole.barrier());
+                whole.barrier(),
+                released ? HardLease.NONE : whole.hardLease());
     }
 
     Runnable holdLease(Caller caller, SupervisorState state, Consumer<SupervisorAnswer> send) {
         lifecycle.supervision().report(caller.process(), state);
+        Supplier<SupervisorAnswer> answers = lifecycle.supervision().renewals(state);
         var renewals = new Runnable() {
             Runnable cancel = () -> {};
 
             @Override
             public void run() {
-                SupervisorAnswer answer = answer(state);
+                SupervisorAnswer answer = ofRelease(answers.get());
                 send.accept(answer);
                 cancel = process.after(Nanos.ofMillis(answer.periodMilliseconds()), this);
             }

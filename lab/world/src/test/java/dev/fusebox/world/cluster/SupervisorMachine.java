@@ -1,5 +1,6 @@
 package dev.fusebox.world.cluster;
 
+import dev.fusebox.agent.supervisor.HardLease;
 import dev.fusebox.agent.supervisor.SupervisorAnswer;
 import dev.fusebox.core.time.Nanos;
 
@@ -26,6 +27,7 @@ final class SupervisorMachine {
     private boolean fenced;
     private boolean epochIsOver;
     private long endBegunAt;
+    private long hardLeaseEnd = Nanos.NEVER;
     private long killAt = Nanos.NEVER;
     private long liftedKillAt = Nanos.NEVER;
     private boolean terminated;
@@ -57,9 +59,30 @@ final class SupervisorMachine {
         lease.wake(at);
     }
 
+    /** Follows {@code hard_lease.go}. */
+    void renew(HardLease hard, long requestedAt) {
+        long end = requestedAt + Nanos.ofMillis(hard.endMilliseconds());
+        if (now >= hardLeaseEnd) {
+            return;
+        }
+        if (hard.milliseconds() == 0) {
+            hardLeaseEnd = Nanos.NEVER;
+        } else if (hardLeaseEnd == Nanos.NEVER || end > hardLeaseEnd) {
+            hardLeaseEnd = end;
+        }
+    }
+
+    /** Returns the end of the hard lease if that is still to come, and comes before the time that is due. */
+    long limit(long due) {
+        return hardLeaseEnd > now ? Math.min(due, hardLeaseEnd) : due;
+    }
+
     /** Sends the signals that are due after an event, and returns the time of the next tick. */
     long advance() {
-        if (heldSigterm && !lease.isStale()) {
+        if (now >= hardLeaseEnd && cause == Cause.NONE) {
+            end(Cause.LEASE_EXPIRED);
+        }
+        if (heldSigterm && !lease.isStale() && now < hardLeaseEnd) {
             heldSigterm = false;
             onFirstSigterm();
         }
@@ -137,7 +160,7 @@ final class SupervisorMachine {
 
     private void signalProcesses() {
         boolean mayTerminate = announced || now - endBegunAt >= REPORT_TIMEOUT || now >= lease.lateAt();
-        if (now >= killAt) {
+        if (now >= killAt || now >= hardLeaseEnd) {
             kill();
         } else if (isStale()) {
             if (epochIsOver || lease.isExpired()) {

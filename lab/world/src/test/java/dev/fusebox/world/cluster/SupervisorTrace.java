@@ -1,5 +1,6 @@
 package dev.fusebox.world.cluster;
 
+import dev.fusebox.agent.supervisor.HardLease;
 import dev.fusebox.agent.supervisor.SupervisorAnswer;
 
 /**
@@ -18,6 +19,15 @@ final class SupervisorTrace {
 
     void add(String line) {
         lines.append(process.nowNanos() - startNanos).append(' ').append(line).append('\n');
+    }
+
+    /** Returns the arguments of a renewal that answers the request of that time. */
+    String of(SupervisorAnswer answer, long requestedAt) {
+        HardLease hard = answer.hardLease();
+        return hard.milliseconds() == 0
+                ? of(answer)
+                : of(answer) + " " + hard.milliseconds() + " " + hard.endMilliseconds() + " "
+                        + (requestedAt - startNanos);
     }
 
     static String of(SupervisorAnswer answer) {

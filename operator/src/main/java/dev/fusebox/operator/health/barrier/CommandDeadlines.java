@@ -3,14 +3,20 @@ package dev.fusebox.operator.health.barrier;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.Supervisor;
+import dev.fusebox.operator.health.model.AgentPush;
+import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.health.suspicion.Suspicion;
 import dev.fusebox.operator.roster.CommandFact;
+import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.proto.v1.ContactRequest;
 import dev.fusebox.proto.v1.Detection;
+import dev.fusebox.proto.v1.LastAnswer;
 import dev.fusebox.proto.v1.VerdictKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +46,21 @@ public final class CommandDeadlines {
     private final Predicate<String> isNodeReady;
     private final Map<String, Command> commands = new HashMap<>();
     private final Map<String, OnDeadNode> onDeadNodes = new HashMap<>();
+    private final ConfirmedContacts contacts;
+    private Detection detection = Detection.getDefaultInstance();
+    /** The hard lease that the spec asks for; 0 for none. */
+    private int hardLeaseMilliseconds;
+    /** The newest revision of the current epoch that a pod reports. */
+    private long reportedRevision;
+
     private FenceTime fence = FenceTime.NONE;
+    /** Whether any supervisor of the group has reported. */
+    private boolean supervised;
+
+    private boolean leading = true;
+    /** The last evaluation at which this replica's claim was valid. */
+    private long ledNanos = PAST;
+
     private long nowNanos;
     private Map<String, Long> suspectedSinceNanos = new HashMap<>();
     private Optional<Long> burntNanos = Optional.empty();
@@ -67,6 +87,9 @@ public final class CommandDeadlines {
         /** Whether the container ran when the epoch ended, or later. An earlier end may precede an unseen restart. */
         private boolean containerRan;
 
+        /** The pods that were live when the epoch ended for this one. Only they count as its witnesses. */
+        private Set<String> stayed = Set.of();
+
         Command(PodFact pod, long epoch) {
             this.pod = pod;
             this.epoch = epoch;
@@ -87,17 +110,81 @@ public final class CommandDeadlines {
         this.group = group;
         this.agentStates = agentStates;
         this.isNodeReady = isNodeReady;
+        this.contacts = new ConfirmedContacts(nowNanos);
         this.takeoverNanos = storedEpoch == 0 ? Optional.empty() : Optional.of(nowNanos);
     }
 
     /** Returns the monotonic time until which the pod's command may run. New evidence can move it either way. */
     public long mayRunUntilNanos(String uid) {
-        return Math.max(leaseEndNanos(uid), Math.max(saveEndNanos(uid), heardUntilNanos(uid)));
+        long endNanos = graceEndNanos(uid);
+        Command command = commands.get(uid);
+        if (command == null) {
+            return Math.max(endNanos, heardUntilNanos(uid));
+        }
+        Optional<Long> hardEnd = hardLeaseEndNanos(command);
+        if (hardEnd.isPresent() && !leading && hardEnd.get() > ledNanos) {
+            // Another leader may confirm the pod's contacts by now.
+            endNanos = Math.max(endNanos, hardEnd.get());
+        } else if (hardEnd.isPresent()) {
+            // The kubelet's SIGTERM may lift every other deadline.
+            boolean deleted = command.podIsGone || command.deletionDeadlineNanos != PAST;
+            endNanos = deleted ? hardEnd.get() : Math.min(endNanos, hardEnd.get());
+        }
+        // The agent of a replaced pod may report for ever that SIGKILL has not ended its command.
+        return command.podIsGone && hardLeaseMilliseconds > 0 ? endNanos : Math.max(endNanos, heardUntilNanos(uid));
     }
 
     /** Returns whether every leader's barrier outlasts the pod's command, even if the pod is deleted by force now. */
     public boolean coversForcedDeletion(String podUid) {
-        return nowNanos >= mayRunUntilNanos(podUid);
+        Command command = commands.get(podUid);
+        return nowNanos >= graceEndNanos(podUid)
+                || (command != null && hardLeaseEndNanos(command).isPresent());
+    }
+
+    /** Returns when the command has been killed even without a hard lease. */
+    private long graceEndNanos(String uid) {
+        return Math.max(leaseEndNanos(uid), saveEndNanos(uid));
+    }
+
+    private Optional<Long> hardLeaseEndNanos(Command command) {
+        return contacts.leaseEndNanos(command.pod.uid(), command.epoch, command.stayed, reportedRevision);
+    }
+
+    /**
+     * Returns whether the leader may confirm the contact, and if so records it. A pod that was deleted by force is
+     * confirmed only until its lease covers its grace, and only by a leader that waits for it.
+     */
+    public boolean confirm(String uid, boolean podExists, ContactRequest request, long atNanos) {
+        Command command = commands.get(uid);
+        boolean confirms = podExists
+                || (command != null && atNanos + request.getHeldMilliseconds() * 1_000_000L < leaseEndNanos(uid));
+        if (confirms) {
+            contacts.onConfirmed(uid, request, command == null || command.overNanos.isEmpty(), atNanos);
+        }
+        return confirms;
+    }
+
+    public void onLastAnswer(String witness, LastAnswer last, long atNanos) {
+        contacts.onLastAnswer(witness, last, atNanos);
+    }
+
+    /** Learns which rosters the pods may have. */
+    public void onSent(Collection<AgentPush> pushes) {
+        for (AgentPush push : pushes) {
+            if (push.message().hasRoster()) {
+                contacts.onRosterSent(push.uid(), push.message().getRoster().getRevision());
+            }
+        }
+    }
+
+    /** Sets whether this replica holds the leader's Lease at the next evaluation. */
+    public void leading(boolean now) {
+        leading = now;
+    }
+
+    public void spec(GroupSpec spec) {
+        detection = spec.detection();
+        hardLeaseMilliseconds = ConfirmedContacts.hardLeaseMilliseconds(spec, detection);
     }
 
     private long leaseEndNanos(String uid) {
@@ -132,16 +219,29 @@ public final class CommandDeadlines {
         List<AwaitedPod> awaited = new ArrayList<>();
         commands.forEach((uid, command) -> {
             if (!next.contains(uid) && nowNanos < mayRunUntilNanos(uid)) {
-                awaited.add(new AwaitedPod(command.pod.name(), whyItMayRun(uid)));
+                awaited.add(new AwaitedPod(command.pod.name(), whyItMayRun(uid, command)));
             }
         });
-        if (takeoverNanos.filter(since -> nowNanos - since < fence.nanos()).isPresent()) {
+        if (takeoverNanos.filter(since -> nowNanos - since < takeoverFenceNanos()).isPresent()) {
             awaited.add(new AwaitedPod("any pod that only the operator's last leader knew", AwaitedPod.Reason.FENCED));
         }
         return awaited;
     }
 
-    private AwaitedPod.Reason whyItMayRun(String uid) {
+    /** The last leader may have replaced a pod at once. If its owner has replaced all others, none reports a timeout. */
+    private long takeoverFenceNanos() {
+        int lease = Math.max(hardLeaseMilliseconds, contacts.longestHeldMilliseconds());
+        if (lease == 0 || !supervised) {
+            return fence.nanos();
+        }
+        long assumedNanos = FenceTime.of(detection, fence.graceNanos()).nanos();
+        return Math.max(ConfirmedContacts.fenceNanos(lease), Math.max(fence.nanos(), assumedNanos));
+    }
+
+    private AwaitedPod.Reason whyItMayRun(String uid, Command command) {
+        if (nowNanos >= heardUntilNanos(uid) && hardLeaseEndNanos(command).isPresent()) {
+            return AwaitedPod.Reason.FENCED;
+        }
         if (nowNanos < saveEndNanos(uid)) {
             return AwaitedPod.Reason.TERMINATING;
         }
@@ -158,17 +258,40 @@ public final class CommandDeadlines {
     /** Learns which commands run. There are no members if the epoch is over. */
     void update(Evaluation now, long epoch, Set<String> members) {
         nowNanos = now.nowNanos();
-        now.byUid()
-                .keySet()
-                .forEach(uid -> agentStates.supervisors(uid).of(group).forEach(report -> fence = fence.with(report)));
+        ledNanos = leading ? nowNanos : ledNanos;
+        reportedRevision = 0;
+        now.byUid().keySet().forEach(uid -> readReports(uid, epoch));
         if (!members.isEmpty()) {
             restartTakeoverFence(nowNanos);
             rosterRestored = true;
         }
         now.pods().all().forEach(pod -> update(pod, epoch, members.contains(pod.uid()), now.wall()));
+        recordWitnesses(now, members);
         commands.values()
                 .removeIf(command -> !now.byUid().containsKey(command.pod.uid()) && hasEndedWithoutPod(command));
+        contacts.retain(uid -> now.byUid().containsKey(uid) || commands.containsKey(uid));
         onDeadNodes.keySet().retainAll(now.byUid().keySet());
+    }
+
+    private void readReports(String uid, long epoch) {
+        contacts.track(uid);
+        agentStates.supervisors(uid).of(group).forEach(report -> {
+            fence = fence.with(report);
+            supervised = true;
+        });
+        agentStates
+                .report(uid, group, epoch)
+                .ifPresent(report -> reportedRevision = Math.max(reportedRevision, report.getRevision()));
+    }
+
+    private void recordWitnesses(Evaluation now, Set<String> members) {
+        Set<String> live = Set.of();
+        for (Command command : commands.values()) {
+            if (command.stayed.isEmpty() && !members.contains(command.pod.uid())) {
+                live = live.isEmpty() ? PodUids.uids(now.candidates()) : live;
+                command.stayed = live;
+            }
+        }
     }
 
     private void update(PodFact pod, long epoch, boolean member, Instant wall) {
@@ -205,7 +328,7 @@ public final class CommandDeadlines {
         boolean idle = supervisor == Supervisor.WAITING || supervisor == Supervisor.PAUSED;
         boolean staysDown = pod.finished() && pod.containers().mayFinish();
         return supervisor == Supervisor.ENDED
-                || (supervisor == Supervisor.NONE && !terminatesUnheard(pod))
+                || (supervisor == Supervisor.NONE && !terminatesUnheard(pod) && !mayBeReplacedUnheard(pod))
                 || (idle && agentStates.burnt(pod.uid(), group, command.epoch))
                 || (pod.command().terminated() && (command.containerRan || staysDown));
     }
@@ -216,18 +339,25 @@ public final class CommandDeadlines {
 
     /** Returns whether the pod's command may save, although its agent has never reached this leader. */
     private boolean terminatesUnheard(PodFact pod) {
-        CommandFact command = pod.command();
-        return command.deletion().isPresent()
-                && command.supervised()
-                && command.running()
+        return pod.command().deletion().isPresent() && runsUnheard(pod);
+    }
+
+    private boolean mayBeReplacedUnheard(PodFact pod) {
+        return hardLeaseMilliseconds > 0 && runsUnheard(pod);
+    }
+
+    private boolean runsUnheard(PodFact pod) {
+        return pod.command().supervised()
+                && pod.command().running()
                 && agentStates.connection(pod.uid()).isEmpty();
     }
 
-    private static boolean mayStartCommand(Supervisor supervisor, PodFact pod) {
+    private boolean mayStartCommand(Supervisor supervisor, PodFact pod) {
         return switch (supervisor) {
             case RUNNING, PAUSED, WAITING -> true;
             case EXPECTED -> pod.command().running();
-            case ENDED, NONE -> false;
+            case NONE -> mayBeReplacedUnheard(pod);
+            case ENDED -> false;
         };
     }
 
@@ -252,7 +382,9 @@ public final class CommandDeadlines {
         String uid = command.pod.uid();
         command.podIsGone = true;
         command.deletionDeadlineNanos = saveEndNanos(uid);
-        if (nowNanos < command.deletionDeadlineNanos || command.overNanos.isEmpty()) {
+        boolean restarts = nowNanos < command.deletionDeadlineNanos
+                && hardLeaseEndNanos(command).isEmpty();
+        if (restarts || command.overNanos.isEmpty()) {
             command.overNanos = Optional.of(nowNanos);
             suspectedSinceNanos.remove(uid);
         }

@@ -88,6 +88,7 @@ public final class AgentNotifier {
     public void sendRosters(Evaluation now) {
         EpochMembers members = epoch.members();
         members.allow(epoch.spec(), now.pods().withoutRestart());
+        members.chooseHardLease(agentStates::predatesHardLeases);
         boolean matters =
                 switch (epoch.fuse()) {
                     case FORMING, INTACT -> true;

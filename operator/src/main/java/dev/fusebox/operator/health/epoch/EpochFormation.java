@@ -50,6 +50,7 @@ public final class EpochFormation {
      * @param otherWait what else the next epoch has to wait for; asked once, when the barrier is up to date
      */
     public void advance(Evaluation now, Supplier<Optional<String>> otherWait) {
+        barrier.deadlines().spec(epoch.spec());
         barrier.update(
                 now, epoch.number(), epoch.phase().hasEpoch() ? epoch.members().uids() : Set.of());
         Optional<String> awaited = otherWait.get();

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.health.epoch;
 
+import dev.fusebox.operator.health.barrier.ConfirmedContacts;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.roster.GroupSpec;
@@ -59,6 +60,7 @@ public final class EpochMembers {
     private Optional<FirstError> firstError = Optional.empty();
     private Optional<Blame> blame = Optional.empty();
     private int longestGraceMilliseconds;
+    private int hardLeaseMilliseconds;
     private boolean spared;
     private boolean controllerRanks;
     private long revision;
@@ -262,6 +264,18 @@ public final class EpochMembers {
         return changes;
     }
 
+    /** Asks for the hard lease if the spec does, unless a member's agent could not answer as a witness. */
+    void chooseHardLease(Predicate<String> predatesHardLeases) {
+        int length = ConfirmedContacts.hardLeaseMilliseconds(wanted, detection);
+        if (length > 0 && uids().stream().anyMatch(predatesHardLeases)) {
+            length = 0;
+        }
+        if (length != hardLeaseMilliseconds && !sentRevision.isEmpty()) {
+            revision++;
+        }
+        hardLeaseMilliseconds = length;
+    }
+
     /** Forbids all restarts, because the fuse burnt only since a member completed its work. */
     public void spare() {
         if (!spared) {
@@ -294,6 +308,7 @@ public final class EpochMembers {
                 .setFate(wanted.fate())
                 .setBurnOnLeave(wanted.burnOnLeave())
                 .setLongestGraceMilliseconds(longestGraceMilliseconds)
+                .setHardLeaseMilliseconds(hardLeaseMilliseconds)
                 .setRestartRule(restartRule(wanted.remediation(), receiverExcluded));
         spec.application().ifPresent(roster::setApplication);
         firstError.ifPresent(roster::setFirstError);

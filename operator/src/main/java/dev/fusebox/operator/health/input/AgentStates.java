@@ -67,6 +67,7 @@ public final class AgentStates {
         boolean peerTls;
         boolean readinessAndRanks;
         boolean runAdvice;
+        boolean hardLeases;
         Set<String> refusedGroups = Set.of();
         /**
          * The pod's IP on the API server when the agent attached. If it changes, it overrides the agent's own address.
@@ -156,6 +157,7 @@ public final class AgentStates {
         agent.peerPort = hello.getPeerPort();
         agent.peerTls = hello.getPeerTls();
         agent.readinessAndRanks = hello.getReadinessAndRanks();
+        agent.hardLeases = hello.getHardLeases();
         agent.runAdvice = hello.getRunAdvice();
         forgetArrival(hello.getMember());
         agent.groups.clear();
@@ -187,6 +189,11 @@ public final class AgentStates {
     /** Returns whether the agent understands readiness rules and the controller's ranks, unlike older ones. */
     public boolean knowsReadinessAndRanks(String uid) {
         return agent(uid).filter(agent -> agent.readinessAndRanks).isPresent();
+    }
+
+    /** Returns whether the agent is known to be of a release that is no witness for a hard lease. */
+    public boolean predatesHardLeases(String uid) {
+        return agent(uid).filter(agent -> !agent.hardLeases).isPresent();
     }
 
     public boolean takesAdvice(String uid) {
