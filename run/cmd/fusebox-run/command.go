@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"fusebox.dev/run/internal/options"
@@ -29,17 +30,20 @@ type command struct {
 	checkWarm func()
 	// probes is nil unless an option needs them.
 	probes *rankwatch.Probes
+	// scope is the options' choice of ranks. anyRank is whether all count in the latest start, also by advice.
+	scope   options.RankScope
+	anyRank atomic.Bool
 	// ranks and memory are those of the latest start.
 	ranks  *rankwatch.Run
 	memory process.Memory
 }
 
 // watchRanks gives the command's ranks a probe.
-func (c *command) watchRanks(o options.Options) {
+func (c *command) watchRanks(forHangs bool) {
 	counts := func(pid int) bool {
-		return o.FailWithRank == options.AnyRank || o.FailWithRank == options.DirectRank && c.FailsWith(pid)
+		return c.anyRank.Load() || c.scope == options.DirectRank && c.FailsWith(pid)
 	}
-	probes, err := rankwatch.Listen(o.WatchRanks, counts, log)
+	probes, err := rankwatch.Listen(forHangs, counts, log)
 	if err != nil {
 		log(fmt.Sprintf("--watch-ranks and --fail-with-rank have no effect, so the command starts without a probe: %v", err))
 		return
@@ -57,13 +61,22 @@ func (c *command) keepWarm(moreLibraries []string) {
 	c.warm = folder
 	c.OnOrphanExit(folder.Exited)
 	c.HasProxy = folder.HasProxy
-	c.environment = folder.Environment(c.environment)
 	c.checkWarm = sync.OnceFunc(func() {
 		if !folder.IsUsed() {
 			log("--warm has no effect, so the command starts as without it: " +
 				"it runs no script or module with Python >= 3.9, or hides PYTHONPATH from it")
 		}
 	})
+}
+
+// variables returns the environment for a start. The folder of --warm is added last, so that the probe is loaded
+// before a successor is forked.
+func (c *command) variables(world ranks.World) []string {
+	given := c.environment
+	if c.warm != nil {
+		given = c.warm.Environment(given)
+	}
+	return world.Environment(given, c.conventions)
 }
 
 // close removes the folders of --warm and --watch-ranks. It may be called twice.
@@ -78,6 +91,11 @@ func (c *command) close() {
 
 func (c *command) Start(world ranks.World) (<-chan int, error) {
 	c.logReplacements(world)
+	advised := c.scope == options.DirectRank && world.FailWithRank
+	c.anyRank.Store(advised || c.scope == options.AnyRank)
+	if advised && c.probes == nil {
+		c.watchRanks(false)
+	}
 	if c.warm != nil {
 		c.warm.BeginRun()
 	}
@@ -86,7 +104,7 @@ func (c *command) Start(world ranks.World) (<-chan int, error) {
 		c.ranks = c.probes.BeginRun()
 		defer func() { c.ranks.Command.Store(int32(c.First())) }()
 	}
-	return c.Host.Start(c.file, c.words, world.Environment(c.environment, c.conventions))
+	return c.Host.Start(c.file, c.words, c.variables(world))
 }
 
 func (c *command) Ranks() *rankwatch.Run { return c.ranks }

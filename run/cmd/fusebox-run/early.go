@@ -17,7 +17,7 @@ func runBeforeAgent(o options.Options, file string) int {
 	cmd := newCommand(o, file)
 	defer cmd.close()
 	if cmd.warm != nil {
-		environment := ranks.Alone().Environment(cmd.environment, o.Conventions)
+		environment := cmd.variables(ranks.Alone())
 		if err := cmd.warm.StartEarly(cmd.Host, file, o.Command, environment); err != nil {
 			log(fmt.Sprintf("--warm imports nothing while the agent starts: %v", err))
 		}

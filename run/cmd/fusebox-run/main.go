@@ -155,12 +155,11 @@ func newCommand(o options.Options, file string) *command {
 	host := process.NewHost()
 	host.KeptErrorLines, host.TerminateAll = o.ErrorLines, o.SigtermAll
 	cmd := &command{
-		Host: host, file: file, words: o.Command, conventions: o.Conventions,
+		Host: host, file: file, words: o.Command, conventions: o.Conventions, scope: o.FailWithRank,
 		environment: withTorchrunGrace(os.Environ(), o.LongestGrace()),
 	}
-	// In this order, the probe is loaded before a successor is forked.
 	if o.WatchRanks || o.FailWithRank == options.AnyRank || o.FailWithRank == options.DirectRank && process.IsPython(o.Command) {
-		cmd.watchRanks(o)
+		cmd.watchRanks(o.WatchRanks)
 	}
 	if o.Warm {
 		cmd.keepWarm(o.WarmImports)

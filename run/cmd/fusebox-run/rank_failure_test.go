@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"fusebox.dev/run/internal/agent"
 	"fusebox.dev/run/internal/agenttest"
 )
 
@@ -26,8 +27,14 @@ if __name__ == "__main__":
 
 // runRank runs the shell script to its end. job.py joins a group, and then runs the lines.
 func runRank(t *testing.T, option, script, lines string, variables ...string) (*invocation, int) {
+	return runAdvisedRank(t, agent.Advice{}, option, script, lines, variables...)
+}
+
+func runAdvisedRank(t *testing.T, advice agent.Advice, option, script, lines string, variables ...string) (*invocation, int) {
 	t.Parallel()
-	r := prepare(t, agenttest.Start(t, agenttest.GroupOfThree(1)).Endpoint, option, "--restarts=0", "--grace=1m", "--", "sh", "-c", script)
+	fake := agenttest.Start(t, agenttest.GroupOfThree(1))
+	fake.SetBarrier(agent.Answer{Advice: advice})
+	r := prepare(t, fake.Endpoint, option, "--restarts=0", "--grace=1m", "--", "sh", "-c", script)
 	r.Dir = t.TempDir()
 	for name, text := range fakeTorch {
 		writeBelow(t, r.Dir, name, text)
@@ -144,5 +151,23 @@ func TestKillOfAWorkerThatGotNoSIGTERMNamesTheOption(t *testing.T) {
 	r, _ := runRank(t, "--fail-with-rank", losesExitCode, "atexit.register(os.wait) if os.fork() else time.sleep(1000)\n1/0", "FUSEBOX_RUN_OPTIONS=--grace=1s")
 	if !strings.Contains(r.err.String(), "add --sigterm-all") {
 		t.Error("the log does not name it")
+	}
+}
+
+func TestAdviceFailsARankBehindAWrappedScriptUnlessTheUserRefuses(t *testing.T) {
+	for variable, want := range map[string]int{
+		"FUSEBOX_RUN_OPTIONS=":                       1,
+		"FUSEBOX_RUN_OPTIONS=--watch-ranks":          1,
+		"FUSEBOX_RUN_OPTIONS=--warm":                 1,
+		"FUSEBOX_RUN_OPTIONS=--fail-with-rank=false": 0,
+		"WRAPPED=no": 0,
+	} {
+		t.Run(variable, func(t *testing.T) {
+			advice := agent.Advice{FailWithRank: true}
+			r, _ := runAdvisedRank(t, advice, "--torchrun", losesExitCode, "1/0", variable)
+			if got := strings.Count(r.err.String(), "raised an exception: the command has failed"); got != want {
+				t.Errorf("the rank has failed the command %d times, and not %d", got, want)
+			}
+		})
 	}
 }

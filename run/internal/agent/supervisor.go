@@ -85,6 +85,8 @@ type Advice struct {
 	EndsAlone bool `json:"endsAlone"`
 	// MayShrink is whether an epoch may have fewer pods than the workload.
 	MayShrink bool `json:"mayShrink"`
+	// FailWithRank is whether the group's profile sets --fail-with-rank.
+	FailWithRank bool `json:"failWithRank"`
 }
 
 // Report tells the agent the supervisor's state, and returns its first answer.

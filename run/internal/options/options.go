@@ -24,6 +24,7 @@ const (
 	UnsetRank RankScope = iota
 	NoRank
 	// DirectRank is the label's choice. It leaves out the ranks behind a script, which may handle a failed run itself.
+	// The operator's advice can widen it to AnyRank.
 	DirectRank
 	AnyRank
 )

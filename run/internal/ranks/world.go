@@ -23,6 +23,8 @@ type World struct {
 	ByController bool
 	// MayShrink is whether the epoch may have fewer pods than the workload.
 	MayShrink bool
+	// FailWithRank is whether the group's profile sets --fail-with-rank.
+	FailWithRank bool
 	// names are those of the members' pods, by rank.
 	names []string
 	// spansJobs is whether the members belong to several Jobs of a JobSet.

@@ -109,7 +109,7 @@ func (w *wait) tryToStart(ctx context.Context) (Start, error) {
 	if err == nil && !renewal.Intact && renewal.TimeoutMilliseconds != 0 {
 		err = fmt.Errorf("the agent is not sure that epoch %d is still intact", world.Epoch)
 	}
-	world.MayShrink = renewal.Advice.MayShrink
+	world.MayShrink, world.FailWithRank = renewal.Advice.MayShrink, renewal.Advice.FailWithRank
 	return Start{World: world, Renewal: renewal}, err
 }
 

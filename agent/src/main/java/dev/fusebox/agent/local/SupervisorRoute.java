@@ -94,6 +94,7 @@ final class SupervisorRoute {
         json.writeStringField("reason", advice.getReason());
         json.writeBooleanField("endsAlone", advice.getEndsAlone());
         json.writeBooleanField("mayShrink", advice.getMayShrink());
+        json.writeBooleanField("failWithRank", advice.getFailWithRank());
         json.writeEndObject();
     }
 

@@ -5,7 +5,11 @@ import static dev.fusebox.proto.v1.SupervisorReport.State.WAITING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.roster.CommandFact;
+import dev.fusebox.operator.roster.RemediationPolicy.Mode;
 import dev.fusebox.operator.roster.RunRules;
+import dev.fusebox.operator.roster.TestingPolicy;
+import dev.fusebox.operator.roster.TestingSpec;
+import dev.fusebox.operator.roster.Unattended;
 import dev.fusebox.operator.roster.WorkloadState;
 import dev.fusebox.operator.roster.WrappedCommand;
 import dev.fusebox.proto.v1.Cause;
@@ -80,6 +84,17 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
                         .setError(CommandError.newBuilder().setExitCode(code))
                         .build(),
                 cluster.nowNanos);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ACTIVE, true", "NOT_GRANTED, false", "NOT_ASKED, false"})
+    void ranksBehindAScriptCountOnlyUnderTheProfileUnattended(Unattended state, boolean counts) {
+        labelledTraining();
+        TestingPolicy policy = new TestingPolicy(Mode.OBSERVE).unattended(state);
+        cluster.controller.spec(
+                new TestingSpec().minMembers(3).policy(policy.policy()).spec());
+        cluster.run(100);
+        assertThat(advice(0).getFailWithRank()).isEqualTo(counts);
     }
 
     @Test

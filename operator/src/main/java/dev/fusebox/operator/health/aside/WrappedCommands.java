@@ -13,6 +13,7 @@ import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.RunRules;
+import dev.fusebox.operator.roster.Unattended;
 import dev.fusebox.proto.v1.RunAdvice;
 import java.util.List;
 import java.util.Map;
@@ -100,6 +101,7 @@ public final class WrappedCommands {
         RunRules rules = pod.command().rules();
         RunAdvice.Builder built = RunAdvice.newBuilder()
                 .setEndsAlone(rules.endsAlone())
+                .setFailWithRank(epoch.spec().remediation().unattended() == Unattended.ACTIVE)
                 .setMayShrink(epoch.spec().minMembers() < rules.size());
         handOver.advise(pod, built, now.nowNanos());
         lasting.ifPresent(obstacle -> built.setAction(obstacle.action())
