@@ -82,6 +82,13 @@ class SupervisorRouteTest {
     }
 
     @Test
+    void renewalNamesTheHardLeaseAndItsEnd() {
+        Response lease = post(RUN, "'state':'running','group':'ml/train','epoch':1,'hardLeaseMilliseconds':30000");
+
+        assertThat(lease.lines.getFirst()).contains("\"hardLeaseMilliseconds\":30000,\"hardLeaseEndMilliseconds\":0");
+    }
+
+    @Test
     void reportFromAnotherClientThanTheSupervisorIsRefusedAndChangesNothing() {
         assertThat(post(new Caller("", false), "'state':'running'").status).isEqualTo(403);
         assertThat(supervision.reports().getReportsList()).isEmpty();

@@ -16,10 +16,14 @@ import java.util.Optional;
  */
 record PairSeed(int seed, List<Fault> faults, List<String> violations, SimJob job, String timeline) {
     static PairSeed run(int seed) {
+        return run(seed, "'podAction':'None'");
+    }
+
+    static PairSeed run(int seed, String remediation) {
         List<Fault> kinds = Fault.ofOnePod();
         List<Fault> faults = List.of(kinds.get(seed % kinds.size()), kinds.get(seed / kinds.size() % kinds.size()));
         try (World world = new World(seed, 4)) {
-            SimGroup group = world.addGroup("job", 3, "'podAction':'None'");
+            SimGroup group = world.addGroup("job", 3, remediation);
             SimJob job = job(world, group);
             List<String> violations = new ArrayList<>();
             if (JobSeed.awaitSteadyJob(world, job)) {

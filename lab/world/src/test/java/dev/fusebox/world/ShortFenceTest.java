@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,9 +32,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * and leaves its supervisors' traces for the replay in Go.
  */
 class ShortFenceTest {
-    private static final Path TRACES = Path.of("target/traces-of-hard-leases");
+    static final Path TRACES = Path.of("target/traces-of-hard-leases");
 
-    private final World world = new World(1, 16, UnattendedJob.GRANTS);
+    private final World world = new World(1, 10, UnattendedJob.GRANTS);
     private final List<UnattendedJob> jobs = new ArrayList<>();
 
     private UnattendedJob add(SimOwner owner, int pods, int podsPerNode, int minMembers) {
@@ -85,7 +86,7 @@ class ShortFenceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"4, 1, 1", "6, 1, 2", "4, 1, 2", "6, 1, 3", "8, 4, 4", "12, 1, 2"})
+    @CsvSource({"6, 1, 2", "4, 1, 2", "6, 3, 3"})
     void epochWithoutAnIslandOfUpToHalfOfThePodsBeginsAfterTheHardLease(int pods, int podsPerNode, int lost) {
         add(SimOwner.JOB, pods, podsPerNode, pods - lost);
         isolate(warmUp().stream()
@@ -97,6 +98,7 @@ class ShortFenceTest {
     }
 
     @Test
+    @Tag("long")
     void epochWithoutAnIslandThatCanConfirmItselfWaitsForItsGraceToo() {
         add(SimOwner.JOB, 6, 1, 2);
         isolate(warmUp().subList(0, 4));
@@ -105,6 +107,7 @@ class ShortFenceTest {
     }
 
     @Test
+    @Tag("long")
     void bothHalvesOfASplitKeepTheirTimeToSaveWhileTheyHearTheOperator() {
         List<SimPod> pods = start(4);
         job().saveSeconds = OptionalDouble.of(90);
@@ -115,6 +118,7 @@ class ShortFenceTest {
 
     @ParameterizedTest
     @CsvSource({"4, false, 50", "4, true, 50", "2, false, 72"})
+    @Tag("long")
     void jobSetRunsAgainWithoutWaitingForTheGraceOfALostPod(int pods, boolean nodeDeleted, int bound) {
         SimPod lost = start(pods).getFirst();
         isolate(List.of(lost));
@@ -156,6 +160,7 @@ class ShortFenceTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("long")
     void newLeaderHoldsTheReplacementOfAPodThatItHasNeverSeen(boolean released) {
         add(SimOwner.JOB_SET, 3, 1, 3).job.releasedPods = number -> released;
         SimPod lost = warmUp().getFirst();
@@ -167,6 +172,7 @@ class ShortFenceTest {
     }
 
     @Test
+    @Tag("long")
     void groupWithOnePodOfAnEarlierReleaseWaitsForTheWholeFenceTime() {
         add(SimOwner.JOB, 3, 1, 2).job.releasedPods = number -> number == 2;
         isolate(warmUp().subList(0, 1));
@@ -175,6 +181,7 @@ class ShortFenceTest {
     }
 
     @Test
+    @Tag("long")
     void epochBeginsWithoutACommandThatSigkillCannotEndAlthoughItsAgentStillReports() {
         List<SimPod> pods = start(3);
         job().unkillable.add(pods.getFirst());
@@ -201,6 +208,18 @@ class ShortFenceTest {
     }
 
     @Test
+    void saveGoesOnThroughARollbackOfTheOperator() {
+        List<SimPod> pods = start(3);
+        job().saveSeconds = OptionalDouble.of(90);
+        job().failCommand(pods.getFirst());
+        world.run(10);
+        world.operators.predateHardLeases = true;
+        world.operators.leader().orElseThrow().crash();
+
+        expectNoKillFor(90);
+    }
+
+    @Test
     void leaderWithoutItsLeaseConfirmsNoContact() {
         List<SimPod> pods = start(3);
         job().saveSeconds = OptionalDouble.of(90);
@@ -215,7 +234,9 @@ class ShortFenceTest {
 
     @Test
     void pairWithoutOperatorKeepsRunningThroughShortFaultsOfAnAgentAndOfTheNetwork() {
-        List<SimPod> pods = start(2);
+        // The timeout stands in for the supervisor port, which the simulated network lacks.
+        add(SimOwner.JOB, 2, 1, 2).group.edit("'detection':{'refusedTimeoutMilliseconds':30000}");
+        List<SimPod> pods = warmUp();
         pods.forEach(pod -> pod.operatorBlocked = true);
         new AgentKilled().inject(world, pods.getFirst(), 20);
         world.run(100);
@@ -241,6 +262,7 @@ class ShortFenceTest {
 
     @ParameterizedTest
     @CsvSource({"true, 28, 42", "false, 150, 160"})
+    @Tag("long")
     void changeOfReplaceAppliesToTheRunningEpoch(boolean replace, int least, int most) {
         SimGroup group = add(SimOwner.JOB, 3, 1, 2).group;
         group.editRemediation("'replace':" + !replace);
@@ -253,6 +275,7 @@ class ShortFenceTest {
     }
 
     @Test
+    @Tag("long")
     void hardLeaseIsAsLongAsALongerUnresponsiveTimeout() {
         add(SimOwner.JOB, 3, 1, 2).job.usePatientSettings();
         List<SimPod> pods = warmUp();

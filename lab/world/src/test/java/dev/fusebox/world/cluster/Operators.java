@@ -23,6 +23,9 @@ public final class Operators {
     /** Whether so many requests fail that no repair can be demanded. */
     public boolean requestsFail;
 
+    /** Whether the replicas ignore requests for contact, and acknowledge a hello as those of 0.3.0 do. */
+    public boolean predateHardLeases;
+
     /** Whether the SDK is behind, and reconciles no group. */
     public boolean groupsDelayed;
 

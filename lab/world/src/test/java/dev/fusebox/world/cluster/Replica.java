@@ -15,6 +15,7 @@ import dev.fusebox.operator.repair.Job;
 import dev.fusebox.operator.status.EventComposer;
 import dev.fusebox.operator.status.GroupEvent;
 import dev.fusebox.proto.v1.AgentMessage;
+import dev.fusebox.proto.v1.OperatorAck;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.Refusal;
 import java.util.ArrayList;
@@ -155,6 +156,9 @@ public final class Replica implements LeadershipListener {
     }
 
     void send(AgentPush push) {
+        if (world.operators.predateHardLeases && push.message().hasContact()) {
+            return;
+        }
         Optional.ofNullable(streams.get(push.uid())).ifPresent(stream -> stream.sendToAgent(push.message()));
     }
 
@@ -166,6 +170,11 @@ public final class Replica implements LeadershipListener {
         if (message.hasHello()) {
             redirects.onAttach().ifPresentOrElse(refusal -> refuse(stream, refusal), () -> {
                 Optional.ofNullable(streams.put(stream.pod.name, stream)).ifPresent(AgentStream::reset);
+                if (world.operators.predateHardLeases) {
+                    stream.sendToAgent(OperatorMessage.newBuilder()
+                            .setAck(OperatorAck.getDefaultInstance())
+                            .build());
+                }
                 submit(new HubInput.AgentAttached(message.getHello()));
             });
         } else if (isAttached(stream)) {

@@ -1,0 +1,30 @@
+package dev.fusebox.world;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.world.fault.Fault;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The pairs of faults under a hard lease. Repairs are paused, so each fault heals, and its pod comes back. */
+@Tag("long")
+class HardLeaseSeedsTest {
+    static IntStream seeds() {
+        return IntStream.range(0, Fault.ofOnePod().size() * Fault.ofOnePod().size());
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void noRankRunsTwiceAfterTwoFaultsOfOnePod(int seed) throws IOException {
+        PairSeed run = PairSeed.run(seed, "'podAction':'None','replace':true,'pauseRequests':['test']");
+
+        Path traces = Files.createDirectories(ShortFenceTest.TRACES);
+        Files.writeString(traces.resolve(seed + ".current"), run.job().traces(false));
+        assertThat(run.violations()).as(run::timeline).isEmpty();
+    }
+}
