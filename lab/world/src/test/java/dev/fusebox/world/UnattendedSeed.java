@@ -28,6 +28,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -74,9 +75,10 @@ final class UnattendedSeed {
     /**
      * What a seed has shown.
      *
+     * @param vanished see {@link UnattendedJob#hasVanished}
      * @param seconds from the first fault until all ranks worked again
      */
-    record Outcome(int seed, String faults, List<String> violations, double seconds) {
+    record Outcome(int seed, String faults, List<String> violations, boolean vanished, double seconds) {
         @Override
         public String toString() {
             return "seed " + seed + ", " + faults + ": " + violations;
@@ -114,7 +116,7 @@ final class UnattendedSeed {
                 return play(world, start(world, shape), faults);
             } catch (RuntimeException | AssertionError thrown) {
                 world.log(Throwables.getStackTraceAsString(thrown));
-                return new Outcome(seed, faults, List.of("the run threw: " + thrown), 0);
+                return new Outcome(seed, faults, List.of("the run threw: " + thrown), false, 0);
             } finally {
                 atEnd.accept(world);
             }
@@ -190,10 +192,10 @@ final class UnattendedSeed {
         boolean recovered = recovers(world, job);
         List<String> violations = new ArrayList<>(job.violations());
         if (!recovered) {
-            violations.add("the job does not run again: " + job.group.reason("RemediationAllowed") + ", waiting for "
-                    + job.group.status().path("waitingFor").asText());
+            violations.add("the job does not run again: " + job.group.reason("RemediationAllowed") + ", "
+                    + job.group.reason("Stalled"));
         }
-        return new Outcome(seed, faults, violations, world.now() - STEADY_SECONDS - begunAt);
+        return new Outcome(seed, faults, violations, job.hasVanished(), world.now() - STEADY_SECONDS - begunAt);
     }
 
     /** A further fault meets the first one's beginning, its detection, or its repair. */
@@ -207,8 +209,9 @@ final class UnattendedSeed {
 
     private static boolean recovers(World world, UnattendedJob job) {
         double deadline = world.now() + RECOVERY_SECONDS;
-        while (world.runUntil(job::works, deadline - world.now())) {
-            if (!world.runUntil(() -> !job.works(), STEADY_SECONDS)) {
+        BooleanSupplier rests = () -> job.works() || job.hasVanished();
+        while (world.runUntil(rests, deadline - world.now())) {
+            if (!world.runUntil(() -> !rests.getAsBoolean(), STEADY_SECONDS)) {
                 return true;
             }
         }

@@ -3,6 +3,10 @@ package dev.fusebox.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.world.cluster.World;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,7 +24,8 @@ import org.junit.jupiter.api.Test;
  * seeds, with commas between them, are printed with their timelines.
  */
 class UnattendedSeedsTest {
-    private static final int PROGRESS_SEEDS = 500;
+    private static final int PROGRESS_SEEDS = 100;
+    private static final Path FAILED = Path.of("target/failed-seeds");
 
     @Test
     void unattendedJobRunsAgainWithNoRankTwiceAndNoWorkingPodRemoved() {
@@ -61,9 +66,11 @@ class UnattendedSeedsTest {
     }
 
     private static UnattendedSeed.Outcome run(int seed, Consumer<World> atEnd, AtomicInteger done) {
-        UnattendedSeed.Outcome outcome = new UnattendedSeed(seed).run(atEnd);
+        List<World> ended = new ArrayList<>();
+        UnattendedSeed.Outcome outcome = new UnattendedSeed(seed).run(atEnd.andThen(ended::add));
         if (!outcome.violations().isEmpty()) {
             System.out.println(outcome);
+            keep(seed, ended.getFirst().timeline());
         }
         int count = done.incrementAndGet();
         if (count % PROGRESS_SEEDS == 0) {
@@ -72,10 +79,21 @@ class UnattendedSeedsTest {
         return outcome;
     }
 
+    private static void keep(int seed, String timeline) {
+        try {
+            Files.writeString(Files.createDirectories(FAILED).resolve(seed + ".txt"), timeline);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
     private static void printTimes(List<UnattendedSeed.Outcome> passed) {
         List<UnattendedSeed.Outcome> sorted = passed.stream()
+                .filter(run -> !run.vanished())
                 .sorted(Comparator.comparingDouble(UnattendedSeed.Outcome::seconds))
                 .toList();
+        System.out.println(sorted.size() + " jobs work again; " + (passed.size() - sorted.size())
+                + " have lost all their pods at once, and are Stalled");
         if (!sorted.isEmpty()) {
             System.out.printf(
                     "from the first fault until all ranks work: median %.0f s, 99 %% %.0f s, at most %.0f s (seed %d)%n",

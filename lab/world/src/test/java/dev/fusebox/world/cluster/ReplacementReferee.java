@@ -121,7 +121,7 @@ public final class ReplacementReferee {
 
     private boolean worksWithItsPeers(SimPod pod) {
         List<SimCommand> working = job.commands.stream()
-                .filter(command -> command.isUndisturbed() && command.pod.isReachable())
+                .filter(command -> command.isUndisturbed() && command.pod.reaches(pod))
                 .toList();
         return working.stream()
                 .filter(own -> own.pod == pod)

@@ -172,7 +172,17 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
 
     @Override
     public void receive(Input input) {
-        lifecycle.onInput(input);
+        lifecycle.onInput(
+                input instanceof Input.FreshProbeRefused(MemberId subject, long nonce) && holdsSupervisorPort(subject)
+                        ? new Input.FreshProbeAccepted(subject, nonce)
+                        : input);
+    }
+
+    /** Only the pods of an {@link UnattendedJob} have that port, which tells a lost agent from a lost pod. */
+    private boolean holdsSupervisorPort(MemberId member) {
+        return pod.group.workload.isPresent()
+                && pod.group.job.orElseThrow().commands.stream()
+                        .anyMatch(command -> command.pod.name.equals(member.value()) && command.isUndisturbed());
     }
 
     @Override

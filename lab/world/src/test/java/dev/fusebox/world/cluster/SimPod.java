@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -34,7 +36,9 @@ public final class SimPod {
     final PodManifest manifest;
     final int host;
     int agentStarts;
-    boolean splitOff;
+
+    /** Its side of each split that has taken it from the rest of the cluster. */
+    final List<List<SimPod>> splits = new ArrayList<>();
 
     /** Whether a process has survived SIGKILL, so that the kubelet cannot end the pod. */
     boolean outlivesKill;
@@ -120,7 +124,16 @@ public final class SimPod {
     }
 
     boolean isReachable() {
-        return agentRuns() && !peersBlocked && !splitOff && !node.isCutOff();
+        return agentRuns() && !peersBlocked && splits.isEmpty() && !node.isCutOff();
+    }
+
+    /** Returns whether the programs of both pods can exchange data, if only on an island. */
+    boolean reaches(SimPod other) {
+        return splits.equals(other.splits) && hasNetwork() && other.hasNetwork();
+    }
+
+    private boolean hasNetwork() {
+        return !peersBlocked && !node.dropsAllPackets();
     }
 
     boolean reachesOperator() {

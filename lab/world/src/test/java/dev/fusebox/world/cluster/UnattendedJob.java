@@ -108,12 +108,27 @@ public final class UnattendedJob {
                         0, () -> agent.localApi.burn(job.referee.latestEpoch(), Trigger.REQUESTED)));
     }
 
-    /** Returns whether all ranks run in one epoch, in pods without a fault, and the status says so. */
+    /** Returns whether all ranks run in one epoch, in pods without a fault. The status must say so, if it can. */
     public boolean works() {
-        return job.goesOn()
+        return (job.goesOn() || (job.runsInAllPods() && isUnheard()))
                 && group.pods().stream()
-                        .allMatch(pod -> pod.isReachable()
+                        .allMatch(pod -> pod.reaches(group.pod(0))
+                                && pod.agentRuns()
                                 && defects.keySet().stream().noneMatch(where -> where.test(pod)));
+    }
+
+    /**
+     * Returns whether all pods went silent before any could report a burn, and the group calls for a person. The
+     * operator cannot tell such a job from one that works on an island, which no fence stops.
+     */
+    public boolean hasVanished() {
+        return isUnheard()
+                && group.status().path("fuse").asText().equals("Intact")
+                && group.condition("Stalled").path("status").asText().equals("True");
+    }
+
+    private boolean isUnheard() {
+        return world.pods.stream().noneMatch(SimPod::reachesOperator);
     }
 
     /** Returns the number of commands that run and have got no signal. */

@@ -87,7 +87,7 @@ public final class World implements AutoCloseable {
 
     /** Separates the pods from all other pods for ever. They still reach each other and the operator. */
     public void split(List<SimPod> side) {
-        side.forEach(pod -> pod.splitOff = true);
+        side.forEach(pod -> pod.splits.add(side));
         hosts.split(side.stream().map(pod -> pod.host).toList());
     }
 

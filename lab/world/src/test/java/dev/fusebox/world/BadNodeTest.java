@@ -1,0 +1,292 @@
+package dev.fusebox.world;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.operator.rules.Grants;
+import dev.fusebox.world.cluster.Crash;
+import dev.fusebox.world.cluster.SimNode;
+import dev.fusebox.world.cluster.SimOwner;
+import dev.fusebox.world.cluster.UnattendedJob;
+import dev.fusebox.world.fault.LastingFault;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An unattended job leaves a node on which one pod keeps failing, and the move shows whether the node was to blame. */
+class BadNodeTest extends UnattendedScenario {
+    @ParameterizedTest
+    @EnumSource
+    @Tag("long")
+    void jobRunsElsewhereAfterTwoCrashesOnOneNode(SimOwner owner) {
+        start(new UnattendedJob.Shape(owner, 3, 1, 3, 30, true, false), 6);
+        inject(LastingFault.BAD_NODE, 0);
+
+        expectRecoveryWithin(90);
+        expectAfter(60, "held n0", "evicted m0");
+        expectForced();
+        assertThat(job.referee.crashesOn(node(0))).as(world::timeline).isEqualTo(2);
+        assertThat(node(0).taints().map(taint -> taint.path("effect").asText())).containsExactly("NoSchedule");
+        assertThat(world.timeline()).containsPattern("event NodeCordoned: .*n0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void oneCrashSufficesWithAnUnhealthyDeviceOrAListedCondition(boolean device) {
+        start();
+        job.group.editRemediation("'nodeConditions':[{'type':'GpuXidError'}]");
+        pod(0).unhealthyDevice = device;
+        world.api.setCondition(node(0).path, "GpuXidError", device ? "False" : "True");
+        expectAfter(30);
+
+        crash(0, Crash.EXCEPTION);
+        expectAfter(0, "held n0", "evicted m0");
+    }
+
+    @Test
+    @Tag("long")
+    void oneCrashOfEachPodMovesNothing() {
+        start();
+        IntStream.range(0, 3).forEach(index -> crash(index, Crash.EXCEPTION));
+
+        expectAfter(30);
+    }
+
+    @Test
+    @Tag("long")
+    void jobLeavesABadNodeAlthoughTheLeaderChangesBetweenTwoCrashes() {
+        start();
+        inject(LastingFault.BAD_NODE, 0);
+        world.run(1);
+        leader().crash();
+
+        expectRecoveryWithin(180);
+        expectAfter(0, "held n0", "evicted m0");
+    }
+
+    @Test
+    @Tag("long")
+    void crashCountsForSixHours() {
+        start();
+        crash(0, Crash.EXCEPTION);
+        world.run(600);
+        crash(1, Crash.EXCEPTION);
+        world.run(6 * HOUR - 300);
+
+        crash(0, Crash.EXCEPTION);
+        expectAfter(0);
+        crash(1, Crash.EXCEPTION);
+        expectAfter(0, "held n1", "evicted m1");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"OUT_OF_MEMORY", "OUT_OF_GPU_MEMORY", "LOST_PEER"})
+    void runningOutOfMemoryOrLosingAPeerDoesNotCount(Crash how) {
+        start();
+        IntStream.range(0, 3).forEach(time -> crash(0, how));
+
+        expectAfter(30);
+    }
+
+    @Test
+    void requestedBurnsDoNotCount() {
+        start();
+        for (int time = 0; time < 3; time++) {
+            job.requestBurn(pod(0));
+            expectRecoveryWithin(60);
+        }
+
+        expectAfter(30);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {OPT_OUT, "{'metadata':{'labels':{'node-role.kubernetes.io/control-plane':''}}}"})
+    void podStaysOnANodeThatMustNotBeTainted(String patch) {
+        start();
+        world.api.merge(node(0).path, patch);
+        crashTwice(0);
+
+        expectAfter(30);
+    }
+
+    @Test
+    void podThatHasOptedOutStays() {
+        start();
+        world.api.merge(pod(0).path, OPT_OUT);
+        crashTwice(0);
+
+        expectAfter(30);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'pauseRequests':['work']", "'mode':'DryRun'"})
+    void jobRestartsInPlaceWhileItsOwnerForbidsActions(String wish) {
+        start();
+        job.group.editRemediation(wish);
+        crashTwice(0);
+
+        expectAfter(30);
+    }
+
+    @Test
+    @Tag("long")
+    void jobRestartsInPlaceIfTheTaintIsRefused() {
+        start();
+        world.api.failingWebhooks.add(node(0).path);
+        crashTwice(0);
+
+        expectAfter(30);
+    }
+
+    @Test
+    @Tag("long")
+    void jobRestartsInPlaceIfADisruptionBudgetRefusesTheMoveAndIsNotMovedLater() {
+        start();
+        job.group.setEvictionsRefused(true);
+        crashTwice(0);
+        job.group.setEvictionsRefused(false);
+        world.run(120);
+
+        assertThat(actions("evicted")).as(world::timeline).isEmpty();
+    }
+
+    @Test
+    void liveNodeIsNotTaintedForANamespaceThatTheAdministratorHasNotNamed() {
+        start(UnattendedJob.Shape.of(SimOwner.JOB, 3), 6, Grants.DEFAULT);
+        crashTwice(0);
+
+        expectAfter(30);
+    }
+
+    @Test
+    void secondNodeIsNotTaintedBeyondTheCapOfTheCluster() {
+        start();
+        crashTwice(0);
+        crash(1, Crash.SEGFAULT);
+        crash(1, Crash.SEGFAULT);
+
+        expectAfter(30, "held n0", "evicted m0");
+    }
+
+    @Test
+    void nodeIsReleasedIfAnotherRankFailsAsSoonAndInTheSameWay() {
+        start();
+        crashTwice(0);
+        crashTwice(1);
+
+        expectAfter(30, "held n0", "evicted m0", "released n0");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("long")
+    void bugInOneRankTaintsOneNodeAndReleasesIt(SimOwner owner) {
+        start(UnattendedJob.Shape.of(owner, 3), 6);
+        job.alwaysCrash(pod -> pod.index() == 0, Crash.EXCEPTION);
+
+        expectAfter(180, "held n0", "evicted m0", "released n0");
+    }
+
+    @Test
+    @Tag("long")
+    void bugInAllRanksTaintsAtMostOneNodeAndReleasesIt() {
+        start(UnattendedJob.Shape.of(SimOwner.JOB_SET, 3), 20);
+        job.job.endsAtFailure = true;
+        job.alwaysCrash(pod -> true, Crash.EXCEPTION);
+
+        await(() -> job.group.replicas == 0, 900);
+        await(() -> world.nodes.stream().noneMatch(SimNode::isHeld), 700);
+        assertThat(actions("held")).as(world::timeline).hasSizeLessThanOrEqualTo(1);
+    }
+
+    @Test
+    void sameExceptionInAllRanksAtOnceMovesNothing() {
+        start();
+        for (int time = 0; time < 3; time++) {
+            job.group.pods().forEach(pod -> job.crash(pod, Crash.EXCEPTION));
+            expectRecoveryWithin(60);
+        }
+
+        expectAfter(30);
+    }
+
+    @Test
+    @Tag("long")
+    void rankWhoseFailureFollowedItIsLeftAloneForSixHoursAlsoByANewLeader() {
+        start();
+        crashTwice(0);
+        crash(0, Crash.EXCEPTION);
+        expectAfter(60, "held n0", "evicted m0", "released n0");
+        leader().crash();
+        world.run(6 * HOUR - 900);
+
+        crashTwice(0);
+        expectAfter(1_200, "held n0", "evicted m0", "released n0");
+        crashTwice(0);
+        assertThat(actions("held")).as(world::timeline).containsExactly("held n0", "held n3");
+    }
+
+    @Test
+    @Tag("long")
+    void nodeIsReleasedAfterTenMinutesWithoutOtherRoom() {
+        start(UnattendedJob.Shape.of(SimOwner.JOB_SET, 3), 3);
+        crash(0, Crash.EXCEPTION);
+        job.crash(pod(0), Crash.EXCEPTION);
+
+        expectAfter(590, "held n0", "evicted m0");
+        expectRecoveryWithin(90);
+        crashTwice(0);
+        expectAfter(0, "held n0", "evicted m0", "released n0");
+    }
+
+    @Test
+    void personReleasesABadNodeByRemovingItsTaint() {
+        start();
+        crashTwice(0);
+        world.api.merge(node(0).path, "{'spec':{'taints':null}}");
+        world.run(60);
+
+        crashTwice(1);
+        assertThat(pod(1).node).as(world::timeline).isSameAs(node(0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @Tag("long")
+    void badNodeStaysOutForAnHourAndLongerAfterARelapse(boolean leaderChanges) {
+        start();
+        inject(LastingFault.BAD_NODE, 0);
+        assertThat(secondsHeld(leaderChanges)).as(world::timeline).isBetween(HOUR - 5.0, HOUR + 120.0);
+        if (leaderChanges) {
+            leader().crash();
+        }
+        world.run(120);
+
+        inject(LastingFault.NODE_LOST, 1);
+        assertThat(secondsHeld(leaderChanges)).as(world::timeline).isGreaterThan(1.5 * HOUR);
+        assertThat(job.works()).as(world::timeline).isTrue();
+    }
+
+    private double secondsHeld(boolean leaderChanges) {
+        await(node(0)::isHeld, 180);
+        double from = world.now();
+        if (leaderChanges) {
+            world.after(1_800, () -> leader().crash());
+        }
+        await(() -> !node(0).isHeld(), 5 * HOUR);
+        return world.now() - from;
+    }
+
+    private void crashTwice(int index) {
+        crash(index, Crash.EXCEPTION);
+        crash(index, Crash.EXCEPTION);
+    }
+
+    private void crash(int index, Crash how) {
+        world.run(5);
+        job.crash(pod(index), how);
+        expectRecoveryWithin(120);
+    }
+}

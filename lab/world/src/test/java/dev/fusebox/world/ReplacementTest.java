@@ -1,0 +1,196 @@
+package dev.fusebox.world;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.world.cluster.SimOwner;
+import dev.fusebox.world.cluster.UnattendedJob;
+import dev.fusebox.world.fault.LastingFault;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** An unattended job gets a new pod for each one that it has lost. The bounds are virtual seconds. */
+class ReplacementTest extends UnattendedScenario {
+    @ParameterizedTest
+    @CsvSource({
+        "JOB, NODE_LOST, 50",
+        "JOB, MACHINE_STOPPED, 50",
+        "JOB, NODE_DELETED, 50",
+        "JOB_SET, NODE_LOST, 50",
+        "JOB_SET, NODE_CUT_OFF, 50",
+        "JOB_SET, MACHINE_STOPPED, 50",
+        "JOB_SET, NODE_DELETED, 50",
+        "JOB_SET, POD_CUT_OFF, 60",
+        "JOB_SET, POD_PARTITIONED, 60",
+        "JOB_SET, POD_FROZEN, 60",
+        "JOB_SET, UNKILLABLE, 180"
+    })
+    @Tag("long")
+    void lostPodIsEvictedDeletedByForceAndReplacedInTime(SimOwner owner, LastingFault fault, int seconds) {
+        start(UnattendedJob.Shape.of(owner, 3), 6);
+        inject(fault, 0);
+
+        expectRecoveryWithin(seconds);
+        assertThat(actions("evicted")).as(world::timeline).containsExactly("evicted m0");
+        expectForced("m0");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("long")
+    void jobOfAnyOwnerRecoversFromALostNodeAndThenAFrozenPod(SimOwner owner) {
+        start(UnattendedJob.Shape.of(owner, 3), 6);
+        inject(LastingFault.NODE_LOST, 0);
+        expectRecoveryWithin(120);
+        inject(LastingFault.POD_FROZEN, 1);
+        expectRecoveryWithin(120);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, NODE_LOST", "2, POD_FROZEN", "2, POD_CUT_OFF", "6, RACK_LOST", "6, RACK_ISLAND"})
+    @Tag("long")
+    void replacementNeedsNoQuorumAndIgnoresTheBreaker(int pods, LastingFault fault) {
+        start(UnattendedJob.Shape.of(SimOwner.JOB_SET, pods), pods + 2);
+        inject(fault, 0);
+
+        expectRecoveryWithin(80);
+    }
+
+    @Test
+    void silentNodeIsTaintedBeforeItsPodIsRemovedAndReleasedWhenItIsBack() {
+        start();
+        node(0).powerOff();
+        expectRecoveryWithin(50);
+        node(0).powerOn();
+
+        expectAfter(90, "held n0", "evicted m0", "released n0");
+    }
+
+    @Test
+    @Tag("long")
+    void podOnASilentNodeUnderMaintenanceIsReplacedWithoutANodeAction() {
+        start();
+        world.api.setCondition(node(0).path, "VMEventScheduled", "True");
+        node(0).powerOff();
+
+        expectAfter(45);
+        expectRecoveryWithin(35);
+        expectAfter(0, "evicted m0");
+    }
+
+    @Test
+    void pendingPodOnASilentNodeIsReplaced() {
+        start();
+        inject(LastingFault.REPLACEMENT_LOST, 0);
+
+        expectRecoveryWithin(150);
+        expectForced("m0", "m3");
+    }
+
+    @Test
+    @Tag("long")
+    void terminatingPodOnASilentNodeIsReplaced() {
+        start();
+        node(0).powerOff();
+        pod(0).evict();
+
+        expectRecoveryWithin(120);
+        expectForced("m0");
+    }
+
+    @Test
+    @Tag("long")
+    void allPodsOfALostNodeAreReplaced() {
+        start(new UnattendedJob.Shape(SimOwner.JOB_SET, 6, 3, 6, 30, false, false), 3);
+        inject(LastingFault.NODE_LOST, 0);
+
+        expectRecoveryWithin(120);
+        expectForced("m0", "m1", "m2");
+    }
+
+    @Test
+    @Tag("long")
+    void jobWithoutASpareNodeRunsAgainWhenItsNodeIsBack() {
+        start(UnattendedJob.Shape.of(SimOwner.JOB_SET, 3), 3);
+        node(0).powerOff();
+        world.run(120);
+        node(0).powerOn();
+
+        expectRecoveryWithin(90);
+        expectAfter(0, "held n0", "evicted m0", "released n0");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NODE_LOST", "POD_FROZEN", "POD_CUT_OFF"})
+    void elasticJobGoesOnWithoutALostPodAndGetsItBack(LastingFault fault) {
+        start(new UnattendedJob.Shape(SimOwner.STATEFUL_SET, 3, 1, 2, 30, false, false), 6);
+        job.workload.onScheduled.add(pod -> pod.startsAt += 60);
+        inject(fault, 0);
+
+        await(() -> job.job.referee.latestEpoch() > 1 && job.runningCommands() == 2, 60);
+        expectRecoveryWithin(120);
+    }
+
+    @Test
+    @Tag("long")
+    void newLeaderReplacesAPodWhoseAgentItHasNeverHeard() {
+        start();
+        inject(LastingFault.POD_FROZEN, 0);
+        leader().lose(300);
+
+        expectRecoveryWithin(150);
+    }
+
+    @Test
+    @Tag("long")
+    void spentBudgetDelaysAReplacementUntilItsWindowHasPassed() {
+        start();
+        job.group.editRemediation("'maxActions':1,'windowSeconds':300");
+        inject(LastingFault.POD_FROZEN, 0);
+        expectRecoveryWithin(60);
+        inject(LastingFault.POD_FROZEN, 1);
+
+        expectAfter(240, "evicted m0");
+        expectRecoveryWithin(120);
+    }
+
+    @Test
+    void groupIsStalledAfterTwoReplacementsOfOneRankAndRecoversAfterTheBackOff() {
+        startWithARankThatIsAlwaysLost();
+
+        await(() -> actions("evicted").size() == 2, 150);
+        await(this::isStalled, 90);
+        assertThat(actions("evicted")).as(world::timeline).hasSize(2);
+        job.workload.onScheduled.clear();
+        expectRecoveryWithin(HOUR);
+        await(() -> !isStalled(), 15);
+    }
+
+    @Test
+    @Tag("long")
+    void backOffGrowsToAnHourAndOutlastsAChangeOfLeader() {
+        startWithARankThatIsAlwaysLost();
+        List<Double> gaps = new ArrayList<>();
+        while (gaps.size() < 10) {
+            double from = world.now();
+            await(() -> actions("evicted").size() > gaps.size(), HOUR + 120);
+            gaps.add(world.now() - from);
+            if (gaps.size() == 9) {
+                world.after(100, () -> leader().crash());
+            }
+        }
+
+        assertThat(gaps.subList(1, 5)).as(world::timeline).isSorted();
+        assertThat(gaps.getLast()).as(world::timeline).isGreaterThan(HOUR - 1);
+    }
+
+    private void startWithARankThatIsAlwaysLost() {
+        start(UnattendedJob.Shape.of(SimOwner.STATEFUL_SET, 3), 6);
+        job.workload.onScheduled.add(pod -> world.split(List.of(pod)));
+        inject(LastingFault.POD_CUT_OFF, 0);
+    }
+}
