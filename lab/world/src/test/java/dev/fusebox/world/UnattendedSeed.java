@@ -137,7 +137,7 @@ final class UnattendedSeed {
                 pods,
                 podsPerNode,
                 elastic ? random.nextInt(2, pods) : pods,
-                pick(List.of(5, 10, 30, 30, 30, 120)),
+                pick(List.of(2, 5, 5, 10, 10, 30, 30, 30, 30, 90)),
                 random.nextBoolean(),
                 random.nextInt(16) == 0);
     }
@@ -153,6 +153,8 @@ final class UnattendedSeed {
     }
 
     private UnattendedJob start(World world, UnattendedJob.Shape shape) {
+        // At their full rate, the hub's ticks take half of a run's time.
+        world.operators.busy = !shape.fastHeartbeats();
         // The leader's warm-up costs least without agents.
         world.run(Limits.WARM_UP_SECONDS - 10);
         UnattendedJob job = new UnattendedJob(world, shape);

@@ -26,6 +26,9 @@ public final class Operators {
     /** Whether the replicas ignore requests for contact, and acknowledge a hello as those of 0.3.0 do. */
     public boolean predateHardLeases;
 
+    /** Whether ticks take so long that a hub makes one per second instead of five, as in a very large cluster. */
+    public boolean busy;
+
     /** Whether the SDK is behind, and reconciles no group. */
     public boolean groupsDelayed;
 

@@ -26,6 +26,8 @@ import java.util.TreeMap;
 
 /** One operator process: the real hub, election and repair worker, without their threads and sockets. */
 public final class Replica implements LeadershipListener {
+    private static final long BUSY_TICK_NANOS = World.nanos(0.5);
+
     final String name;
     final SimProcess process;
     final Leadership leadership;
@@ -130,7 +132,9 @@ public final class Replica implements LeadershipListener {
         while (!inbox.isEmpty()) {
             hub.receive(inbox.removeFirst(), now);
         }
-        hub.advance(now);
+        if (hub.advance(now) && world.operators.busy) {
+            hub.tickEnded(new Moment(now.nanos() + BUSY_TICK_NANOS, now.wall(), now.leading(), now.leadingSinceNanos()));
+        }
     }
 
     private void tick() {
