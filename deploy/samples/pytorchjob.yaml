@@ -36,7 +36,7 @@ spec:
           volumes:
           - name: program
             configMap: {name: train}
-          # A repair needs witnesses on two other nodes.
+          # A lost node then takes as few pods as possible.
           topologySpreadConstraints:
           - maxSkew: 1
             topologyKey: kubernetes.io/hostname

@@ -3,8 +3,9 @@
 import sys
 
 import pytest
+import yaml
 from driver.cluster import SYSTEM, TIMEOUT
-from driver.manifests import FUSEBOX_API
+from driver.manifests import FUSEBOX_API, GROUP, PATIENT, one
 from released_clients import PROGRAMS
 
 pytestmark = pytest.mark.usefixtures("injection", "built_plugin")
@@ -85,3 +86,37 @@ def test_job_that_this_release_has_admitted_restarts_after_a_rollback(empty_clus
     assert_survives_a_failure(job, 1)
     change_release(job, lambda: roll_back(cluster))
     assert_survives_a_failure(job, 2)
+
+
+@pytest.mark.long
+@pytest.mark.timeout(3600)
+@pytest.mark.parametrize("prepared", [True, False], ids=["as-documented", "unprepared"])
+def test_unattended_job_restarts_after_a_rollback_and_is_unattended_after_the_next_upgrade(
+    empty_cluster, cluster, job, root, prepared
+):
+    def until_replace_is(value):
+        job.until(f"replace to be {value}", lambda: job.group()["spec"]["remediation"].get("replace") is value)
+
+    grant = f"--set=unattended.namespaces={{{job.namespace}}}"
+    workload = one(cluster.read(PROGRAMS / "0.3.0/job.yaml"), "Job")
+    workload["spec"]["template"]["metadata"]["labels"][GROUP] = "unattended"
+    cluster.install(release="0.3.0")
+    cluster.install(grant)
+    job.apply([workload])
+    until_replace_is(True)
+    until_running(job, 1)
+
+    if prepared:
+        steps = (root / "docs/operate/upgrade.md").read_text(encoding="utf-8").partition("### Unattended jobs")[2]
+        job.apply([yaml.safe_load(steps.partition("```yaml")[2].partition("```")[0])])
+        until_replace_is(None)
+    change_release(job, lambda: roll_back(cluster))
+    job.shell(min(job.nodes()), ": >/dev/shm/fail")
+    until_running(job, 2)
+    if prepared:
+        assert job.group()["spec"]["detection"].items() >= PATIENT.items()
+        assert not job.group_is("Stalled")
+
+    change_release(job, lambda: cluster.install(grant))
+    job.kubectl("delete", "failuregroupprofiles", "--all")
+    until_replace_is(True)

@@ -4,11 +4,8 @@ kind: FailureGroupProfile
 metadata:
   name: restart-hangs
 spec:
+  extends: training
   detection:
-    # These three are the settings of the built-in profile "training".
-    suspicionTimeoutMilliseconds: 10000
-    unresponsiveTimeoutMilliseconds: 60000
-    refusedTimeoutMilliseconds: 0
     hang:
       burnAfterSeconds: 300              # one rank hangs
       burnWhenAllWaitAfterSeconds: 600   # all ranks wait, as after a stuck link

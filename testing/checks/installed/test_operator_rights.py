@@ -77,14 +77,16 @@ class TestRightsForRepairs:
         done = try_as_operator(job, *patch_status(POD, {"status": {"conditions": [mark]}}))
         assert done.returncode == 0, done.stderr
 
-    def test_operator_may_mark_a_terminating_pod_as_failed_but_not_as_succeeded(self, job):
+    @pytest.mark.parametrize("phase", ["Running", "Pending"])
+    def test_operator_may_mark_a_terminating_pod_as_failed_but_not_as_succeeded(self, job, phase):
+        stuck = f"pod/{phase.lower()}"
         # No kubelet ends a pod on a missing node, and the garbage collector leaves it for 40 s.
-        job.apply([manifest("v1", "Pod", "stuck", **template(STAY, {}, nodeName="missing")["spec"])])
-        job.kubectl(*patch_status("pod/stuck", {"status": {"phase": "Running"}}))
-        job.kubectl("delete", "pod/stuck", "--wait=false")
+        job.apply([manifest("v1", "Pod", phase.lower(), **template(STAY, {}, nodeName="missing")["spec"])])
+        job.kubectl(*patch_status(stuck, {"status": {"phase": phase}}))
+        job.kubectl("delete", stuck, "--wait=false")
 
-        failed = try_as_operator(job, *patch_status("pod/stuck", {"status": {"phase": "Failed"}}))
-        succeeded = try_as_operator(job, *patch_status("pod/stuck", {"status": {"phase": "Succeeded"}}))
+        failed = try_as_operator(job, *patch_status(stuck, {"status": {"phase": "Failed"}}))
+        succeeded = try_as_operator(job, *patch_status(stuck, {"status": {"phase": "Succeeded"}}))
         assert failed.returncode == 0, failed.stderr
         assert "denied request: the operator may change" in succeeded.stderr
 

@@ -17,7 +17,7 @@ public final class HangStatus {
 
     @Size(max = 16)
     @JsonPropertyDescription(
-            "The ranks that the others wait for, from fusebox-run --watch-ranks. At most 16. Left out while an older replica of the operator may run, or if watchNamespaces lacks the operator's own namespace.")
+            "The ranks that the others wait for, from fusebox-run --watch-ranks. At most 16. Left out while an older replica of the operator may run.")
     public List<HungProcess> processes;
 
     @Size(max = 1024)

@@ -31,7 +31,7 @@ record ReplacementWarnings(Workload workload, List<WorkloadPod> members, JsonNod
         }
         if (!members.stream().allMatch(WorkloadPod::supervised)) {
             return Optional.of(
-                    "Fusebox replaces only pods whose command runs under fusebox-run. Label each pod template fusebox.dev/run, and check the group's condition MembersInjected.");
+                    "Fusebox replaces only pods whose command runs under fusebox-run. Unless a script of the image calls it, label each pod template fusebox.dev/run, and check the group's condition MembersInjected.");
         }
         return members.stream().anyMatch(WorkloadPod::isBare)
                 ? Optional.of("A pod without a controller is not created again. Run the pods as a Job or StatefulSet.")
