@@ -705,8 +705,7 @@ spec:
                   processes:
                     description: "The ranks that the others wait for, from fusebox-run\
                       \ --watch-ranks. At most 16. Left out while an older replica\
-                      \ of the operator may run, or if watchNamespaces lacks the operator's\
-                      \ own namespace."
+                      \ of the operator may run."
                     items:
                       properties:
                         location:
