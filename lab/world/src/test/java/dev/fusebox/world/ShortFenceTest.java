@@ -234,9 +234,7 @@ class ShortFenceTest {
 
     @Test
     void pairWithoutOperatorKeepsRunningThroughShortFaultsOfAnAgentAndOfTheNetwork() {
-        // The timeout stands in for the supervisor port, which the simulated network lacks.
-        add(SimOwner.JOB, 2, 1, 2).group.edit("'detection':{'refusedTimeoutMilliseconds':30000}");
-        List<SimPod> pods = warmUp();
+        List<SimPod> pods = start(2);
         pods.forEach(pod -> pod.operatorBlocked = true);
         new AgentKilled().inject(world, pods.getFirst(), 20);
         world.run(100);
