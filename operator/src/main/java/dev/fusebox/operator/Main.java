@@ -1,6 +1,5 @@
 package dev.fusebox.operator;
 
-import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.connection.WatchMonitor;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.Moment;
@@ -25,6 +24,7 @@ import dev.fusebox.operator.leader.Redirects;
 import dev.fusebox.operator.leader.ReplicaIdentity;
 import dev.fusebox.operator.leader.TakeoverCalls;
 import dev.fusebox.operator.loop.HubLoop;
+import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.status.EventComposer;
 import dev.fusebox.operator.worker.RepairWorker;
 import dev.fusebox.operator.workload.ProfileGate;
@@ -207,7 +207,11 @@ public final class Main implements Callable<Integer> {
                         this::unready,
                         liveness::fault);
                 HubLoop hub = new HubLoop(
-                        new Grants(Set.copyOf(nodeActionNamespaces), Set.copyOf(unattendedNamespaces), !noPodActions, !noNodeActions),
+                        new Grants(
+                                Set.copyOf(nodeActionNamespaces),
+                                Set.copyOf(unattendedNamespaces),
+                                !noPodActions,
+                                !noNodeActions),
                         moments,
                         orders -> liveness.timed(new RepairWorker(
                                 new KubernetesApi(client, namespace, instance, candidacy::holdsLease),

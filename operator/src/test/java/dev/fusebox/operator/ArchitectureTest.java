@@ -82,7 +82,7 @@ class ArchitectureTest {
                     "java.nio.charset",
                     "dev.fusebox.proto.v1",
                     "java.util.function",
-"java.util.regex",
+                    "java.util.regex",
                     "java.util.stream",
                     "org.jspecify..");
 

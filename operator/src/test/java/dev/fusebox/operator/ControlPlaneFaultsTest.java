@@ -1,9 +1,5 @@
 package dev.fusebox.operator;
 
-import dev.fusebox.api.v1alpha1.FailureGroup;
-import dev.fusebox.operator.rules.Grants;
-import io.fabric8.kubernetes.api.model.Node;
-import io.fabric8.kubernetes.api.model.Pod;
 import static dev.fusebox.operator.TestingConnection.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +10,7 @@ import dev.fusebox.operator.kubernetes.EventQueue;
 import dev.fusebox.operator.kubernetes.GroupReconciler;
 import dev.fusebox.operator.loop.HubLoop;
 import dev.fusebox.operator.repair.Result;
+import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.workload.sync.PodIndex;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.io.IOException;

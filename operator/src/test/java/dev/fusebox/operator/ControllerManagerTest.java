@@ -1,8 +1,5 @@
 package dev.fusebox.operator;
 
-import dev.fusebox.api.v1alpha1.FailureGroup;
-import dev.fusebox.operator.rules.Grants;
-import io.fabric8.kubernetes.api.model.Pod;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.GroupState;
@@ -15,6 +12,7 @@ import dev.fusebox.operator.kubernetes.TestingApi;
 import dev.fusebox.operator.loop.HubLoop;
 import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.workload.sync.PodIndex;
 import dev.fusebox.proto.v1.AgentHello;
 import io.fabric8.kubernetes.client.KubernetesClient;

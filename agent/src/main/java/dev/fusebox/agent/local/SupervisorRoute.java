@@ -112,8 +112,10 @@ final class SupervisorRoute {
             json.writeBooleanField("cannotBegin", answer.barrier().getCannotBegin());
             json.writeStringField("whyDetached", whyDetached.get());
             if (answer.hardLease().milliseconds() > 0) {
-                json.writeNumberField("hardLeaseMilliseconds", answer.hardLease().milliseconds());
-                json.writeNumberField("hardLeaseEndMilliseconds", answer.hardLease().endMilliseconds());
+                json.writeNumberField(
+                        "hardLeaseMilliseconds", answer.hardLease().milliseconds());
+                json.writeNumberField(
+                        "hardLeaseEndMilliseconds", answer.hardLease().endMilliseconds());
             }
             if (!supervision.advice().equals(RunAdvice.getDefaultInstance())) {
                 write(supervision.advice(), json);

@@ -55,7 +55,9 @@ public final class HardLeases {
     /** Begins the epoch's hard lease, or lifts it for 0. A lease keeps its length, because the operator counts on it. */
     public void onRoster(Roster roster, int milliseconds) {
         GroupEpoch epoch = roster.groupEpoch();
-        if (status(epoch).filter(known -> known.roster().revision() > roster.revision()).isPresent()) {
+        if (status(epoch)
+                .filter(known -> known.roster().revision() > roster.revision())
+                .isPresent()) {
             return;
         }
         forgetUnused();
@@ -103,7 +105,9 @@ public final class HardLeases {
 
     private void forgetUnused() {
         Map<String, Long> current = new HashMap<>();
-        environment.epochs().forEach(one -> current.put(one.roster().groupEpoch().group(), one.epoch()));
+        environment
+                .epochs()
+                .forEach(one -> current.put(one.roster().groupEpoch().group(), one.epoch()));
         leases.keySet()
                 .removeIf(epoch -> !runs(epoch) && epoch.epoch() < current.getOrDefault(epoch.group(), Long.MAX_VALUE));
     }

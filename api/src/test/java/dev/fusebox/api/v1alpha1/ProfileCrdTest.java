@@ -90,6 +90,14 @@ class ProfileCrdTest {
         assertThat(generated().at(SPEC + "/properties").propertyStream().map(Map.Entry::getKey))
                 .as("add a new field to the operator's class Profile, and to docs/reference/profiles.md")
                 .containsExactlyInAnyOrder(
-                        "extends", "groupBy", "size", "readiness", "detection", "onLeave", "fate", "reform", "remediation");
+                        "extends",
+                        "groupBy",
+                        "size",
+                        "readiness",
+                        "detection",
+                        "onLeave",
+                        "fate",
+                        "reform",
+                        "remediation");
     }
 }

@@ -48,7 +48,9 @@ class WitnessesTest {
                 .flatMap(List::stream)
                 .toList();
         assertThat(large.node(0).member.contactNanos(epoch)).isEqualTo(sentNanos);
-        assertThat(answers).hasSizeBetween(5, 15).allMatch(last -> last.request().witnesses() == answers.size());
+        assertThat(answers)
+                .hasSizeBetween(5, 15)
+                .allMatch(last -> last.request().witnesses() == answers.size());
     }
 
     @Test
@@ -84,7 +86,9 @@ class WitnessesTest {
 
         group.give(1, new Input.RosterReceived(group.roster(1, 2, 1, 2, 3, 4)));
 
-        assertThat(group.node(1).member.lastAnswers()).extracting(LastAnswer::member).containsExactly(VirtualGroup.m(0));
+        assertThat(group.node(1).member.lastAnswers())
+                .extracting(LastAnswer::member)
+                .containsExactly(VirtualGroup.m(0));
     }
 
     @Test

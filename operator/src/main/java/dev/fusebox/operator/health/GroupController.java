@@ -1,8 +1,7 @@
 package dev.fusebox.operator.health;
 
-import dev.fusebox.operator.health.barrier.AwaitedPod;
-import dev.fusebox.operator.health.incident.Crashes;
 import dev.fusebox.operator.health.aside.WrappedCommands;
+import dev.fusebox.operator.health.barrier.AwaitedPod;
 import dev.fusebox.operator.health.barrier.CommandBarrier;
 import dev.fusebox.operator.health.barrier.CommandDeadlines;
 import dev.fusebox.operator.health.epoch.AgentNotifier;
@@ -10,6 +9,7 @@ import dev.fusebox.operator.health.epoch.CurrentEpoch;
 import dev.fusebox.operator.health.epoch.EpochFormation;
 import dev.fusebox.operator.health.epoch.EpochTakeover;
 import dev.fusebox.operator.health.epoch.RosterReviser;
+import dev.fusebox.operator.health.incident.Crashes;
 import dev.fusebox.operator.health.incident.IncidentTracker;
 import dev.fusebox.operator.health.incident.RecoveryRecorder;
 import dev.fusebox.operator.health.incident.TimeLostTracker;
@@ -58,14 +58,14 @@ public final class GroupController {
     private final EpochFormation formation;
     private final AgentNotifier notifier;
     private final WrappedCommands wrapped;
-private final Crashes crashes;
+    private final Crashes crashes;
     private final GroupStateBuilder stateBuilder;
     private List<HealthEvent> events = new ArrayList<>();
     private RemediationView remediation = RemediationView.EMPTY;
     private WorkloadState workload = WorkloadState.UNKNOWN;
     private Predicate<String> isNodeReady = node -> false;
     private Optional<GroupState> state = Optional.empty();
-private List<AwaitedPod> unended = List.of();
+    private List<AwaitedPod> unended = List.of();
 
     /**
      * Creates a controller that continues from the stored status.
@@ -92,7 +92,7 @@ private List<AwaitedPod> unended = List.of();
         this.notifier = new AgentNotifier(epoch, agentStates, cases);
         this.wrapped = new WrappedCommands(epoch, agentStates, barrier);
         this.crashes = new Crashes(epoch, incidents, nowNanos);
-this.stateBuilder = new GroupStateBuilder(epoch, formation.waiting(), cases, incidents, wrapped);
+        this.stateBuilder = new GroupStateBuilder(epoch, formation.waiting(), cases, incidents, wrapped);
     }
 
     /**
@@ -267,7 +267,10 @@ this.stateBuilder = new GroupStateBuilder(epoch, formation.waiting(), cases, inc
 
     /** Returns the names of the pods whose commands cannot be killed, for remediation.replace. */
     public List<String> unkillable() {
-        return unended.stream().filter(AwaitedPod::outlivesItsKill).map(AwaitedPod::name).toList();
+        return unended.stream()
+                .filter(AwaitedPod::outlivesItsKill)
+                .map(AwaitedPod::name)
+                .toList();
     }
 
     /** Records that the agent has a new stream. */

@@ -146,7 +146,7 @@ public record GroupState(
     }
 
     /** Returns the UIDs of the pods that have an open case, or are missing. */
-public Set<String> faulty() {
+    public Set<String> faulty() {
         return Stream.concat(cases.stream().map(Case::uid), missing.stream().map(MissingMember::uid))
                 .collect(Collectors.toSet());
     }

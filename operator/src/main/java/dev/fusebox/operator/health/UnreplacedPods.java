@@ -1,11 +1,11 @@
 package dev.fusebox.operator.health;
 
-import dev.fusebox.operator.roster.RankOrder;
 import dev.fusebox.operator.health.incident.IncidentRun;
 import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RankOrder;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +19,6 @@ import java.util.stream.Collectors;
 final class UnreplacedPods {
     /** A larger minMembers declares that this many pods are enough. With this one, the group needs all its pods. */
     private static final int DEFAULT_MIN_MEMBERS = 2;
-
 
     /** UIDs of the terminating pods without which the group has been intact and complete. */
     private final Set<String> replaced = new HashSet<>();
@@ -62,6 +61,8 @@ final class UnreplacedPods {
             return List.of();
         }
         Set<List<String>> taken = others.stream().map(RankOrder::place).collect(Collectors.toSet());
-        return terminating.stream().filter(pod -> !taken.contains(RankOrder.place(pod))).toList();
+        return terminating.stream()
+                .filter(pod -> !taken.contains(RankOrder.place(pod)))
+                .toList();
     }
 }

@@ -1,7 +1,5 @@
 package dev.fusebox.operator.hub;
 
-import dev.fusebox.operator.rules.BadNodeMark;
-import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.health.GroupController;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.AgentStates;
@@ -17,6 +15,8 @@ import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.rules.BadNodeMark;
+import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.proto.v1.AgentHello;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -358,7 +358,7 @@ public final class Hub {
         List<PodFact> pods = group.pods(facts);
         controller.deadlines().leading(now.leading());
         controller.nodes(facts::isNodeReady);
-controller.crashes().nodes(facts::node);
+        controller.crashes().nodes(facts::node);
         List<AgentPush> pushes = controller.evaluate(pods, facts.nodesGone(), now.nanos(), now.wall());
         // The advice comes before the roster with which the commands start.
         controller.advice().forEach(advisor::send);
@@ -366,7 +366,9 @@ controller.crashes().nodes(facts::node);
         controller.drainEvents().forEach(event -> emit(group.spec(), event));
         GroupState state = controller.state().orElseThrow();
         assignProbes(group, state);
-        reviewWanted |= !state.toJudge().isEmpty() || controller.crashes().groundToMove().isPresent() || !group.isJudged();
+        reviewWanted |= !state.toJudge().isEmpty()
+                || controller.crashes().groundToMove().isPresent()
+                || !group.isJudged();
         boolean returning =
                 controller.isConfirmed() && state.awaitsAgents() && now.nanos() - termBeganNanos < RETURN_NANOS;
         if (returning || !group.isJudged()) {

@@ -112,8 +112,14 @@ final class ManagedGroup {
 
     /** Returns the input for the repair rules; empty before the first evaluation. */
     Optional<RepairPlanner.Group> forReview(ClusterFacts facts) {
-        return state().map(state ->
-                new RepairPlanner.Group(spec(), state, () -> pods(facts), controller.deadlines(), controller.crashes(), controller.unkillable(), planner));
+        return state().map(state -> new RepairPlanner.Group(
+                spec(),
+                state,
+                () -> pods(facts),
+                controller.deadlines(),
+                controller.crashes(),
+                controller.unkillable(),
+                planner));
     }
 
     GroupPlanner planner() {

@@ -85,7 +85,8 @@ public final class NodeReader {
                         .orElse(""),
                 conditions.stream()
                         .map(c -> (c.getType() + "=" + c.getStatus()).intern())
-                        .collect(Collectors.toUnmodifiableSet()), closure(taints));
+                        .collect(Collectors.toUnmodifiableSet()),
+                closure(taints));
     }
 
     private static NodeFact.Closure closure(List<Taint> taints) {
@@ -93,7 +94,8 @@ public final class NodeReader {
             return NodeFact.Closure.POWERED_OFF;
         }
         boolean closed = taints.stream()
-                .anyMatch(taint -> MAINTENANCE_TAINTS.contains(taint.getKey()) && !"PreferNoSchedule".equals(taint.getEffect()));
+                .anyMatch(taint ->
+                        MAINTENANCE_TAINTS.contains(taint.getKey()) && !"PreferNoSchedule".equals(taint.getEffect()));
         return closed ? NodeFact.Closure.CLOSED : NodeFact.Closure.NONE;
     }
 

@@ -1,6 +1,5 @@
 package dev.fusebox.operator.loop;
 
-import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.Moment;
@@ -13,11 +12,11 @@ import dev.fusebox.operator.repair.Job;
 import dev.fusebox.operator.repair.Orders;
 import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.AgentMessage;
 import java.time.Duration;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -51,10 +50,7 @@ public final class HubLoop implements AgentListener, AutoCloseable {
 
     /** Starts the loop. {@code workers} creates the worker, given the way to send orders. */
     public HubLoop(
-            Grants grants,
-            Supplier<Moment> clock,
-            Function<Orders, Function<Job, Result>> workers,
-            Outputs outputs) {
+            Grants grants, Supplier<Moment> clock, Function<Orders, Function<Job, Result>> workers, Outputs outputs) {
         this.clock = clock;
         this.outputs = outputs;
         this.hub = new Hub(grants, clock.get(), this::execute);

@@ -1,15 +1,16 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.rules.BadNodeMark;
-import java.util.Collection;
-import java.util.stream.Collectors;
-import java.time.Duration;
-import java.util.HashMap;
-import java.time.Instant;
-import java.util.Map;
 import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.RemovalId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+
 /** The nodes that are held as bad, and those that lately were. Followers keep this too. Not thread-safe. */
 final class BadNodes {
     private static final Duration RELAPSE_WITHIN = Duration.ofDays(1);
@@ -24,9 +25,8 @@ final class BadNodes {
 
     void update(Collection<NodeFact> nodes, Instant now) {
         Map<String, BadNodeMark> found = new TreeMap<>();
-        nodes.stream()
-                .filter(NodeFact::tainted)
-                .forEach(node -> BadNodeMark.of(node).ifPresent(mark -> found.put(node.name(), mark)));
+        nodes.stream().filter(NodeFact::tainted).forEach(node -> BadNodeMark.of(node)
+                .ifPresent(mark -> found.put(node.name(), mark)));
         found.forEach((name, mark) -> lastSeen.put(name, new Seen(mark, now)));
         lastSeen.values().removeIf(seen -> seen.at().plus(RELAPSE_WITHIN).isBefore(now));
         marks = found;
@@ -41,16 +41,20 @@ final class BadNodes {
     Map<String, RemovalId> movesOf(String group) {
         return marks.entrySet().stream()
                 .filter(held -> held.getValue().group().equals(group))
-                .collect(Collectors.toMap(Map.Entry::getKey, held -> held.getValue().move()));
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, held -> held.getValue().move()));
     }
 
     boolean hasSeen(String node, long epoch, String rank) {
-        return lastSeen.get(node) instanceof Seen seen && seen.mark().move().epoch() == epoch && seen.mark().move().rank().equals(rank);
+        return lastSeen.get(node) instanceof Seen seen
+                && seen.mark().move().epoch() == epoch
+                && seen.mark().move().rank().equals(rank);
     }
 
     /** A node that was released early was not bad, or has been repaired, so its count begins anew. */
     int nextRound(String node) {
-        return lastSeen.get(node) instanceof Seen seen && seen.at().plus(ALMOST).isAfter(seen.mark().until())
+        return lastSeen.get(node) instanceof Seen seen
+                        && seen.at().plus(ALMOST).isAfter(seen.mark().until())
                 ? seen.mark().move().round() + 1
                 : 1;
     }

@@ -1,9 +1,9 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.rules.Decision;
 import dev.fusebox.operator.rules.Reason;
+import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.operator.rules.Situation;
 import java.util.HashSet;
 import java.util.Optional;
@@ -17,7 +17,7 @@ final class Candidate {
 
     private static final Set<Reason> PASSING = Set.of(Reason.WARMING_UP, Reason.LOOP_LATE, Reason.READ_NOT_FRESH);
 
-private final Set<Decision> announced = new HashSet<>();
+    private final Set<Decision> announced = new HashSet<>();
     private Situation situation;
     private Optional<Reason> byRules = Optional.empty();
     private Optional<Result> byWorker = Optional.empty();
@@ -26,7 +26,7 @@ private final Set<Decision> announced = new HashSet<>();
     private Optional<Decision> shown = Optional.empty();
     private long changedNanos;
     private volatile boolean withdrawn;
-private volatile boolean removes;
+    private volatile boolean removes;
 
     Candidate(Situation first) {
         situation = first;
@@ -39,12 +39,13 @@ private volatile boolean removes;
             byWorker = Optional.empty();
             retry = new Retry();
         }
-        if ((now.isForced() && !situation.isForced()) || now.removal().isPresent() != situation.removal().isPresent()) {
+        if ((now.isForced() && !situation.isForced())
+                || now.removal().isPresent() != situation.removal().isPresent()) {
             // The obstacles that were shown are those of another action.
             shown = Optional.empty();
         }
         situation = now;
-removes = now.removal().filter(removal -> removal.doubts().isEmpty()).isPresent();
+        removes = now.removal().filter(removal -> removal.doubts().isEmpty()).isPresent();
         Decision decision = new Decision(
                 now.pod().uid(), now.pod().name(), now.action(), byRules.or(() -> byWorker.flatMap(Result::blockedBy)));
         changedNanos = latest.equals(Optional.of(decision)) ? changedNanos : nowNanos;
@@ -60,7 +61,7 @@ removes = now.removal().filter(removal -> removal.doubts().isEmpty()).isPresent(
     }
 
     Optional<Job> job(long nowNanos) {
-boolean planned = removes;
+        boolean planned = removes;
         return isOpen() && retry.isDue(nowNanos)
                 ? Optional.of(new Job.Repair(situation, nowNanos, () -> withdrawn || (planned && !removes)))
                 : Optional.empty();
@@ -80,7 +81,10 @@ boolean planned = removes;
 
     /** Returns whether the action is done, or has no obstacle but one that passes by itself within a minute. */
     boolean isComing() {
-        return !is(Result.DRY_RUN) && byRules.or(() -> byWorker.flatMap(Result::blockedBy)).map(PASSING::contains).orElse(true);
+        return !is(Result.DRY_RUN)
+                && byRules.or(() -> byWorker.flatMap(Result::blockedBy))
+                        .map(PASSING::contains)
+                        .orElse(true);
     }
 
     private boolean isOpen() {

@@ -1,12 +1,12 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.Lease;
 import dev.fusebox.operator.rules.Limits;
 import java.util.HashSet;
@@ -25,16 +25,17 @@ record ClusterView(
         Set<String> stale,
         Set<String> answering,
         BadNodes bad,
-Limits.Cluster figures,
+        Limits.Cluster figures,
         Moment now) {
-/** An agent sends a summary every 10 s. */
-private static final int FRESH_REPORT_SECONDS = 15;
+    /** An agent sends a summary every 10 s. */
+    private static final int FRESH_REPORT_SECONDS = 15;
 
     static ClusterView of(
             ClusterFacts facts,
             AgentStates agents,
             Stream<GroupState> groups,
-            Grants grants, BadNodes bad,
+            Grants grants,
+            BadNodes bad,
             boolean loopLate,
             Moment now) {
         Set<String> stale = new HashSet<>();
@@ -66,7 +67,9 @@ private static final int FRESH_REPORT_SECONDS = 15;
                 facts,
                 agents,
                 stale,
-                answering, bad, new Limits.Cluster(
+                answering,
+                bad,
+                new Limits.Cluster(
                         facts.nodes().size(),
                         stale.size(),
                         staleWithMembers,
@@ -88,7 +91,9 @@ private static final int FRESH_REPORT_SECONDS = 15;
 
     /** A script may call fusebox-run, which then shows only in the agent's reports. */
     boolean isSupervised(PodFact pod, String group) {
-        return pod.command().supervised() || (!pod.command().aside() && agents.supervisors(pod.uid()).of(group).findAny().isPresent());
+        return pod.command().supervised()
+                || (!pod.command().aside()
+                        && agents.supervisors(pod.uid()).of(group).findAny().isPresent());
     }
 
     /** Without any Node, the operator does not watch them. */

@@ -29,8 +29,6 @@ final class GroupEvidence {
     /** Probe results are repeated every 5 s, so one may be lost. */
     static final int FRESH_PROBE_SECONDS = 12;
 
-    
-
     /** An agent that restarts, or switches to TLS, attaches again within this time. */
     private static final int REATTACH_SECONDS = 10;
 
@@ -126,9 +124,7 @@ final class GroupEvidence {
 
     SelfReport selfReport(PodFact pod) {
         Optional<Case> open = Optional.ofNullable(cases.get(pod.uid()));
-        Optional<Connection> stream = cluster.agents()
-                .connection(pod.uid())
-                .filter(c -> cluster.hears(pod));
+        Optional<Connection> stream = cluster.agents().connection(pod.uid()).filter(c -> cluster.hears(pod));
         if (stream.isEmpty()) {
             return SelfReport.NOTHING;
         }

@@ -1,17 +1,16 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
-import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Evidence;
 import dev.fusebox.operator.rules.Evidence.SelfReport;
 import dev.fusebox.operator.rules.Limits;
 import dev.fusebox.operator.rules.Reason;
+import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.operator.rules.RepairHistory;
 import dev.fusebox.operator.rules.Situation;
 import java.time.Instant;
@@ -42,8 +41,8 @@ public final class GroupPlanner {
     private final Map<String, Failure> failures = new HashMap<>();
     private final Map<String, List<String>> probers = new TreeMap<>();
     private final SilentPods silent = new SilentPods();
-final Replacements replacements = new Replacements();
-final Moves moves = new Moves();
+    final Replacements replacements = new Replacements();
+    final Moves moves = new Moves();
 
     /** The most pods that the group has had during the current failures. */
     private int largestSize;
@@ -79,7 +78,13 @@ final Moves moves = new Moves();
 
     /** Returns whether nothing fails, and no repair is blocked. */
     public boolean isIdle() {
-        return failures.isEmpty() && against.isEmpty() && silent.isEmpty() && onPods.isEmpty() && onNodes.isEmpty() && replacements.isIdle() && moves.isIdle();
+        return failures.isEmpty()
+                && against.isEmpty()
+                && silent.isEmpty()
+                && onPods.isEmpty()
+                && onNodes.isEmpty()
+                && replacements.isIdle()
+                && moves.isIdle();
     }
 
     void review(RepairPlanner.Group group, ClusterView cluster, Consumer<HealthEvent> events) {
@@ -117,17 +122,31 @@ final Moves moves = new Moves();
         RepairHistory known = history.orElse(RepairHistory.empty(spec)).current(spec, now.wall());
         Optional<Moves.Move> move = moves.review(group, known, cluster);
         move.ifPresent(due -> situations.addRemoval(due.onNode(), due.pod(), due.removal()));
-        replacements.review(group, pods, known, cluster).forEach((pod, lost) -> situations.addRemoval(false, pod, lost));
-        replacements.probers().forEach((uid, asked) -> probers.merge(uid, asked, (some, more) -> Stream.concat(some.stream(), more.stream()).distinct().toList()));
+        replacements
+                .review(group, pods, known, cluster)
+                .forEach((pod, lost) -> situations.addRemoval(false, pod, lost));
+        replacements
+                .probers()
+                .forEach((uid, asked) ->
+                        probers.merge(uid, asked, (some, more) -> Stream.concat(some.stream(), more.stream())
+                                .distinct()
+                                .toList()));
         update(onNodes, situations.onNodes, now, events);
         update(onPods, situations.onPods, now, events);
         if (group.crashes().groundToMove().isPresent()) {
-            Optional<Candidate> step = move.map(due -> (due.onNode() ? onNodes : onPods).get(due.pod().uid()));
-            group.crashes().moveIsUnderWay(now.leading() && step.filter(Candidate::isComing).isPresent());
+            Optional<Candidate> step = move.map(
+                    due -> (due.onNode() ? onNodes : onPods).get(due.pod().uid()));
+            group.crashes()
+                    .moveIsUnderWay(
+                            now.leading() && step.filter(Candidate::isComing).isPresent());
         }
     }
 
-    private static void update(Map<String, Candidate> candidates, Map<String, Situation> current, Moment now, Consumer<HealthEvent> events) {
+    private static void update(
+            Map<String, Candidate> candidates,
+            Map<String, Situation> current,
+            Moment now,
+            Consumer<HealthEvent> events) {
         current.forEach((uid, situation) -> candidates
                 .computeIfAbsent(uid, unused -> new Candidate(situation))
                 .update(situation, now.nanos())
@@ -208,8 +227,8 @@ final Moves moves = new Moves();
                     .filter(Removal::isMove)
                     .map(move -> "Node " + planned.pod().node() + " was closed to new pods: " + planned.why() + ".")
                     .orElse("");
-RemediationView.Done last =
-                    new RemediationView.Done(uid, incident, planned.action().name(), result.outcome(), now.wall(), note);
+            RemediationView.Done last = new RemediationView.Done(
+                    uid, incident, planned.action().name(), result.outcome(), now.wall(), note);
             done = Stream.concat(Stream.of(last), done.stream()).limit(MAX_DONE).toList();
         }
     }

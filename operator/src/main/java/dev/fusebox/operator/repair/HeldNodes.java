@@ -1,12 +1,12 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.health.model.BoundedMap;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.NodeMark;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.Lease;
 import dev.fusebox.operator.rules.ReleaseRule;
 import java.util.ArrayList;
@@ -55,7 +55,10 @@ final class HeldNodes {
     }
 
     /** Returns the releases that are due. {@code policies} gives that of a group, or the default. */
-    List<Job> review(ClusterView cluster, Function<String, RemediationPolicy> policies, Function<BadNodeMark, Optional<Job.Acquittal>> acquittals) {
+    List<Job> review(
+            ClusterView cluster,
+            Function<String, RemediationPolicy> policies,
+            Function<BadNodeMark, Optional<Job.Acquittal>> acquittals) {
         Moment now = cluster.now();
         nodes.keySet().removeIf(name -> cluster.facts().node(name).isEmpty());
         List<Job> due = new ArrayList<>();
@@ -76,8 +79,13 @@ final class HeldNodes {
             held.evictions.keySet().removeIf(ownEvictions::containsKey);
             boolean ownCordon = node.unschedulable() && mark.get().isOfCordon(node.tainted());
             boolean drained = ownCordon && held.evictions.size() > held.spared;
-            Job.Release release = new Job.Release(mark.get().group(), node, rule, drained, BadNodeMark.of(node).flatMap(acquittals));
-if (release.isDue(policy, now.wall()) && held.retry.isDue(now.nanos())) {
+            Job.Release release = new Job.Release(
+                    mark.get().group(),
+                    node,
+                    rule,
+                    drained,
+                    BadNodeMark.of(node).flatMap(acquittals));
+            if (release.isDue(policy, now.wall()) && held.retry.isDue(now.nanos())) {
                 due.add(release);
             }
         }

@@ -1,14 +1,14 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.rules.BadNodeMark;
-import java.time.Instant;
-import java.util.Optional;
-import dev.fusebox.operator.roster.RemediationPolicy;
-import dev.fusebox.operator.rules.RemovalId;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.ReleaseRule;
+import dev.fusebox.operator.rules.RemovalId;
 import dev.fusebox.operator.rules.Situation;
+import java.time.Instant;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** One piece of work at the API server. The worker does one at a time. */
@@ -25,14 +25,17 @@ public sealed interface Job {
     record UpdateHistory(GroupSpec group) implements Job {}
 
     /** Undo what was done to a node for the group {@code namespace/name}. A drained node keeps its cordon. */
-    record Release(String group, NodeFact node, ReleaseRule rule, boolean drained, Optional<Acquittal> acquittal) implements Job {
+    record Release(String group, NodeFact node, ReleaseRule rule, boolean drained, Optional<Acquittal> acquittal)
+            implements Job {
         /** Returns whether the rules allow it, for the node as it was planned. */
         public boolean isDue(RemediationPolicy policy, Instant now) {
             Optional<BadNodeMark> bad = BadNodeMark.of(node);
             if (bad.isPresent() && (acquittal.isPresent() || !node.tainted())) {
                 return !node.excluded();
             }
-            return drained || (rule.allows(node, policy) && bad.filter(mark -> now.isBefore(mark.until())).isEmpty());
+            return drained
+                    || (rule.allows(node, policy)
+                            && bad.filter(mark -> now.isBefore(mark.until())).isEmpty());
         }
     }
 

@@ -1,23 +1,23 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.rules.EvidenceRule;
-import dev.fusebox.proto.v1.Fate;
-import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.GroupState;
-import java.time.Instant;
-import dev.fusebox.operator.rules.Lease;
-import java.util.List;
+import dev.fusebox.operator.health.input.Supervisor;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.roster.NodeFact;
-import java.util.Optional;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.rules.EvidenceRule;
+import dev.fusebox.operator.rules.Lease;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Removal;
+import dev.fusebox.operator.rules.Removal.Ground;
 import dev.fusebox.operator.rules.RemovalId;
 import dev.fusebox.operator.rules.RepairHistory;
+import dev.fusebox.proto.v1.Fate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import dev.fusebox.operator.health.input.Supervisor;
-import dev.fusebox.operator.rules.Removal.Ground;
 
 /**
  * Finds, at one review, the pods that a supervised group waits for and that are lost. docs/reference/judgement.md has
@@ -41,7 +41,12 @@ final class LostPods {
     private final boolean mayWorkUnheard;
 
     /** Takes the pods whose agents have run. */
-    LostPods(RepairPlanner.Group group, List<PodFact> started, PeerSilence silence, RepairHistory history, ClusterView cluster) {
+    LostPods(
+            RepairPlanner.Group group,
+            List<PodFact> started,
+            PeerSilence silence,
+            RepairHistory history,
+            ClusterView cluster) {
         this.group = group;
         this.state = group.state();
         this.cluster = cluster;
@@ -54,7 +59,10 @@ final class LostPods {
         mayWorkUnheard = state.epoch() > 0
                 && state.incidents().stream().noneMatch(incident -> incident.epoch() == state.epoch())
                 && started.stream().noneMatch(pod -> cluster.hears(pod) && holdsEpoch(pod))
-                && started.stream().filter(pod -> !cluster.hears(pod) && !isOff(pod)).count() >= state.minMembers();
+                && started.stream()
+                                .filter(pod -> !cluster.hears(pod) && !isOff(pod))
+                                .count()
+                        >= state.minMembers();
     }
 
     /** Returns why the pod has to go, given what an earlier review has found. */
@@ -79,7 +87,9 @@ final class LostPods {
                         recorded.orElseGet(() -> nextId(pod)),
                         Stream.concat(
                                         evicted.isPresent() ? Stream.empty() : doubt(pod, ground).stream(),
-                                        mayStillSave(pod, ground) ? Stream.of(Reason.WITHIN_FENCE_TIME) : Stream.<Reason>empty())
+                                        mayStillSave(pod, ground)
+                                                ? Stream.of(Reason.WITHIN_FENCE_TIME)
+                                                : Stream.<Reason>empty())
                                 .toList()));
     }
 
@@ -118,7 +128,8 @@ final class LostPods {
         if (ground == Ground.DELETED_NODE || isOff(pod)) {
             return Optional.empty();
         }
-        boolean mostNodesAreSilent = 2 * cluster.figures().stale() > cluster.figures().nodes();
+        boolean mostNodesAreSilent =
+                2 * cluster.figures().stale() > cluster.figures().nodes();
         boolean hearsHalf = !hearsTooFew && !state.selected().isEmpty();
         if (ground == Ground.SILENT_NODE ? mayWorkUnheard || (mostNodesAreSilent && !hearsHalf) : hearsTooFew) {
             return Optional.of(Reason.OPERATOR_MAY_BE_CUT_OFF);
@@ -137,8 +148,10 @@ final class LostPods {
 
     /** Only fusebox-run ends a command that the kubelet cannot end, and it does not under fate None. */
     private boolean mayForce(PodFact pod) {
-        boolean neverStarted = !pod.running() && !pod.command().running() && !pod.command().terminated();
-        return neverStarted || (cluster.isSupervised(pod, state.key()) && group.spec().fate() != Fate.NONE);
+        boolean neverStarted =
+                !pod.running() && !pod.command().running() && !pod.command().terminated();
+        return neverStarted
+                || (cluster.isSupervised(pod, state.key()) && group.spec().fate() != Fate.NONE);
     }
 
     /** A deletion by force would cut the save of a pod in contact short, or hide a command from the barrier. */
@@ -151,13 +164,15 @@ final class LostPods {
 
     private boolean outlivesItsDeletion(PodFact pod) {
         return pod.command().running()
-                && pod.command().deletion().stream()
-                        .anyMatch(deletion -> cluster.now().wall().isAfter(deletion.deadline().plusSeconds(EvidenceRule.STEADY_SECONDS)));
+                && pod.command().deletion().stream().anyMatch(deletion -> cluster.now()
+                        .wall()
+                        .isAfter(deletion.deadline().plusSeconds(EvidenceRule.STEADY_SECONDS)));
     }
 
     private RemovalId nextId(PodFact pod) {
         String rank = RemovalId.rankOf(pod);
-        int earlierRounds = history.latest(RemovalId.Kind.REPLACE, rank, cluster.now().wall())
+        int earlierRounds = history.latest(
+                        RemovalId.Kind.REPLACE, rank, cluster.now().wall())
                 .filter(last -> !hasRunSince(pod, last.at()))
                 .flatMap(RepairHistory.Entry::removal)
                 .map(RemovalId::round)
@@ -178,6 +193,9 @@ final class LostPods {
 
     private boolean isOff(PodFact pod) {
         return cluster.lease(pod.node()).isStale()
-                && cluster.facts().node(pod.node()).filter(node -> node.closure() == NodeFact.Closure.POWERED_OFF).isPresent();
+                && cluster.facts()
+                        .node(pod.node())
+                        .filter(node -> node.closure() == NodeFact.Closure.POWERED_OFF)
+                        .isPresent();
     }
 }

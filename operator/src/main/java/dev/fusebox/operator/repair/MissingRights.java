@@ -1,13 +1,13 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.rules.Action;
-import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
 import dev.fusebox.operator.roster.RemediationPolicy.NodeAction;
 import dev.fusebox.operator.roster.RemediationPolicy.PodAction;
+import dev.fusebox.operator.rules.Action;
+import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.proto.v1.Fate;
 import java.util.HashMap;
@@ -35,11 +35,11 @@ final class MissingRights {
 
     private final Grants grants;
 
-private record CachedReview(boolean missing, long untilNanos) {}
+    private record CachedReview(boolean missing, long untilNanos) {}
 
-MissingRights(Grants grants) {
-this.grants = grants;
-}
+    MissingRights(Grants grants) {
+        this.grants = grants;
+    }
 
     /** Replaces the rights that the watches lack. */
     void watches(Map<String, String> missing) {
@@ -109,12 +109,17 @@ this.grants = grants;
     }
 
     private boolean isMissing(Job.Ask right, GroupSpec spec) {
-        Action.Kind kind = switch (right.resource()) {
-            case "pods/eviction" -> Action.Kind.EVICT;
-            case "pods" -> spec.remediation().podAction() == PodAction.DELETE ? Action.Kind.DELETE : Action.Kind.FORCE_DELETE;
-            default -> Action.Kind.onNodes(spec);
-        };
-        return grants.withholds(spec, kind) || (known.containsKey(right) && known.get(right).missing());
+        Action.Kind kind =
+                switch (right.resource()) {
+                    case "pods/eviction" -> Action.Kind.EVICT;
+                    case "pods" ->
+                        spec.remediation().podAction() == PodAction.DELETE
+                                ? Action.Kind.DELETE
+                                : Action.Kind.FORCE_DELETE;
+                    default -> Action.Kind.onNodes(spec);
+                };
+        return grants.withholds(spec, kind)
+                || (known.containsKey(right) && known.get(right).missing());
     }
 
     private static String list(List<Job.Ask> asks, String between, Function<Job.Ask, String> text) {
@@ -143,12 +148,14 @@ this.grants = grants;
         boolean evicts = ofPod == PodAction.EVICT
                 || ofPod == PodAction.RESTART && withFallback
                 || spec.remediation().replace()
-|| spec.fate() == Fate.RESTART_PODS;
+                || spec.fate() == Fate.RESTART_PODS;
         Stream.Builder<Job.Ask> needs = Stream.builder();
         if (evicts) {
             needs.add(new Job.Ask("create", "pods/eviction", spec.namespace(), "podActions.enabled=true"));
         }
-        if (ofPod == PodAction.DELETE || spec.remediation().forceDelete() || spec.remediation().replace()) {
+        if (ofPod == PodAction.DELETE
+                || spec.remediation().forceDelete()
+                || spec.remediation().replace()) {
             needs.add(new Job.Ask("delete", "pods", spec.namespace(), "podActions.enabled=true"));
         }
         return needs.build();

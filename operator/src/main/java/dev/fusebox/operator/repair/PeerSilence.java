@@ -1,18 +1,19 @@
 package dev.fusebox.operator.repair;
 
+import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.input.ReportedValues;
+import dev.fusebox.operator.health.model.Moment;
+import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.EvidenceRule;
 import dev.fusebox.proto.v1.GroupEpoch;
-import dev.fusebox.operator.health.GroupState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import dev.fusebox.operator.health.model.Moment;
 import java.util.Optional;
-import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.operator.health.input.ReportedValues;
 import java.util.Set;
 import java.util.TreeMap;
+
 /**
  * Finds out for how long each pod of a group has not answered its peers. One peer's word is enough, as long as no other
  * reaches the pod. Not thread-safe; time is an argument.
@@ -24,8 +25,12 @@ final class PeerSilence {
     /** Takes the pods whose agents have run. */
     void update(GroupState state, List<PodFact> started, ClusterView cluster) {
         Set<String> accused = state.faulty();
-        List<String> heard = started.stream().filter(pod -> pod.live() && cluster.hears(pod)).map(PodFact::uid).toList();
-        List<String> sound = heard.stream().filter(uid -> !accused.contains(uid)).toList();
+        List<String> heard = started.stream()
+                .filter(pod -> pod.live() && cluster.hears(pod))
+                .map(PodFact::uid)
+                .toList();
+        List<String> sound =
+                heard.stream().filter(uid -> !accused.contains(uid)).toList();
         // The survivor of a pair finds itself cut off, so it is accused too.
         List<String> witnesses = sound.isEmpty() ? heard : sound;
         Map<String, Long> before = sinceNanos;
@@ -36,7 +41,10 @@ final class PeerSilence {
             if (cluster.hears(pod) && (!pod.live() || !(accused.contains(uid) || before.containsKey(uid)))) {
                 continue;
             }
-            List<String> asked = witnesses.stream().filter(other -> !other.equals(uid)).limit(GroupEvidence.PROBERS).toList();
+            List<String> asked = witnesses.stream()
+                    .filter(other -> !other.equals(uid))
+                    .limit(GroupEvidence.PROBERS)
+                    .toList();
             probers.put(uid, asked);
             List<Boolean> answers = asked.stream()
                     .flatMap(prober -> cluster.agents().probed(prober, uid).stream())
@@ -47,21 +55,32 @@ final class PeerSilence {
             boolean fails = answers.contains(false) || (pod.ending() && before.containsKey(uid));
             if (fails && !answers.contains(true)) {
                 long known = before.getOrDefault(uid, cluster.now().nanos());
-                sinceNanos.put(uid, Math.min(known, lastHeardNanos(uid, heard, state, cluster).orElse(known)));
+                sinceNanos.put(
+                        uid,
+                        Math.min(
+                                known,
+                                lastHeardNanos(uid, heard, state, cluster).orElse(known)));
             }
         }
     }
 
     /** The probes of a frozen pod may begin only with its verdict, whose witnesses know when they last heard it. */
-    private static Optional<Long> lastHeardNanos(String uid, List<String> heard, GroupState state, ClusterView cluster) {
+    private static Optional<Long> lastHeardNanos(
+            String uid, List<String> heard, GroupState state, ClusterView cluster) {
         return state.incidents().stream()
                 .filter(incident -> incident.subjects().contains(uid))
-                .map(incident -> GroupEpoch.newBuilder().setGroup(state.key()).setEpoch(incident.epoch()).build())
+                .map(incident -> GroupEpoch.newBuilder()
+                        .setGroup(state.key())
+                        .setEpoch(incident.epoch())
+                        .build())
                 .flatMap(burnt -> heard.stream().flatMap(peer -> cluster.agents().burn(peer, burnt).stream()))
-                .filter(burn -> burn.report().hasLostContact() && burn.report().getCause().getSubjectsList().contains(uid))
-                .flatMap(burn -> burn.notifiedNanos()
+                .filter(burn -> burn.report().hasLostContact()
+                        && burn.report().getCause().getSubjectsList().contains(uid))
+                .flatMap(burn -> burn
+                        .notifiedNanos()
                         .filter(at -> isFresh(at, cluster))
-                        .flatMap(at -> ReportedValues.before(at, burn.report().getLostContact().getSilentMilliseconds()))
+                        .flatMap(at -> ReportedValues.before(
+                                at, burn.report().getLostContact().getSilentMilliseconds()))
                         .stream())
                 .max(Long::compare);
     }

@@ -1,16 +1,13 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.rules.BadNodeMark;
-import dev.fusebox.operator.health.incident.Crashes;
-import dev.fusebox.operator.rules.EvidenceRule;
-import dev.fusebox.operator.health.model.Fuse;
-import dev.fusebox.operator.health.incident.Incident;
-import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.barrier.CommandDeadlines;
+import dev.fusebox.operator.health.incident.Crashes;
+import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.health.model.Case;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.health.model.RemediationView;
@@ -20,6 +17,9 @@ import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
 import dev.fusebox.operator.rules.Action;
+import dev.fusebox.operator.rules.BadNodeMark;
+import dev.fusebox.operator.rules.EvidenceRule;
+import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.RepairHistory;
 import dev.fusebox.operator.rules.Situation;
@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -39,10 +38,10 @@ public final class RepairPlanner {
     private final Grants grants;
     private final BiConsumer<GroupSpec, HealthEvent> events;
     private final MissingRights rights;
-private final BadNodes badNodes = new BadNodes();
+    private final BadNodes badNodes = new BadNodes();
     private final HeldNodes heldNodes = new HeldNodes();
     private Map<String, Group> groups = Map.of();
-private Optional<Job.Repair> lastTaint = Optional.empty();
+    private Optional<Job.Repair> lastTaint = Optional.empty();
     private volatile Optional<ClusterView> cluster = Optional.empty();
 
     /** While a job runs: the epoch of the incident that it is about. */
@@ -53,7 +52,9 @@ private Optional<Job.Repair> lastTaint = Optional.empty();
             GroupSpec spec,
             GroupState state,
             Supplier<List<PodFact>> pods,
-            CommandDeadlines deadlines, Crashes crashes, List<String> unkillable,
+            CommandDeadlines deadlines,
+            Crashes crashes,
+            List<String> unkillable,
             GroupPlanner planner) {
         boolean repairs() {
             return spec.remediation().mode() != Mode.OBSERVE;
@@ -75,29 +76,26 @@ private Optional<Job.Repair> lastTaint = Optional.empty();
 
     /** Creates a planner. */
     public RepairPlanner(
-            ClusterFacts facts,
-            AgentStates agents,
-            Grants grants,
-            BiConsumer<GroupSpec, HealthEvent> events) {
+            ClusterFacts facts, AgentStates agents, Grants grants, BiConsumer<GroupSpec, HealthEvent> events) {
         this.facts = facts;
         this.agents = agents;
         this.grants = grants;
-this.rights = new MissingRights(grants);
+        this.rights = new MissingRights(grants);
         this.events = events;
     }
 
     /** Asks the rules about all groups, by key. Returns the next job, unless one is running. */
     public Optional<Job> review(Map<String, Group> all, boolean loopLate, Moment now) {
         groups = all;
-badNodes.update(facts.nodes(), now.wall());
-        ClusterView view = ClusterView.of(
-                facts, agents, all.values().stream().map(Group::state), grants, badNodes, loopLate, now);
+        badNodes.update(facts.nodes(), now.wall());
+        ClusterView view =
+                ClusterView.of(facts, agents, all.values().stream().map(Group::state), grants, badNodes, loopLate, now);
         cluster = Optional.of(view);
         for (Group group : all.values()) {
             // A member's failure or lost stream ends its group's rest.
             if (!group.state().atRest()
                     || !group.planner().isIdle()
-|| (group.replaces() && group.pods().get().stream().anyMatch(PodFact::ending))
+                    || (group.replaces() && group.pods().get().stream().anyMatch(PodFact::ending))
                     || (group.repairs()
                             && (!view.stale().isEmpty()
                                     || group.state().present().size()
@@ -106,8 +104,9 @@ badNodes.update(facts.nodes(), now.wall());
             }
         }
         List<Job> releases = heldNodes.review(
-                view, key -> group(key).map(g -> g.spec().remediation()).orElse(RemediationPolicy.DEFAULT),
-mark -> group(mark.group()).flatMap(g -> g.planner().moves.acquittalOf(mark.move())));
+                view,
+                key -> group(key).map(g -> g.spec().remediation()).orElse(RemediationPolicy.DEFAULT),
+                mark -> group(mark.group()).flatMap(g -> g.planner().moves.acquittalOf(mark.move())));
         if (running.isPresent() || !now.leading() || awaitsOwnTaint(now)) {
             return Optional.empty();
         }
@@ -129,7 +128,8 @@ mark -> group(mark.group()).flatMap(g -> g.planner().moves.acquittalOf(mark.move
     /** The cap on held nodes counts a taint only when the watch has brought it. */
     private boolean awaitsOwnTaint(Moment now) {
         lastTaint = lastTaint
-                .filter(job -> !badNodes.marks().containsKey(job.situation().pod().node()))
+                .filter(job ->
+                        !badNodes.marks().containsKey(job.situation().pod().node()))
                 .filter(job -> now.secondsSince(job.plannedNanos()) < EvidenceRule.STEADY_SECONDS);
         return lastTaint.isPresent();
     }
@@ -146,9 +146,10 @@ mark -> group(mark.group()).flatMap(g -> g.planner().moves.acquittalOf(mark.move
                 .or(() -> group(planned.spec().key())
                         .filter(group -> planned.replacesLostPod())
                         .flatMap(group -> group.state().incidents().stream().findFirst())
-                        .filter(incident -> incident.subjects().contains(planned.pod().uid()))
+                        .filter(incident ->
+                                incident.subjects().contains(planned.pod().uid()))
                         .map(Incident::epoch))
-.orElse(planned.epoch());
+                .orElse(planned.epoch());
     }
 
     /** Returns what the status of a reviewed group shows. */
@@ -159,9 +160,7 @@ mark -> group(mark.group()).flatMap(g -> g.planner().moves.acquittalOf(mark.move
                 spec, group.restartsInPlace(), grants.allowsOnSilentNodes(spec, Action.Kind.onNodes(spec)));
         RemediationView shown = group.planner().view(spec, barred, view.now().wall());
         return shown.under(
-                spec.remediation(),
-                Stalls.of(group, shown.decisions(), view)
-                        .or(() -> rights.stall(spec)));
+                spec.remediation(), Stalls.of(group, shown.decisions(), view).or(() -> rights.stall(spec)));
     }
 
     /** Records the end of the running job. */
@@ -176,7 +175,10 @@ mark -> group(mark.group()).flatMap(g -> g.planner().moves.acquittalOf(mark.move
             case Job.Release release -> released(release, result, now);
             case Job.Repair repair -> {
                 GroupSpec spec = repair.situation().spec();
-lastTaint = repair.situation().badNodeMark().filter(mark -> result.equals(Result.DONE)).map(mark -> repair);
+                lastTaint = repair.situation()
+                        .badNodeMark()
+                        .filter(mark -> result.equals(Result.DONE))
+                        .map(mark -> repair);
                 group(spec.key())
                         .filter(group -> group.spec().uid().equals(spec.uid()))
                         .ifPresent(group -> group.planner().ended(repair, result, incident, now));
@@ -198,9 +200,12 @@ lastTaint = repair.situation().badNodeMark().filter(mark -> result.equals(Result
                     result.blockedBy().map(Reason::message).orElse("")));
         }
         if (result.equals(Result.DONE) && action.isOnNode() && action.kind() != Action.Kind.REMEDIATION_TEMPLATE) {
-            String why = planned.why() + planned.badNodeMark()
-                    .map(mark -> ". The pod moves, and the node stays out for " + mark.hold().toHours() + " h unless the failure follows it. Check the node's hardware")
-                    .orElse(". Repair the node, and Fusebox releases it");
+            String why = planned.why()
+                    + planned.badNodeMark()
+                            .map(mark -> ". The pod moves, and the node stays out for "
+                                    + mark.hold().toHours()
+                                    + " h unless the failure follows it. Check the node's hardware")
+                            .orElse(". Repair the node, and Fusebox releases it");
             emit.accept(new HealthEvent.NodeCordoned(action.node(), action.uid(), why));
         }
     }

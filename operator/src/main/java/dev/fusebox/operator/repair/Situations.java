@@ -1,16 +1,17 @@
 package dev.fusebox.operator.repair;
 
+import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Evidence;
+import dev.fusebox.operator.rules.Evidence.SelfReport;
 import dev.fusebox.operator.rules.Limits;
+import dev.fusebox.operator.rules.Removal;
+import dev.fusebox.operator.rules.RepairHistory;
+import dev.fusebox.operator.rules.Situation;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.operator.rules.Removal;
-import dev.fusebox.operator.rules.RepairHistory;
-import dev.fusebox.operator.rules.Evidence.SelfReport;
-import dev.fusebox.operator.rules.Situation;
+
 /** Collects what one review of a group asks the rules about: for each pod, one action on it and one on its node. */
 final class Situations {
     /** Both by pod UID. */
@@ -24,7 +25,12 @@ final class Situations {
     private final Optional<RepairHistory> history;
     private final ClusterView cluster;
 
-    Situations(RepairPlanner.Group group, GroupEvidence found, Limits limits, Optional<RepairHistory> history, ClusterView cluster) {
+    Situations(
+            RepairPlanner.Group group,
+            GroupEvidence found,
+            Limits limits,
+            Optional<RepairHistory> history,
+            ClusterView cluster) {
         this.group = group;
         this.found = found;
         this.limits = limits;
@@ -54,7 +60,8 @@ final class Situations {
     private boolean needsNodeAction(Situation now) {
         Action.Kind kind = now.action().kind();
         boolean held = now.node().filter(node -> !node.marker().isEmpty()).isPresent();
-        boolean looksWell = !now.evidence().lease().isStale() && now.node().filter(now.policy()::namesFaultOf).isEmpty();
+        boolean looksWell = !now.evidence().lease().isStale()
+                && now.node().filter(now.policy()::namesFaultOf).isEmpty();
         return kind != Action.Kind.NONE
                 && now.evidence().selfReport() != SelfReport.BURNT
                 && (!held || kind == Action.Kind.REMEDIATION_TEMPLATE)
@@ -62,6 +69,16 @@ final class Situations {
     }
 
     private Situation situation(boolean onNode, PodFact pod, Evidence evidence, Optional<Removal> removal) {
-        return new Situation(onNode, group.state().epoch(), evidence, limits, group.spec(), history, pod, cluster.facts().node(pod.node()), cluster.now().wall(), removal);
+        return new Situation(
+                onNode,
+                group.state().epoch(),
+                evidence,
+                limits,
+                group.spec(),
+                history,
+                pod,
+                cluster.facts().node(pod.node()),
+                cluster.now().wall(),
+                removal);
     }
 }

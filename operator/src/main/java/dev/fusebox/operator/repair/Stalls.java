@@ -1,11 +1,10 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.rules.Action;
-import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.health.model.RemediationView.Stall.Kind;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Decision;
 import dev.fusebox.operator.rules.Reason;
 import java.util.List;
@@ -30,9 +29,13 @@ final class Stalls {
             return stall(Kind.BUDGET_EXHAUSTED, "No repair is made: " + Reason.BUDGET_EXHAUSTED.message() + ".");
         }
         for (Decision decision : decisions) {
-            Optional<Reason> delay = decision.blockedBy().filter(reason -> reason == Reason.BACKING_OFF || reason == Reason.BUDGET_DELAYS);
+            Optional<Reason> delay = decision.blockedBy()
+                    .filter(reason -> reason == Reason.BACKING_OFF || reason == Reason.BUDGET_DELAYS);
             if (delay.isPresent() && !decision.action().isOnNode()) {
-                return stall(Kind.REPLACEMENTS_CANNOT_START, "Pod " + decision.podName() + " is not replaced yet: " + delay.get().message() + ".");
+                return stall(
+                        Kind.REPLACEMENTS_CANNOT_START,
+                        "Pod " + decision.podName() + " is not replaced yet: "
+                                + delay.get().message() + ".");
             }
             if (decision.blockedBy().equals(Optional.of(Reason.PDB_BLOCKED))) {
                 return stall(
@@ -49,7 +52,7 @@ final class Stalls {
                         cluster::lease,
                         cluster.now().wall())
                 .or(group.planner().replacements::stall)
-.or(() -> ofNodeActions(spec, cluster));
+                .or(() -> ofNodeActions(spec, cluster));
     }
 
     private static Optional<Stall> ofNodeActions(GroupSpec spec, ClusterView cluster) {

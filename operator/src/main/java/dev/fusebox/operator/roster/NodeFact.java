@@ -27,7 +27,7 @@ public record NodeFact(
         boolean tainted,
         String marker,
         Set<String> conditions,
- Closure closure) {
+        Closure closure) {
     /** What the taints of other tools say about a node. */
     public enum Closure {
         NONE,

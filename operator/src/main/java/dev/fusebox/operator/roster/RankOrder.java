@@ -21,14 +21,16 @@ public final class RankOrder {
             JOB_INDEX,
             "training.kubeflow.org/replica-type",
             "training.kubeflow.org/replica-index",
-"volcano.sh/task-spec",
-"volcano.sh/task-index");
+            "volcano.sh/task-spec",
+            "volcano.sh/task-index");
 
     private RankOrder() {}
 
     /** Returns what a pod has in common with its replacement. Pods that their controller does not number share a place. */
     public static List<String> place(PodFact pod) {
-        return PLACE_LABELS.stream().map(label -> pod.labels().getOrDefault(label, "")).toList();
+        return PLACE_LABELS.stream()
+                .map(label -> pod.labels().getOrDefault(label, ""))
+                .toList();
     }
 
     /** Returns a number from 1 that depends on this pod alone. An absent or invalid index counts as 0. */

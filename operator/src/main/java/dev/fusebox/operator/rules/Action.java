@@ -1,6 +1,7 @@
 package dev.fusebox.operator.rules;
 
 import dev.fusebox.operator.roster.GroupSpec;
+
 /**
  * What the operator does to exactly one object.
  *

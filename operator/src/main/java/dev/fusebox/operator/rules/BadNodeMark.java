@@ -1,12 +1,13 @@
 package dev.fusebox.operator.rules;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.util.regex.Matcher;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.NodeMark;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
 /**
  * The mark of a node that a pod has left because it failed there. All of it is in the id of a {@link NodeMark}, so
  * earlier releases take it for the mark of any taint.
@@ -23,7 +24,11 @@ public record BadNodeMark(String group, RemovalId move, String evidence, Instant
         return NodeMark.parse(node.marker()).flatMap(mark -> Optional.of(ID.matcher(mark.id()))
                 .filter(Matcher::matches)
                 .flatMap(parts -> RemovalId.parse(parts.group(1))
-                        .map(move -> new BadNodeMark(mark.group(), move, parts.group(2), Instant.ofEpochSecond(Long.parseLong(parts.group(3)))))));
+                        .map(move -> new BadNodeMark(
+                                mark.group(),
+                                move,
+                                parts.group(2),
+                                Instant.ofEpochSecond(Long.parseLong(parts.group(3)))))));
     }
 
     /** Returns the stored form. */

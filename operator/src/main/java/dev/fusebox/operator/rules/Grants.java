@@ -3,6 +3,7 @@ package dev.fusebox.operator.rules;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import java.util.Set;
+
 /**
  * What the administrator lets groups do. RBAC cannot tell groups apart, so the rights that the operator has only for
  * the chart's unattended.namespaces are kept from other groups here.

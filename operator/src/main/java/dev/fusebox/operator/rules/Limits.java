@@ -2,7 +2,6 @@ package dev.fusebox.operator.rules;
 
 import dev.fusebox.operator.roster.RemediationPolicy;
 import java.util.List;
-import java.util.Set;
 
 /**
  * How much of a group and of the cluster is in trouble now.

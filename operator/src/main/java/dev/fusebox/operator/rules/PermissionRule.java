@@ -19,7 +19,9 @@ final class PermissionRule {
         found.add(
                 Reason.NO_ACTION_CONFIGURED,
                 kind == Action.Kind.NONE || !now.spec().selects(pod));
-        found.add(Reason.NODE_ACTIONS_NOT_ALLOWED, now.onNode() && !cluster.grants().allowsOnSilentNodes(now.spec(), kind));
+        found.add(
+                Reason.NODE_ACTIONS_NOT_ALLOWED,
+                now.onNode() && !cluster.grants().allowsOnSilentNodes(now.spec(), kind));
         found.add(Reason.POD_EXCLUDED, pod.excluded());
         found.add(Reason.POD_ENDING, !now.onNode() && !pod.live() && !now.isForced());
         found.add(Reason.OWNER_RESTARTS_GROUP, pod.owner().restartsItsOwnGroup() && !now.isNodeSilent());

@@ -42,7 +42,8 @@ public enum Reason {
     NODE_HAS_LIVE_MEMBERS("a member on the node still answers, so the node is left alone; check its kubelet"),
     OTHER_NODES_NOT_FINE("over a tenth of the nodes are silent, so none is touched; check the cluster's network"),
     NODE_PACING("Fusebox already holds a tenth of the nodes that still run; repair one of them to go on"),
-    OPERATOR_MAY_BE_CUT_OFF("the operator hears too few agents or nodes, so the pod stays; check the network between them"),
+    OPERATOR_MAY_BE_CUT_OFF(
+            "the operator hears too few agents or nodes, so the pod stays; check the network between them"),
     SHARED_CAUSE("most pods cannot reach each other, so new ones would not help; check the network policies"),
     BACKING_OFF("two new pods of this rank have not helped, so Fusebox waits up to an hour; check their events"),
     LEDGER_UNKNOWN("past repairs cannot be read or recorded, so none is made; see the operator's log"),

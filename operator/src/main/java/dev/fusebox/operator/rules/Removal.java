@@ -1,6 +1,7 @@
 package dev.fusebox.operator.rules;
 
 import java.util.List;
+
 /**
  * Why remediation.replace calls for a new pod.
  *

@@ -1,13 +1,14 @@
 package dev.fusebox.operator.rules;
 
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.Optional;
-import java.util.regex.Pattern;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RankOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /**
  * The id of a repair by remediation.replace, such as {@code replace-7-1f3a9c02-1}. The group's history and the node's
  * mark store it, so a new leader continues each back-off.

@@ -1,10 +1,10 @@
 package dev.fusebox.operator.rules;
 
-import java.util.Optional;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -59,14 +59,16 @@ public record RepairHistory(String resume, List<Entry> actions, boolean exhauste
 
     /** Returns whether maxActions allows no further action. */
     public boolean isSpent(RemediationPolicy policy, Instant now) {
-        List<Optional<RemovalId>> ids = within(policy.windowSeconds(), now).map(Entry::removal).toList();
+        List<Optional<RemovalId>> ids =
+                within(policy.windowSeconds(), now).map(Entry::removal).toList();
         long removals = ids.stream()
                 .flatMap(Optional::stream)
                 .filter(id -> id.kind() != RemovalId.Kind.STAY)
                 .map(RemovalId::ofAllRanks)
                 .distinct()
                 .count();
-        return isLatched(policy) || removals + ids.stream().filter(Optional::isEmpty).count() >= policy.maxActions();
+        return isLatched(policy)
+                || removals + ids.stream().filter(Optional::isEmpty).count() >= policy.maxActions();
     }
 
     /** Returns whether only a person can allow further actions. Under remediation.replace, a budget only delays. */
@@ -79,24 +81,28 @@ public record RepairHistory(String resume, List<Entry> actions, boolean exhauste
         Optional<RemovalId> repair = RemovalId.parse(id).map(RemovalId::ofAllRanks);
         return repair.isEmpty()
                 ? contains(id, now)
-                : within(RETRY_SECONDS, now).anyMatch(entry -> entry.removal().map(RemovalId::ofAllRanks).equals(repair));
+                : within(RETRY_SECONDS, now)
+                        .anyMatch(entry ->
+                                entry.removal().map(RemovalId::ofAllRanks).equals(repair));
     }
 
     /** Returns the newest entry of that kind about that rank, unless it is too old to count. */
     public Optional<Entry> latest(RemovalId.Kind kind, String rank, Instant now) {
         return within(MEMORY_SECONDS, now)
-                .filter(entry -> entry.removal().filter(id -> id.kind() == kind && id.rank().equals(rank)).isPresent())
+                .filter(entry -> entry.removal()
+                        .filter(id -> id.kind() == kind && id.rank().equals(rank))
+                        .isPresent())
                 .findFirst();
     }
 
     /** Returns the history with one more action, and without those that no rule looks at any more. */
     public RepairHistory with(Entry added, RemediationPolicy policy) {
         int seconds = Math.max(policy.replace() ? MEMORY_SECONDS : RETRY_SECONDS, policy.windowSeconds());
-List<Entry> kept = Stream.concat(
-                        Stream.of(added), within(seconds, added.at))
+        List<Entry> kept = Stream.concat(Stream.of(added), within(seconds, added.at))
                 .limit(MAX_ENTRIES)
                 .toList();
-        return new RepairHistory(resume, kept, !policy.replace() && new RepairHistory(resume, kept, false).isSpent(policy, added.at));
+        return new RepairHistory(
+                resume, kept, !policy.replace() && new RepairHistory(resume, kept, false).isSpent(policy, added.at));
     }
 
     Stream<Entry> within(int seconds, Instant now) {

@@ -1,9 +1,10 @@
 package dev.fusebox.operator.rules;
 
-import java.util.List;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
+import java.util.List;
+
 /**
  * All that can forbid a {@link Removal}. A job that waits for a pod does no work, and the barrier keeps the old command
  * and the new one apart. So the guards for servers that still serve do not apply: quorum, breaker and maintenance.
@@ -19,7 +20,9 @@ final class ReplaceRule {
         PodFact pod = now.pod();
         found.add(Reason.MODE_OBSERVE, now.policy().mode() == RemediationPolicy.Mode.OBSERVE);
         found.add(Reason.PAUSED, !now.policy().pauseRequests().isEmpty());
-        found.add(Reason.NO_ACTION_CONFIGURED, !now.policy().replace() || !now.spec().selects(pod));
+        found.add(
+                Reason.NO_ACTION_CONFIGURED,
+                !now.policy().replace() || !now.spec().selects(pod));
         found.add(Reason.POD_EXCLUDED, pod.excluded());
         found.add(Reason.NOBODY_REPLACES_IT, pod.owner().uid().isEmpty() && !pod.ending());
         found.add(Reason.NODE_UNKNOWN, now.node().isEmpty() != (removal.ground() == Removal.Ground.DELETED_NODE));
@@ -38,7 +41,9 @@ final class ReplaceRule {
     private static void checkMove(Situation now, NodeFact node, Obstacles found) {
         Limits.Cluster cluster = now.limits().cluster();
         if (now.onNode()) {
-            found.add(Reason.NODE_ACTIONS_NOT_ALLOWED, !cluster.grants().allowsOnLiveNodes(now.spec(), Action.Kind.TAINT));
+            found.add(
+                    Reason.NODE_ACTIONS_NOT_ALLOWED,
+                    !cluster.grants().allowsOnLiveNodes(now.spec(), Action.Kind.TAINT));
             found.add(Reason.CONTROL_PLANE_NODE, node.controlPlane());
             found.add(Reason.ALREADY_CORDONED, !node.marker().isEmpty() || node.tainted());
             found.add(Reason.NODE_PACING, cluster.heldAlive() >= cluster.tenth());

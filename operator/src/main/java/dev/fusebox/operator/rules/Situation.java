@@ -30,11 +30,12 @@ public record Situation(
         PodFact pod,
         Optional<NodeFact> node,
         Instant now,
-Optional<Removal> removal) {
+        Optional<Removal> removal) {
     /** Asks the rules, and returns the first reason against the action. */
     public Optional<Reason> blockedBy() {
         Stream<List<Reason>> guards = removal.map(known -> Stream.of(ReplaceRule.against(this, known)))
-                .orElseGet(() -> Stream.of(PermissionRule.against(this), limits.against(policy()), EvidenceRule.against(this)));
+                .orElseGet(() ->
+                        Stream.of(PermissionRule.against(this), limits.against(policy()), EvidenceRule.against(this)));
         boolean withheld = limits.cluster().grants().withholds(spec, action().kind());
         return Stream.concat(guards, Stream.of(TimingRule.against(this)))
                 .flatMap(List::stream)
@@ -67,9 +68,9 @@ Optional<Removal> removal) {
 
     /** Returns the action's id. Every attempt, by any leader, has the same; so have all evictions after one burn. */
     public String id() {
-if (removal.isPresent()) {
-return removal.get().id().text();
-}
+        if (removal.isPresent()) {
+            return removal.get().id().text();
+        }
         if (clearsDeadNode()) {
             return deadNodeId(spec, pod.node());
         }
@@ -95,9 +96,9 @@ return removal.get().id().text();
 
     /** Returns the evidence for an allowed action, for users. */
     public String why() {
-if (removal.isPresent()) {
-return removal.get().ground().about(pod.name());
-}
+        if (removal.isPresent()) {
+            return removal.get().ground().about(pod.name());
+        }
         String failure =
                 switch (evidence.selfReport()) {
                     case BURNT -> "the fuse burnt, and the fate is RestartPods";
@@ -121,7 +122,10 @@ return removal.get().ground().about(pod.name());
 
     /** Returns whether the action is a forced deletion. Only a terminating pod gets one, which respects disruption budgets. */
     public boolean isForced() {
-        return pod.ending() && (removal.isPresent() ? replacesLostPod() : clearsDeadNode() && policy().forceDelete() && !pod.finished());
+        return pod.ending()
+                && (removal.isPresent()
+                        ? replacesLostPod()
+                        : clearsDeadNode() && policy().forceDelete() && !pod.finished());
     }
 
     /** Returns whether the action removes a lost pod for remediation.replace. */
@@ -131,7 +135,9 @@ return removal.get().ground().about(pod.name());
 
     /** Returns the mark that the action leaves, if it taints a bad node. */
     public Optional<BadNodeMark> badNodeMark() {
-        return removal.filter(known -> onNode).map(move -> new BadNodeMark(spec.key(), move.id(), move.ground().text(), now));
+        return removal.filter(known -> onNode)
+                .map(move ->
+                        new BadNodeMark(spec.key(), move.id(), move.ground().text(), now));
     }
 
     /** Returns whether the action on the pod has to meet the stricter rules for a dead node. */

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 final class IncidentComposer {
     private static final int MAX_INCIDENTS = 5;
     private static final int MAX_PODS = 32;
-private static final int MAX_MESSAGE_LENGTH = 640;
+    private static final int MAX_MESSAGE_LENGTH = 640;
     private static final String NO_ACTION = "None";
 
     private IncidentComposer() {}
@@ -78,7 +78,8 @@ private static final int MAX_MESSAGE_LENGTH = 640;
     }
 
     /** A new leader does not know the note, and keeps a stored message that goes on after the same sentences. */
-    private static String withNote(String sentences, Incident burn, GroupState state, Optional<IncidentStatus> existing) {
+    private static String withNote(
+            String sentences, Incident burn, GroupState state, Optional<IncidentStatus> existing) {
         String message = state.remediation().done().stream()
                 .filter(done -> done.epoch() == burn.epoch() && !done.note().isEmpty())
                 .findFirst()

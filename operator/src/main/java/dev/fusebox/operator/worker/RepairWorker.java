@@ -1,7 +1,5 @@
 package dev.fusebox.operator.worker;
 
-import dev.fusebox.operator.rules.BadNodeMark;
-import dev.fusebox.operator.rules.RemovalId;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.kubernetes.Answer;
 import dev.fusebox.operator.kubernetes.KubernetesApi;
@@ -17,7 +15,9 @@ import dev.fusebox.operator.roster.NodeMark;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.rules.Action;
+import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.Reason;
+import dev.fusebox.operator.rules.RemovalId;
 import dev.fusebox.operator.rules.RepairHistory;
 import dev.fusebox.operator.rules.Situation;
 import java.time.Instant;
@@ -69,7 +69,7 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
     private Result lockAndRepair(Job.Repair job) throws Blocked {
         String node = job.situation().pod().node();
         // A lost pod is replaced also while another tool works on its node.
-NodeRepairLock.State lock = isDryRun(job.situation()) || job.situation().replacesLostPod()
+        NodeRepairLock.State lock = isDryRun(job.situation()) || job.situation().replacesLostPod()
                 ? NodeRepairLock.State.NOT_USED
                 : api.nodeLock().acquire(node);
         require(lock != NodeRepairLock.State.UNKNOWN, Reason.NODE_LEASE_UNKNOWN);
@@ -92,9 +92,13 @@ NodeRepairLock.State lock = isDryRun(job.situation()) || job.situation().replace
         // A controller may have recreated the pod that crashed on a bad node.
         boolean outlivesPod = plan.badNodeMark().isPresent() && !(pod instanceof Read.Unknown<PodFact>);
         PodFact subject = outlivesPod
-                ? pod.found().filter(read -> read.uid().equals(plan.pod().uid())).orElse(plan.pod())
+                ? pod.found()
+                        .filter(read -> read.uid().equals(plan.pod().uid()))
+                        .orElse(plan.pod())
                 : found(pod);
-        require(node.found().isPresent() || (plan.node().isEmpty() && node instanceof Read.Absent<NodeFact>), Reason.READ_NOT_FRESH);
+        require(
+                node.found().isPresent() || (plan.node().isEmpty() && node instanceof Read.Absent<NodeFact>),
+                Reason.READ_NOT_FRESH);
         String version = plan.onNode() ? node.version() : pod.version();
         rehearse(plan, node, version);
         // The group is read last, so that only the record comes between the owner's wish and the effect.
@@ -106,7 +110,10 @@ NodeRepairLock.State lock = isDryRun(job.situation()) || job.situation().replace
                 plan.limits(),
                 spec(group),
                 found(group).history(),
-                subject, node.found(), clock.get().wall(), plan.removal());
+                subject,
+                node.found(),
+                clock.get().wall(),
+                plan.removal());
         Optional<Reason> obstacle = now.blockedBy();
         if (obstacle.isPresent()) {
             throw new Blocked(obstacle.get());
@@ -136,7 +143,7 @@ NodeRepairLock.State lock = isDryRun(job.situation()) || job.situation().replace
         Action.Kind kind = plan.action().kind();
         if (kind == Action.Kind.REMEDIATION_TEMPLATE) {
             NodeFact node = found(read);
-String template = plan.policy().template();
+            String template = plan.policy().template();
             require(result(api.findTemplate(template)).equals(Result.DONE), Reason.TEMPLATE_MISSING);
             // Another group may have used another template.
             String used = NodeMark.parse(node.marker())
@@ -201,7 +208,9 @@ String template = plan.policy().template();
         Action.Kind kind = now.action().kind();
         String template =
                 kind == Action.Kind.REMEDIATION_TEMPLATE ? now.policy().template() : "";
-        return now.badNodeMark().map(BadNodeMark::stored).orElse(new NodeMark(now.spec().key(), now.id(), kind == Action.Kind.TAINT, template));
+        return now.badNodeMark()
+                .map(BadNodeMark::stored)
+                .orElse(new NodeMark(now.spec().key(), now.id(), kind == Action.Kind.TAINT, template));
     }
 
     private void requireFresh(Job.Repair job) throws Blocked {
@@ -243,7 +252,8 @@ String template = plan.policy().template();
     private void recordStay(RemovalId stay, NodeFact node, Read<GroupNow> group) throws Blocked {
         GroupSpec spec = spec(group);
         Instant now = clock.get().wall();
-        RepairHistory history = found(group).history().orElse(RepairHistory.empty(spec)).current(spec, now);
+        RepairHistory history =
+                found(group).history().orElse(RepairHistory.empty(spec)).current(spec, now);
         if (!history.contains(stay.text(), now)) {
             RepairHistory.Entry entry = new RepairHistory.Entry(stay.text(), "Release", node.uid(), now);
             save(spec, history.with(entry, spec.remediation()), group.version());

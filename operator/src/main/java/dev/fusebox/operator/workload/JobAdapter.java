@@ -117,8 +117,11 @@ record JobAdapter(JsonNode object) implements WorkloadAdapter {
         JsonNode perIndex = spec().path("backoffLimitPerIndex");
         int total = spec().path("backoffLimit").asInt(perIndex.isNumber() ? Integer.MAX_VALUE : DEFAULT_BACKOFF_LIMIT);
         return Stream.of(
-                failure("BackoffLimitExceeded", total, "counts against backoffLimit"),
-                failure(reasonOfFailedIndex(), perIndex.asInt(Integer.MAX_VALUE), "counts against backoffLimitPerIndex"))
+                        failure("BackoffLimitExceeded", total, "counts against backoffLimit"),
+                        failure(
+                                reasonOfFailedIndex(),
+                                perIndex.asInt(Integer.MAX_VALUE),
+                                "counts against backoffLimitPerIndex"))
                 .filter(failure -> failure.limit().survived() < Integer.MAX_VALUE);
     }
 

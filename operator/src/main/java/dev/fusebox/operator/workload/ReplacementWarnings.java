@@ -17,9 +17,15 @@ record ReplacementWarnings(Workload workload, List<WorkloadPod> members, JsonNod
 
     List<GroupEvent> under(Profile profile) {
         List<GroupEvent> warnings = new ArrayList<>();
-        profile.unattended().whyWithheld().map(WorkloadEvents::unattendedNotApplied).ifPresent(warnings::add);
+        profile.unattended()
+                .whyWithheld()
+                .map(WorkloadEvents::unattendedNotApplied)
+                .ifPresent(warnings::add);
         if (profile.asksForReplacements()) {
-            whyNoNewPod().or(this::whySameNode).map(WorkloadEvents::podsNotReplaceable).ifPresent(warnings::add);
+            whyNoNewPod()
+                    .or(this::whySameNode)
+                    .map(WorkloadEvents::podsNotReplaceable)
+                    .ifPresent(warnings::add);
             lowestLimit().map(WorkloadEvents::endsAtReplacement).ifPresent(warnings::add);
         }
         return warnings;
@@ -27,7 +33,8 @@ record ReplacementWarnings(Workload workload, List<WorkloadPod> members, JsonNod
 
     private Optional<String> whyNoNewPod() {
         if (adapter.isWatchedOnly()) {
-            return Optional.of("Fusebox only watches this kind, and replaces none of its pods. Use the profile training.");
+            return Optional.of(
+                    "Fusebox only watches this kind, and replaces none of its pods. Use the profile training.");
         }
         if (!members.stream().allMatch(WorkloadPod::supervised)) {
             return Optional.of(
@@ -57,7 +64,8 @@ record ReplacementWarnings(Workload workload, List<WorkloadPod> members, JsonNod
     }
 
     private static boolean toleratesOwnTaint(JsonNode toleration) {
-        return List.of("", "fusebox.dev/unreachable").contains(toleration.path("key").asText())
+        return List.of("", "fusebox.dev/unreachable")
+                        .contains(toleration.path("key").asText())
                 && List.of("", "NoSchedule").contains(toleration.path("effect").asText());
     }
 

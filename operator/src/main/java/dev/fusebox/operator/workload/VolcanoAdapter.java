@@ -112,7 +112,8 @@ record VolcanoAdapter(JsonNode object) implements WorkloadAdapter {
     public Stream<ReplacementLimit> replacementLimits(String role, String container) {
         Stream<String> afterFailure = ReplacementLimit.EXIT_CODES.stream()
                 .flatMap(code -> policies(role)
-                        .filter(policy -> isFor("PodFailed", policy) || policy.path("exitCode").asInt() == code)
+                        .filter(policy -> isFor("PodFailed", policy)
+                                || policy.path("exitCode").asInt() == code)
                         .limit(1))
                 .map(policy -> policy.path("action").asText());
         int retries = Math.max(0, object.at("/spec/maxRetry").asInt(DEFAULT_MAX_RETRY) - 1);

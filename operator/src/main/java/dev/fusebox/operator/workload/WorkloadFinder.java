@@ -51,7 +51,12 @@ public record WorkloadFinder(
                 .filter(this::isCandidate)
                 .findFirst()
                 .map(first -> new Workload(
-                        key, first, pods, groups, profileName(first).found().orElse(""), gated(profile(first), groups)));
+                        key,
+                        first,
+                        pods,
+                        groups,
+                        profileName(first).found().orElse(""),
+                        gated(profile(first), groups)));
     }
 
     private Read<Profile> gated(Read<Profile> read, List<ExistingGroup> groups) {

@@ -113,7 +113,8 @@ public final class WorkloadPlanner {
 
     /** Returns what keeps the group from replacing pods. Unlike a plan's problem, this holds up no command. */
     public List<GroupEvent> replacementWarnings(WorkloadPlan plan) {
-        boolean hasGroup = plan.write().isPresent() || workload.groups().stream().anyMatch(this::isOwn);
+        boolean hasGroup =
+                plan.write().isPresent() || workload.groups().stream().anyMatch(this::isOwn);
         return workload.profile()
                 .found()
                 .filter(profile -> hasGroup && (!workload.key().kind().isKnown() || exists()))

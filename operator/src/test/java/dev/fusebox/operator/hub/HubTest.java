@@ -1,13 +1,12 @@
 package dev.fusebox.operator.hub;
 
-import dev.fusebox.operator.rules.Grants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.roster.TestingPod;
+import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.proto.v1.AgentHello;
 import java.time.Instant;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class HubTest {

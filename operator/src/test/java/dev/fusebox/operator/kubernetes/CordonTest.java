@@ -1,6 +1,5 @@
 package dev.fusebox.operator.kubernetes;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.model.Moment;
@@ -17,6 +16,7 @@ import dev.fusebox.proto.v1.OrderResult;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

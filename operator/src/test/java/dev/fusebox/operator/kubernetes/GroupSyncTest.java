@@ -1,6 +1,5 @@
 package dev.fusebox.operator.kubernetes;
 
-import dev.fusebox.operator.rules.Grants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.api.v1alpha1.FailureGroup;
@@ -11,11 +10,11 @@ import dev.fusebox.api.v1alpha1.SuspectStatus;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.hub.Hub;
 import dev.fusebox.operator.hub.HubInput;
+import dev.fusebox.operator.rules.Grants;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** What is applied, seen as the API server sees it. */

@@ -36,7 +36,8 @@ class NodeReaderTest {
                         false,
                         false,
                         "",
-                        Set.of("Ready=True"), NodeFact.Closure.NONE));
+                        Set.of("Ready=True"),
+                        NodeFact.Closure.NONE));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.fusebox.operator.kubernetes;
 
-import dev.fusebox.operator.rules.Grants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,6 +12,7 @@ import dev.fusebox.operator.hub.HubEffect;
 import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.status.GroupEvent;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.Fate;
@@ -25,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

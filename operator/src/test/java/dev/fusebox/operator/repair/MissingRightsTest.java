@@ -1,6 +1,5 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.rules.Grants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.model.RemediationView.Stall;
@@ -10,13 +9,13 @@ import dev.fusebox.operator.roster.RemediationPolicy.NodeAction;
 import dev.fusebox.operator.roster.RemediationPolicy.PodAction;
 import dev.fusebox.operator.roster.TestingPolicy;
 import dev.fusebox.operator.roster.TestingSpec;
+import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.proto.v1.Fate;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,8 +64,7 @@ class MissingRightsTest {
             Mode mode, PodAction ofPod, NodeAction ofNode, Fate fate, String value) {
         Optional<String> told = told(group(mode, ofPod, ofNode, fate));
         assertThat(told.map(message -> message.replaceAll(".*--set ", ""))).isEqualTo(Optional.ofNullable(value));
-        assertThat(rights.stall(group(Mode.OBSERVE, ofPod, ofNode, fate)))
-                .isEmpty();
+        assertThat(rights.stall(group(Mode.OBSERVE, ofPod, ofNode, fate))).isEmpty();
     }
 
     @ParameterizedTest
@@ -144,7 +142,8 @@ class MissingRightsTest {
                         "The operator's service account may not list nodes, watch pods in namespace shop. Grant that right,"
                                 + " as the chart's roles do."));
         rights.watches(Map.of());
-        assertThat(rights.stall(group(Mode.OBSERVE, PodAction.NONE, NodeAction.NONE, Fate.NOTIFY))).isEmpty();
+        assertThat(rights.stall(group(Mode.OBSERVE, PodAction.NONE, NodeAction.NONE, Fate.NOTIFY)))
+                .isEmpty();
     }
 
     @Test

@@ -1,24 +1,25 @@
 package dev.fusebox.operator.rules;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.fusebox.operator.roster.ConditionStatus;
-import java.util.function.Consumer;
-import org.junit.jupiter.params.provider.CsvSource;
-import dev.fusebox.operator.rules.Removal.Ground;
 import dev.fusebox.operator.roster.GroupSpec;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
+import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
 import dev.fusebox.operator.roster.RemediationPolicy.NodeAction;
-import dev.fusebox.operator.roster.NodeFact;
-import java.util.Optional;
-import dev.fusebox.operator.roster.Owner;
-import org.junit.jupiter.params.ParameterizedTest;
 import dev.fusebox.operator.roster.RemediationPolicy.PodAction;
+import dev.fusebox.operator.rules.Removal.Ground;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReplaceRuleTest {
     private static final RemovalId MOVE = new RemovalId(RemovalId.Kind.MOVE, 2, "r", 1);
@@ -60,11 +61,12 @@ class ReplaceRuleTest {
     @Test
     void lostPodIsReplacedWithoutQuorumOrPatienceInAStormAndDuringMaintenance() {
         assertThat(obstacle(s -> {
-            s.inJobSet().probed(0, 0, 0).maintenance = true;
-            s.unhealthy = 8;
-            s.staleWithMembers = 9;
-            s.failedSeconds = 0;
-        })).isEmpty();
+                    s.inJobSet().probed(0, 0, 0).maintenance = true;
+                    s.unhealthy = 8;
+                    s.staleWithMembers = 9;
+                    s.failedSeconds = 0;
+                }))
+                .isEmpty();
     }
 
     @Test
@@ -77,7 +79,8 @@ class ReplaceRuleTest {
         assertThat(obstacle(s -> s.pod.owner(Owner.NONE))).isEqualTo("NobodyReplacesIt");
         assertThat(obstacle(s -> s.pod.owner(Owner.NONE).ending(true))).isEmpty();
         assertThat(obstacle(s -> s.leadingSeconds = 59)).isEqualTo("WarmingUp");
-        assertThat(obstacle(s -> s.removal = lost(Ground.NO_ANSWER, 1, Reason.SHARED_CAUSE))).isEqualTo("SharedCause");
+        assertThat(obstacle(s -> s.removal = lost(Ground.NO_ANSWER, 1, Reason.SHARED_CAUSE)))
+                .isEqualTo("SharedCause");
     }
 
     @Test
@@ -92,7 +95,8 @@ class ReplaceRuleTest {
         assertThat(obstacle(ReplaceRuleTest::open)).isEqualTo("NodeStillReady");
         assertThat(obstacle(s -> open(s).nodeReady = ConditionStatus.UNKNOWN)).isEmpty();
         assertThat(obstacle(s -> open(s).unschedulable = true)).isEmpty();
-        assertThat(obstacle(s -> open(s).closure = NodeFact.Closure.POWERED_OFF)).isEmpty();
+        assertThat(obstacle(s -> open(s).closure = NodeFact.Closure.POWERED_OFF))
+                .isEmpty();
         assertThat(obstacle(s -> open(s).removal = lost(Ground.NO_ANSWER, 1))).isEmpty();
     }
 
@@ -114,7 +118,9 @@ class ReplaceRuleTest {
     @ParameterizedTest
     @CsvSource({"2,60,''", "3,239,BackingOff", "3,240,''", "4,479,BackingOff", "99,3599,BackingOff", "99,3600,''"})
     void thirdReplacementOfARankBacksOffForUpToAnHour(int round, int secondsAgo, String reason) {
-        assertThat(obstacle(s -> s.acted("replace-2-r-" + (round - 1), secondsAgo).removal = lost(Ground.NO_ANSWER, round))).isEqualTo(reason);
+        assertThat(obstacle(
+                        s -> s.acted("replace-2-r-" + (round - 1), secondsAgo).removal = lost(Ground.NO_ANSWER, round)))
+                .isEqualTo(reason);
     }
 
     @Test
@@ -123,14 +129,17 @@ class ReplaceRuleTest {
             assertThat(obstacle(s -> IntStream.range(10, 15).forEach(i -> s.acted("replace-" + i + "-r-1", age))))
                     .isEqualTo(age < 3_600 ? "BudgetDelays" : "");
         }
-        assertThat(obstacle(s -> s.history = Optional.of(new RepairHistory("0", List.of(), true)))).isEmpty();
+        assertThat(obstacle(s -> s.history = Optional.of(new RepairHistory("0", List.of(), true))))
+                .isEmpty();
     }
 
     @Test
     void podsOfOneFailureAreOneRepairAndAReleaseIsNone() {
         assertThat(obstacle(s -> s.acted("replace-2-other-1", 1))).isEmpty();
         assertThat(obstacle(s -> s.acted("replace-1-other-1", 1))).isEqualTo("TooSoon");
-        assertThat(obstacle(s -> IntStream.range(0, 9).forEach(i -> s.acted("replace-1-" + i + "-1", 60).acted("stay-" + i + "-r-1", 60)))).isEmpty();
+        assertThat(obstacle(s -> IntStream.range(0, 9)
+                        .forEach(i -> s.acted("replace-1-" + i + "-1", 60).acted("stay-" + i + "-r-1", 60))))
+                .isEmpty();
     }
 
     @Test
@@ -153,7 +162,10 @@ class ReplaceRuleTest {
     @CsvSource({"1,1", "2,2", "6,32", "70,32"})
     void markKeepsEvidenceAndTimeAndIsATaintsMarkForEarlierReleases(int round, int hours) {
         RemovalId id = new RemovalId(RemovalId.Kind.MOVE, 2, "r", round);
-        BadNodeMark mark = situation(s -> s.node().removal = Optional.of(new Removal(Ground.UNHEALTHY_DEVICE, id, List.of()))).badNodeMark().orElseThrow();
+        BadNodeMark mark = situation(
+                        s -> s.node().removal = Optional.of(new Removal(Ground.UNHEALTHY_DEVICE, id, List.of())))
+                .badNodeMark()
+                .orElseThrow();
         Scene stored = new Scene();
         stored.marker = mark.stored().text();
         assertThat(stored.marker).isEqualTo("shop/cart/move-2-r-" + round + ".UnhealthyDevice.1767225600.taint");

@@ -62,9 +62,9 @@ final class Scene {
     String marker = "";
     String condition = "GpuXidError=False";
     long epoch = 2;
-NodeFact.Closure closure = NodeFact.Closure.NONE;
-boolean tainted;
-Optional<Removal> removal = Optional.empty();
+    NodeFact.Closure closure = NodeFact.Closure.NONE;
+    boolean tainted;
+    Optional<Removal> removal = Optional.empty();
     Optional<RepairHistory> history = Optional.of(new RepairHistory("0", List.of(), false));
 
     /** Asks about the node. */
@@ -177,9 +177,11 @@ Optional<Removal> removal = Optional.empty();
                 controlPlane,
                 nodeExcluded,
                 maintenance,
-                unschedulable, tainted,
+                unschedulable,
+                tainted,
                 marker,
-                Set.of(condition), closure);
+                Set.of(condition),
+                closure);
     }
 
     Situation situation() {
@@ -210,6 +212,7 @@ Optional<Removal> removal = Optional.empty();
                 history,
                 pod.fact(),
                 Optional.of(nodeFact()).filter(any -> nodeKnown),
-                NOW, removal);
+                NOW,
+                removal);
     }
 }

@@ -82,7 +82,9 @@ public final class Witnesses {
     public List<LastAnswer> lastAnswers() {
         return given.isEmpty() || members.leftBeforeBurn()
                 ? List.of()
-                : given.values().stream().filter(last -> !answers(last.member())).toList();
+                : given.values().stream()
+                        .filter(last -> !answers(last.member()))
+                        .toList();
     }
 
     private boolean answers(MemberId member) {

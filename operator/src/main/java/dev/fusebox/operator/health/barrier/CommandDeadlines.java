@@ -222,7 +222,9 @@ public final class CommandDeadlines {
                 awaited.add(new AwaitedPod(command.pod.name(), whyItMayRun(uid, command)));
             }
         });
-        if (takeoverNanos.filter(since -> nowNanos - since < takeoverFenceNanos()).isPresent()) {
+        if (takeoverNanos
+                .filter(since -> nowNanos - since < takeoverFenceNanos())
+                .isPresent()) {
             awaited.add(new AwaitedPod("any pod that only the operator's last leader knew", AwaitedPod.Reason.FENCED));
         }
         return awaited;

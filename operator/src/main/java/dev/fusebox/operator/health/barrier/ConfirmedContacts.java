@@ -124,7 +124,8 @@ public final class ConfirmedContacts {
                 .or(() -> byWitnesses(contacts, epoch, stayed, reportedRevision)));
     }
 
-    private static Optional<Long> byWitnesses(Contacts contacts, long epoch, Set<String> stayed, long reportedRevision) {
+    private static Optional<Long> byWitnesses(
+            Contacts contacts, long epoch, Set<String> stayed, long reportedRevision) {
         List<Answer> ofEpoch = contacts.byWitness.entrySet().stream()
                 .filter(one -> stayed.contains(one.getKey()) && one.getValue().epoch() == epoch)
                 .map(Map.Entry::getValue)

@@ -1,7 +1,5 @@
 package dev.fusebox.operator.health.epoch;
 
-import java.util.Optional;
-import java.util.function.Supplier;
 import static dev.fusebox.operator.health.model.PodUids.uids;
 
 import dev.fusebox.operator.health.barrier.BarrierMessages;
@@ -11,7 +9,9 @@ import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.roster.PodFact;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Begins a group's next epoch when its members are ready, and records when it is intact. Not thread-safe. */
 public final class EpochFormation {

@@ -1,8 +1,9 @@
 package dev.fusebox.operator.health.incident;
 
-import java.util.Optional;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RankOrder;
+import java.util.Optional;
+
 /**
  * An end of an epoch by the program, which a bad node can have caused.
  *

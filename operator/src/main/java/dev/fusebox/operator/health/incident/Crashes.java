@@ -1,22 +1,23 @@
 package dev.fusebox.operator.health.incident;
 
-import dev.fusebox.operator.rules.BadNodeMark;
-import dev.fusebox.operator.health.model.BoundedMap;
-import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.operator.health.epoch.CurrentEpoch;
 import dev.fusebox.operator.health.input.Evaluation;
-import java.util.function.Function;
+import dev.fusebox.operator.health.model.BoundedMap;
 import dev.fusebox.operator.health.model.Fuse;
-import dev.fusebox.operator.rules.Limits;
-import java.util.List;
-import java.util.Map;
 import dev.fusebox.operator.roster.NodeFact;
-import java.util.Optional;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.rules.BadNodeMark;
+import dev.fusebox.operator.rules.Limits;
 import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.operator.rules.RepairHistory;
+import dev.fusebox.proto.v1.Cause;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
 /**
  * Counts which pod crashes where, for remediation.replace. While a pod is due to leave its node, the next epoch waits
  * for the planner, because the pod would crash there again. Not thread-safe; time is an argument.
@@ -76,17 +77,27 @@ public final class Crashes {
         Explanation explained = incident.explanation;
         List<String> causes = explained.how() == FailureKind.UNHEALTHY
                 ? explained.members()
-                : explained.finding().filter(Finding::namesError).map(Finding::charged).orElse(List.of());
-        Optional<PodFact> known = Optional.ofNullable(byEpoch.get(incident.epoch)).flatMap(Crash::alone);
+                : explained
+                        .finding()
+                        .filter(Finding::namesError)
+                        .map(Finding::charged)
+                        .orElse(List.of());
+        Optional<PodFact> known =
+                Optional.ofNullable(byEpoch.get(incident.epoch)).flatMap(Crash::alone);
         Optional<PodFact> alone = causes.size() != 1
                 ? Optional.empty()
                 : Optional.ofNullable(now.byUid().get(causes.getFirst()))
                         .or(() -> known.filter(pod -> causes.contains(pod.uid())));
         boolean excused = incident.burn.getTrigger() == Cause.Trigger.REQUESTED
-                || explained.finding().flatMap(Finding::error).filter(CommandReport::ranOutOfMemory).isPresent();
+                || explained
+                        .finding()
+                        .flatMap(Finding::error)
+                        .filter(CommandReport::ranOutOfMemory)
+                        .isPresent();
         return ProgramFailure.of(incident)
                 .filter(failure -> !excused)
-                .map(failure -> new Crash(incident.epoch, alone, failure, epoch.burntNanos(), epoch.burntNanos() - formedNanos));
+                .map(failure -> new Crash(
+                        incident.epoch, alone, failure, epoch.burntNanos(), epoch.burntNanos() - formedNanos));
     }
 
     private Optional<Removal.Ground> ground(Crash crash, PodFact pod, RemediationPolicy policy) {
@@ -99,7 +110,8 @@ public final class Crashes {
         }
         boolean repeated = byEpoch.values().stream()
                 .filter(earlier -> earlier.epoch() < crash.epoch() && earlier.isAtSamePlaceAs(crash))
-                .anyMatch(earlier -> crash.atNanos() - earlier.atNanos() < TimeUnit.SECONDS.toNanos(RepairHistory.MEMORY_SECONDS));
+                .anyMatch(earlier ->
+                        crash.atNanos() - earlier.atNanos() < TimeUnit.SECONDS.toNanos(RepairHistory.MEMORY_SECONDS));
         return repeated
                 ? Optional.of(Removal.Ground.REPEATED_FAILURE)
                 : node.filter(NodeFact::tainted).flatMap(BadNodeMark::of).map(mark -> Removal.Ground.TAINTED_NODE);
@@ -117,7 +129,8 @@ public final class Crashes {
 
     /** Returns why the pod of the newest crash is due to leave its node; empty once the next epoch has begun. */
     public Optional<Removal.Ground> groundToMove() {
-        return ground.filter(any -> settled.filter(crash -> crash.epoch() == epoch.number()).isPresent());
+        return ground.filter(
+                any -> settled.filter(crash -> crash.epoch() == epoch.number()).isPresent());
     }
 
     /** Records whether the planner still works on the move that is due. If not, the next epoch may begin. */

@@ -74,8 +74,8 @@ public record RemediationView(
             /** The operator refuses agents of the group, because it has as many as it can serve. */
             AGENT_LIMIT_REACHED,
             /** Most agents do not reach the operator, or each other, so no pod counts as lost. */
-AGENTS_UNREACHABLE,
-/** The operator lacks a right that it needs. */
+            AGENTS_UNREACHABLE,
+            /** The operator lacks a right that it needs. */
             RIGHTS_MISSING
         }
     }

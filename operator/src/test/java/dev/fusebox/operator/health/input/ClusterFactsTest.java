@@ -18,7 +18,18 @@ class ClusterFactsTest {
 
     private static NodeFact node(String name, String zone) {
         return new NodeFact(
-                name, "uid-" + name, zone, ConditionStatus.TRUE, false, false, false, false, false, "", Set.of(), NodeFact.Closure.NONE);
+                name,
+                "uid-" + name,
+                zone,
+                ConditionStatus.TRUE,
+                false,
+                false,
+                false,
+                false,
+                false,
+                "",
+                Set.of(),
+                NodeFact.Closure.NONE);
     }
 
     @Test

@@ -70,7 +70,9 @@ class ProfileTest {
     void inheritedReadinessOfANamespacesProfileSparesAStoreAsServingDoes(String profile, boolean applied) {
         workloads.customProfile(profile);
         ml.label(CUSTOM);
-        workloads.statefulSet("db", "replicas: 3, podManagementPolicy: Parallel", UNLABELLED).start(3);
+        workloads
+                .statefulSet("db", "replicas: 3, podManagementPolicy: Parallel", UNLABELLED)
+                .start(3);
         ml.run(3);
         assertThat(SpecReader.spec(ml.group()).groupReadiness()).isEqualTo(applied);
     }

@@ -31,7 +31,8 @@ class UnattendedProfileTest {
     }
 
     private void wrap() {
-        ml.editPods("", "spec: {containers: [{name: main, command: [fusebox-run], env: [{name: FUSEBOX_RUN_OPTIONS}]}]}");
+        ml.editPods(
+                "", "spec: {containers: [{name: main, command: [fusebox-run], env: [{name: FUSEBOX_RUN_OPTIONS}]}]}");
     }
 
     private RemediationPolicy policy() {

@@ -1,6 +1,5 @@
 package dev.fusebox.demo.group;
 
-import dev.fusebox.operator.rules.Grants;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.google.common.net.HostAndPort;
@@ -18,12 +17,12 @@ import dev.fusebox.operator.kubernetes.NodeReader;
 import dev.fusebox.operator.kubernetes.PodReader;
 import dev.fusebox.operator.loop.HubLoop;
 import dev.fusebox.operator.repair.Result;
+import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.proto.v1.OperatorMessage;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 
 /**
  * The operator's own gateway, hub and status composer, with one FailureGroup in memory in place of an API server. It

@@ -1,6 +1,5 @@
 package dev.fusebox.load.agents;
 
-import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.model.EpochState;
@@ -19,6 +18,7 @@ import dev.fusebox.operator.roster.LabelRequirement;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.Refusal;
@@ -27,7 +27,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
