@@ -48,6 +48,10 @@ final class SimCommand {
         return ranks.members().indexOf(pod.name);
     }
 
+    boolean isFrozen() {
+        return !process.runs();
+    }
+
     boolean isUndisturbed() {
         return !terminated && !exited && process.runs();
     }

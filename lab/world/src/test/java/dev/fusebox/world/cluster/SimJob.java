@@ -78,19 +78,27 @@ public final class SimJob {
         return runsInAllPods()
                 && group.isWhole()
                 && group.status().path("epoch").asLong()
-                        == commands.getFirst().ranks.epoch();
+                        == unabandoned().getFirst().ranks.epoch();
     }
 
     /** Returns whether each pod, and no other, runs an undisturbed command in one epoch that has them all. */
     public boolean runsInAllPods() {
         List<SimPod> pods = group.pods();
+        List<SimCommand> running = unabandoned();
         return pods.size() == group.replicas
-                && commands.size() == pods.size()
-                && commands.stream()
+                && running.size() == pods.size()
+                && running.stream()
                         .allMatch(command -> command.isUndisturbed()
                                 && pods.contains(command.pod)
-                                && command.ranks.equals(commands.getFirst().ranks)
+                                && command.ranks.equals(running.getFirst().ranks)
                                 && command.ranks.members().size() == pods.size());
+    }
+
+    /** A deleted pod that is frozen on an island stays so, because its kubelet never learns of the deletion. */
+    private List<SimCommand> unabandoned() {
+        return commands.stream()
+                .filter(command -> !(command.pod.node.onIsland && command.isFrozen() && !command.pod.isLive()))
+                .toList();
     }
 
     /** Lets the pod's command exit with an error, if it runs one. */
