@@ -166,6 +166,15 @@ class ReplacementRestraintTest extends UnattendedScenario {
     }
 
     @Test
+    void runningPodWhoseAgentHasNeverAnsweredStays() {
+        start();
+        job.workload.onScheduled.add(pod -> LastingFault.POD_CUT_OFF.inject(world, job, pod));
+        inject(LastingFault.POD_FROZEN, 0);
+
+        expectAfter(150, "evicted m0");
+    }
+
+    @Test
     void eightSecondsWithoutNetworkDisturbNothing() {
         start();
         new NodeCutOff().inject(world, pod(0), 8);

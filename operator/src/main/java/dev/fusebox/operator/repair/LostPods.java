@@ -24,6 +24,9 @@ import java.util.stream.Stream;
  * the rule. Pure.
  */
 final class LostPods {
+    /** A wrapped command waits this long for its agent's start, and then fails. */
+    private static final int AGENT_START_SECONDS = 300;
+
     private final RepairPlanner.Group group;
     private final GroupState state;
     private final ClusterView cluster;
@@ -107,7 +110,15 @@ final class LostPods {
         if (cluster.lease(pod.node()).isStale()) {
             return Optional.of(Ground.SILENT_NODE);
         }
-        return silence.isSilent(pod) ? Optional.of(Ground.NO_ANSWER) : Optional.empty();
+        return silence.isSilent(pod) && !mayBeStarting(pod) ? Optional.of(Ground.NO_ANSWER) : Optional.empty();
+    }
+
+    /** A pod runs before its agent answers. Only a stream to this leader, or a verdict, shows that the agent has run. */
+    private boolean mayBeStarting(PodFact pod) {
+        String uid = pod.uid();
+        return cluster.agents().connection(uid).isEmpty()
+                && state.cases().stream().noneMatch(open -> open.uid().equals(uid))
+                && silence.seconds(pod, cluster.now()) < AGENT_START_SECONDS;
     }
 
     /** A pod that has only lost its kubelet can work, and so can one that has lost the operator in an intact epoch. */

@@ -99,6 +99,10 @@ final class PeerSilence {
     }
 
     boolean hasLasted(PodFact pod, Moment now) {
-        return now.secondsSince(sinceNanos.getOrDefault(pod.uid(), now.nanos())) >= EvidenceRule.STEADY_SECONDS;
+        return seconds(pod, now) >= EvidenceRule.STEADY_SECONDS;
+    }
+
+    long seconds(PodFact pod, Moment now) {
+        return now.secondsSince(sinceNanos.getOrDefault(pod.uid(), now.nanos()));
     }
 }

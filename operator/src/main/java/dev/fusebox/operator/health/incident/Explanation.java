@@ -68,10 +68,16 @@ record Explanation(
         losses.values()
                 .removeIf(loss -> known.reports.get(loss.uid()) instanceof CommandReport own
                         && (own.isFatal() || loss.verdict() == VerdictKind.APPLICATION_FAILED));
-        losses.putAll(known.endedPods);
+        known.endedPods.forEach((uid, end) -> losses.merge(uid, end, Explanation::firstLoss));
         return Optional.of(CauseRule.find(
                         known.reports.values(), losses.values(), known.members.values(), known.namedHang))
                 .filter(found -> !byJoin || found.error().isEmpty());
+    }
+
+    /** The eviction of a pod that was already unreachable is a repair, and no cause. */
+    private static PodLoss firstLoss(PodLoss verdict, PodLoss end) {
+        boolean repair = end.kind() == PodLoss.Kind.EVICTED && verdict.verdict() == VerdictKind.UNREACHABLE;
+        return repair && end.seenNanos() - verdict.seenNanos() > 0 ? verdict : end;
     }
 
     /** A program's own lifeline closes before its supervisor can burn the fuse. Any other verdict names its cause. */
