@@ -83,6 +83,16 @@ class ReplacementTest extends UnattendedScenario {
     }
 
     @Test
+    void partitionedPodOfAPairIsReplacedAlthoughOnlyItsNewPeerIsAccused() {
+        start(UnattendedJob.Shape.of(SimOwner.STATEFUL_SET, 2), 4);
+        inject(LastingFault.POD_PARTITIONED, 0);
+        world.run(7);
+        pod(1).evict();
+
+        expectRecoveryWithin(240);
+    }
+
+    @Test
     void pendingPodOnASilentNodeIsReplaced() {
         start();
         inject(LastingFault.REPLACEMENT_LOST, 0);

@@ -75,10 +75,10 @@ final class UnattendedSeed {
     /**
      * What a seed has shown.
      *
-     * @param vanished see {@link UnattendedJob#hasVanished}
+     * @param stalled see {@link UnattendedJob#leftToAPerson}
      * @param seconds from the first fault until all ranks worked again
      */
-    record Outcome(int seed, String faults, List<String> violations, boolean vanished, double seconds) {
+    record Outcome(int seed, String faults, List<String> violations, Optional<String> stalled, double seconds) {
         @Override
         public String toString() {
             return "seed " + seed + ", " + faults + ": " + violations;
@@ -116,7 +116,7 @@ final class UnattendedSeed {
                 return play(world, start(world, shape), faults);
             } catch (RuntimeException | AssertionError thrown) {
                 world.log(Throwables.getStackTraceAsString(thrown));
-                return new Outcome(seed, faults, List.of("the run threw: " + thrown), false, 0);
+                return new Outcome(seed, faults, List.of("the run threw: " + thrown), Optional.empty(), 0);
             } finally {
                 atEnd.accept(world);
             }
@@ -197,7 +197,8 @@ final class UnattendedSeed {
             violations.add("the job does not run again: " + job.group.reason("RemediationAllowed") + ", "
                     + job.group.reason("Stalled"));
         }
-        return new Outcome(seed, faults, violations, job.hasVanished(), world.now() - STEADY_SECONDS - begunAt);
+        Optional<String> stalled = job.leftToAPerson().filter(why -> !job.works());
+        return new Outcome(seed, faults, violations, stalled, world.now() - STEADY_SECONDS - begunAt);
     }
 
     /** A further fault meets the first one's beginning, its detection, or its repair. */
@@ -211,7 +212,7 @@ final class UnattendedSeed {
 
     private static boolean recovers(World world, UnattendedJob job) {
         double deadline = world.now() + RECOVERY_SECONDS;
-        BooleanSupplier rests = () -> job.works() || job.hasVanished();
+        BooleanSupplier rests = () -> job.works() || job.leftToAPerson().isPresent();
         while (world.runUntil(rests, deadline - world.now())) {
             if (!world.runUntil(() -> !rests.getAsBoolean(), STEADY_SECONDS)) {
                 return true;

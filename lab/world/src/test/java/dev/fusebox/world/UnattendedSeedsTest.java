@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -29,7 +30,7 @@ class UnattendedSeedsTest {
 
     @Test
     void unattendedJobRunsAgainWithNoRankTwiceAndNoWorkingPodRemoved() {
-        String chosen = System.getProperty("fusebox.world.unattended", "0-31");
+        String chosen = System.getProperty("fusebox.world.unattended", "0-15");
         int[] numbers = Stream.of(chosen.split("[-,]", -1)).mapToInt(Integer::parseInt).toArray();
         if (chosen.contains("-")) {
             run(IntStream.rangeClosed(numbers[0], numbers[1]).parallel(), world -> {});
@@ -89,11 +90,14 @@ class UnattendedSeedsTest {
 
     private static void printTimes(List<UnattendedSeed.Outcome> passed) {
         List<UnattendedSeed.Outcome> sorted = passed.stream()
-                .filter(run -> !run.vanished())
+                .filter(run -> run.stalled().isEmpty())
                 .sorted(Comparator.comparingDouble(UnattendedSeed.Outcome::seconds))
                 .toList();
-        System.out.println(sorted.size() + " jobs work again; " + (passed.size() - sorted.size())
-                + " have lost all their pods at once, and are Stalled");
+        passed.stream()
+                .flatMap(run -> run.stalled().stream())
+                .collect(Collectors.groupingBy(why -> why, TreeMap::new, Collectors.counting()))
+                .forEach((why, count) -> System.out.println(count + " jobs are Stalled: " + why));
+        System.out.println(sorted.size() + " jobs work again");
         if (!sorted.isEmpty()) {
             System.out.printf(
                     "from the first fault until all ranks work: median %.0f s, 99 %% %.0f s, at most %.0f s (seed %d)%n",

@@ -33,6 +33,7 @@ final class LostPods {
     private final PeerSilence silence;
     private final RepairHistory history;
     private final Set<String> accused;
+    private final List<PodFact> heard;
 
     /** Whether fewer than half of the agents reach the operator. */
     final boolean hearsTooFew;
@@ -57,7 +58,8 @@ final class LostPods {
         this.history = history;
         accused = state.faulty();
         List<PodFact> live = started.stream().filter(PodFact::live).toList();
-        hearsTooFew = 2 * live.stream().filter(cluster::hears).count() < live.size();
+        heard = live.stream().filter(cluster::hears).toList();
+        hearsTooFew = 2 * heard.size() < live.size();
         mostAreSilent = live.stream().filter(silence::isSilent).count() > Math.max(2, live.size() / 2);
         mayWorkUnheard = state.epoch() > 0
                 && state.incidents().stream().noneMatch(incident -> incident.epoch() == state.epoch())
@@ -154,7 +156,18 @@ final class LostPods {
         if (mostAreSilent) {
             return Optional.of(Reason.SHARED_CAUSE);
         }
-        return silence.hasLasted(pod, cluster.now()) ? Optional.empty() : Optional.of(Reason.PEERS_NOT_STABLE);
+        return silence.hasLasted(pod, cluster.now()) && !isTurnOfItsWitness(pod)
+                ? Optional.empty()
+                : Optional.of(Reason.PEERS_NOT_STABLE);
+    }
+
+    /** Of two pods that fail each other's probes, the one whose rank has had fewer new pods in vain goes first. */
+    private boolean isTurnOfItsWitness(PodFact pod) {
+        return heard.size() == 2
+                && heard.contains(pod)
+                && heard.stream()
+                        .filter(other -> silence.isSilent(other) && isAwaited(other) && !other.excluded())
+                        .anyMatch(other -> nextId(other).round() < nextId(pod).round());
     }
 
     /** Only fusebox-run ends a command that the kubelet cannot end, and it does not under fate None. */

@@ -31,14 +31,16 @@ final class PeerSilence {
                 .toList();
         List<String> sound =
                 heard.stream().filter(uid -> !accused.contains(uid)).toList();
+        // If the only two agents that are heard cannot reach each other, either may be at fault.
+        boolean disputed = heard.size() == 2 && heard.stream().anyMatch(sinceNanos::containsKey);
         // The survivor of a pair finds itself cut off, so it is accused too.
-        List<String> witnesses = sound.isEmpty() ? heard : sound;
+        List<String> witnesses = sound.isEmpty() || disputed ? heard : sound;
         Map<String, Long> before = sinceNanos;
         sinceNanos = new HashMap<>();
         probers.clear();
         for (PodFact pod : started) {
             String uid = pod.uid();
-            if (cluster.hears(pod) && (!pod.live() || !(accused.contains(uid) || before.containsKey(uid)))) {
+            if (cluster.hears(pod) && (!pod.live() || !(disputed || accused.contains(uid) || before.containsKey(uid)))) {
                 continue;
             }
             List<String> asked = witnesses.stream()

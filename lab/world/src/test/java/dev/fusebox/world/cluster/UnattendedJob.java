@@ -117,14 +117,23 @@ public final class UnattendedJob {
                                 && defects.keySet().stream().noneMatch(where -> where.test(pod)));
     }
 
-    /**
-     * Returns whether all pods went silent before any could report a burn, and the group calls for a person. The
-     * operator cannot tell such a job from one that works on an island, which no fence stops.
-     */
-    public boolean hasVanished() {
-        return isUnheard()
-                && group.status().path("fuse").asText().equals("Intact")
-                && group.condition("Stalled").path("status").asText().equals("True");
+    /** Returns why the rules leave the job to a person. Empty unless the group is Stalled, and so calls for one. */
+    public Optional<String> leftToAPerson() {
+        if (!group.condition("Stalled").path("status").asText().equals("True")) {
+            return Optional.empty();
+        }
+        if (isUnheard() && group.status().path("fuse").asText().equals("Intact")) {
+            return Optional.of("all pods went silent before a burn");
+        }
+        long silent = world.nodes.stream().filter(node -> !node.reachesApi()).count();
+        long heard = world.pods.stream().filter(SimPod::reachesOperator).count();
+        if (2 * silent > world.nodes.size() && 2 * heard < group.replicas) {
+            return Optional.of("most nodes and agents are silent");
+        }
+        long bad = world.nodes.stream().filter(node -> referee.crashesOn(node) > 0).count();
+        return bad > 1 && group.reason("Stalled").equals("RepeatedFailure")
+                ? Optional.of("two bad nodes look like a bug")
+                : Optional.empty();
     }
 
     private boolean isUnheard() {
