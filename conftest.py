@@ -27,7 +27,12 @@ SUITE_OF_FIXTURE = {
     "fake": "kubectl",
 }
 # The long cases on the cluster take hours, so some folders have a suite of their own.
-LONG_SUITE_OF_FOLDER = {"controllers": "long-controllers", "training": "long-training", "compat": "long-upgrade"}
+LONG_SUITE_OF_FOLDER = {
+    "controllers": "long-controllers",
+    "training": "long-training",
+    "unattended": "long-unattended",
+    "compat": "long-upgrade",
+}
 
 
 def pytest_addoption(parser):
@@ -44,6 +49,9 @@ def pytest_addoption(parser):
     group.addoption("--controllers", default="jobset,lws,trainjob,pytorchjob", help="whose samples run (%(default)s)")
     group.addoption("--scenario", action="append", help="only this fault of -k each_fault; may be repeated")
     group.addoption("--fusebox", choices=("with", "without", "both"), default="both", help="which jobs run (both)")
+    group = parser.getgroup("unattended jobs (testing/unattended, -m long)")
+    group.addoption("--night-faults", type=int, default=25, help="the faults of the bad night, drawn from --seed (25)")
+    group.addoption("--cases", default="", help="only these cases of -k side_by_side, with commas between them")
 
 
 def suite_of(item):

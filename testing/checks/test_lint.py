@@ -113,8 +113,9 @@ def test_programs_of_the_comparison_pass_mypy_without_pytorch_installed(mypy_cac
     mypy(mypy_cache, "--ignore-missing-imports", "testing/measure/rivals/programs")
 
 
-def test_helpers_of_the_controller_tests_pass_mypy(mypy_cache):
-    files = [file for file in (ROOT / "testing/controllers").rglob("*.py") if "test" not in file.name]
+@pytest.mark.parametrize("folder", ["controllers", "unattended"])
+def test_helpers_of_the_tests_under_controllers_pass_mypy(folder, mypy_cache):
+    files = [file for file in (ROOT / "testing" / folder).rglob("*.py") if "test" not in file.name]
     # They use helpers of other tests, which have no annotations.
     mypy(mypy_cache, "--ignore-missing-imports", "--allow-subclassing-any", *files)
 

@@ -17,9 +17,9 @@ class Bench:
         self._print_line = print_line
         self._jobs: list[SampleJob] = []
 
-    def job(self, controller: str, fusebox: bool = True) -> SampleJob:
+    def job(self, controller: str, fusebox: bool = True, unattended: bool = False) -> SampleJob:
         """A job that has not started yet."""
-        self._jobs.append(SampleJob(self.cluster, SAMPLES[controller], self.folder, fusebox))
+        self._jobs.append(SampleJob(self.cluster, SAMPLES[controller], self.folder, fusebox, unattended))
         return self._jobs[-1]
 
     def start(self, jobs: list[SampleJob]) -> None:

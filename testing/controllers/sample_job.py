@@ -15,8 +15,8 @@ FAIL, HURRY, FAIL_AT_THE_END = signal.SIGUSR1, signal.SIGUSR2, signal.SIGALRM
 
 
 class SampleJob(Job):
-    def __init__(self, cluster: Cluster, sample: Sample, folder: Path, fusebox: bool) -> None:
-        super().__init__(cluster, sample.controller, folder, fusebox)
+    def __init__(self, cluster: Cluster, sample: Sample, folder: Path, fusebox: bool, unattended: bool) -> None:
+        super().__init__(cluster, sample.controller, folder, fusebox, unattended)
         self.sample = sample
         # The line with which each rank has last said that it runs.
         self.ranks: dict[int, Line] = {}

@@ -24,13 +24,25 @@ def start_and_lose_node(bench, jobs, force_delete):
     return bench.cluster.fault("kill", "node/node3").at
 
 
-def test_jobset_runs_again_without_a_restart_of_its_own_after_a_node_is_lost(bench):
-    bench.cluster.add_controllers("jobset")
-    job = bench.job("jobset")
-    lost = start_and_lose_node(bench, [job], force_delete=True)
+def assert_runs_elsewhere(bench, job, lost):
     bench.report(job, "a node is lost: all run again", job.until_running(lost))
     assert "node3" not in job.nodes().values()
     assert job.charged_restarts() == 0
+
+
+def test_unattended_jobset_runs_again_without_a_restart_of_its_own_after_a_node_is_lost(bench):
+    bench.cluster.add_controllers("jobset")
+    job = bench.job("jobset", unattended=True)
+    bench.start([job])
+    assert "node3" in job.nodes().values()
+    assert_runs_elsewhere(bench, job, bench.cluster.fault("kill", "node/node3").at)
+
+
+@pytest.mark.long
+def test_jobset_with_force_delete_runs_again_without_a_restart_of_its_own_after_a_node_is_lost(bench):
+    bench.cluster.add_controllers("jobset")
+    job = bench.job("jobset")
+    assert_runs_elsewhere(bench, job, start_and_lose_node(bench, [job], force_delete=True))
 
 
 @pytest.mark.long

@@ -68,6 +68,7 @@ LONG = [
     on_new_cluster("long-controllers", INSTALLED, "--fusebox=with"),
     # Each kind of fault, drain and hiccup comes once or twice. The default numbers make a soak.
     on_new_cluster("long-training", INSTALLED, "--faults=18 --drains=3 --hiccups=1"),
+    on_new_cluster("long-unattended", INSTALLED),
     on_new_cluster("long-upgrade", INSTALLED),
 ]
 BY_NAME = {suite.name: suite for suite in SHORT + LONG}

@@ -5,6 +5,7 @@ import json
 import os
 import subprocess
 import time
+import uuid
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -21,6 +22,7 @@ TIMEOUT = f"--timeout={WAIT_SECONDS}s"
 SYSTEM = "--namespace=fusebox-system"
 # The operator of the tests' shared installation runs there, so no case takes that node away.
 OPERATOR_NODE = "node1"
+ONE_OPERATOR = rf"--set=replicas=1,nodeSelector.kubernetes\.io/hostname={OPERATOR_NODE}"
 IMAGE_ARCHIVES = {
     module.name: ROOT / module / f"target/{module.name}-image.tar"
     for module in map(Path, ("agent", "operator", "testing/sample"))
@@ -43,6 +45,8 @@ class Cluster:
         self.kubeconfig, self.plugin = kubeconfig, plugin
         # The time and description of each fault and healing.
         self.faults: list[tuple[float, str]] = []
+        # The namespaces of the chart's unattended.namespaces that no job has taken yet.
+        self.unattended_namespaces: list[str] = []
 
     @property
     def environment(self) -> dict[str, str]:
@@ -65,10 +69,19 @@ class Cluster:
     def control(self, *words: str | Path) -> str:
         return self.output("./fusebox", "cluster", *words)
 
-    def start(self) -> "Cluster":
-        """Starts or repairs the cluster, and loads the images of this checkout and BusyBox."""
+    def node_count(self) -> int:
+        """That of the cluster that is up, or else the default."""
+        return found.node_count if (found := record.read()) else 3
+
+    def start(self, nodes: int = 0) -> "Cluster":
+        """Starts or repairs the cluster, and loads the images of this checkout and BusyBox.
+
+        With `nodes`, a cluster of another size is taken down first.
+        """
         tool("tools/launch/build-images")
-        tool("fusebox", "cluster", "up")
+        if nodes and nodes != self.node_count():
+            self.control("down")
+        tool("fusebox", "cluster", "up", f"--nodes={nodes or self.node_count()}")
         self.load(*IMAGE_ARCHIVES.values(), tool("tools/launch/busybox-image"))
         return self
 
@@ -77,7 +90,7 @@ class Cluster:
             self.control("load", archive)
 
     def add_controllers(self, *names: str) -> None:
-        self.control("up", "--controllers", ",".join(names))
+        self.control("up", f"--nodes={self.node_count()}", "--controllers", ",".join(names))
 
     def kubectl(self, *words: str, stdin: str = "") -> str:
         return self.output("kubectl", *words, stdin=stdin)
@@ -102,6 +115,17 @@ class Cluster:
 
     def namespaces(self) -> set[str]:
         return set(self.kubectl("get", "namespaces", "--output=name").split())
+
+    def create_namespace(self, prefix: str) -> str:
+        """Returns its name."""
+        name = f"{prefix}-{uuid.uuid4().hex[:4]}"
+        api.request("POST", "/api/v1/namespaces", {"metadata": {"name": name}})
+        return name
+
+    def reserve_unattended(self, jobs: int) -> str:
+        """Creates the namespaces for that many unattended jobs. Returns the option of `install` that names them."""
+        self.unattended_namespaces = [self.create_namespace(f"ml{number}") for number in range(jobs)]
+        return f"--set=unattended.namespaces={{{','.join(self.unattended_namespaces)}}}"
 
     def install(self, *options: str, release: str = "") -> Path:
         """Installs or upgrades the chart of this checkout, or of an earlier release. Returns the folder of its sources.

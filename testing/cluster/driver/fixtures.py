@@ -9,7 +9,7 @@ import pytest
 from embedded import record
 
 from . import ROOT, Cluster, Job, LocalAgents
-from .cluster import OPERATOR_NODE
+from .cluster import ONE_OPERATOR
 from .host import empty_folder
 
 # A Secret that the shared installation names and no namespace has. Pods start without it.
@@ -62,7 +62,8 @@ def installed(cluster: Cluster, pytestconfig: pytest.Config) -> Cluster:
         cluster.uninstall(with_manifest=True)
         cluster.install(
             f"--set=podActions.enabled=true,nodeActions.enabled=true,imagePullSecrets[0].name={PULL_SECRET}",
-            rf"--set=replicas=1,nodeSelector.kubernetes\.io/hostname={OPERATOR_NODE}",
+            ONE_OPERATOR,
+            cluster.reserve_unattended(jobs=1),
         )
         pytestconfig.stash[_IS_INSTALLED] = True
     return cluster

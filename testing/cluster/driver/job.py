@@ -3,7 +3,6 @@
 import json
 import sys
 import time
-import uuid
 from collections.abc import Callable
 from contextlib import AbstractContextManager, ExitStack, closing, suppress
 from pathlib import Path
@@ -23,12 +22,15 @@ class Job(AbstractContextManager[Any]):
     # The jobs whose timelines a failed test prints.
     running: ClassVar[list["Job"]] = []
 
-    def __init__(self, cluster: Cluster, name: str, folder: Path | None = None, fusebox: bool = True) -> None:
+    def __init__(
+        self, cluster: Cluster, name: str, folder: Path | None = None, fusebox: bool = True, unattended: bool = False
+    ) -> None:
+        """An unattended job takes one of the namespaces that the installation has reserved."""
         self.cluster, self.fusebox, self.began = cluster, fusebox, time.time()
-        self.namespace = f"{name}{'' if fusebox else '-without'}-{uuid.uuid4().hex[:4]}"
+        prefix = name if fusebox else f"{name}-without"
+        self.namespace = cluster.unattended_namespaces.pop(0) if unattended else cluster.create_namespace(prefix)
         self.folder = folder or ROOT / "target/jobs" / self.namespace
         self.folder.mkdir(parents=True, exist_ok=True)
-        api.request("POST", "/api/v1/namespaces", {"metadata": {"name": self.namespace}})
         self.cleanup = ExitStack()
         self.logs = self.cleanup.enter_context(closing(PodLogs(self.namespace)))
         # Every version of every group that the namespace has had.

@@ -78,7 +78,13 @@ def _make(cgroup: str) -> None:
             path = path / name
             path.mkdir(exist_ok=True)
             _inherit_cpuset(path)
-        _claim_cpu(mount / TREE)
+        _claim_cpu(mount / TREE, CPU_SHARES)
+
+
+def favour(cgroup: str, shares: int) -> None:
+    """Gives a node or the control plane as much of a busy CPU as that many other nodes get."""
+    for mount in hierarchies():
+        _claim_cpu(mount / cgroup, shares)
 
 
 def in_node(node: Node) -> list[str]:
@@ -200,10 +206,10 @@ def _inherit_cpuset(path: Path) -> None:
             own.write_text((path.parent / name).read_text())
 
 
-def _claim_cpu(tree: Path) -> None:
+def _claim_cpu(tree: Path, shares: int) -> None:
     for name, one in (("cpu.shares", 1024), ("cpu.weight", 100)):
         if (tree / name).exists():
-            (tree / name).write_text(str(CPU_SHARES * one))
+            (tree / name).write_text(str(shares * one))
 
 
 def _remove_tree(cgroup: str) -> None:

@@ -19,6 +19,7 @@ import time
 import traceback
 from collections.abc import Iterator
 
+import defects
 import regression
 import torch
 import torch.distributed as dist
@@ -77,6 +78,7 @@ class Trainer:
     def step(self, batch: torch.Tensor) -> bool:
         """Returns false, and leaves the weights as they are, if any rank has seen the file `finish`."""
         self.raise_if_signalled()
+        defects.raise_if_present(LOG, RANK)
         weights, features, targets = self.state["weights"], batch[:, :-1], batch[:, -1]
         errors = (features * weights).sum(1) - targets
         finish = torch.tensor([int((LOG.folder / "finish").exists())])

@@ -1,0 +1,119 @@
+"""Cases that mostly wait, and so run beside the bad night. They stay off its nodes, 2 to 6.
+
+Nodes 7 and 8 have no faults. Node 9 is the bad one. Cases that break nodes 10 and 11 must take turns.
+"""
+
+import signal
+import time
+from collections import Counter
+from collections.abc import Callable
+from contextlib import ExitStack
+
+import lasting_faults as faults
+from driver.host import processes_in, send
+from testbed import TAINT, Testbed, nodes
+from unattended_job import UnattendedJob
+from workloads import Workload
+
+SOUND_NODES = nodes(7, 8)
+_PEER_PORT, _OPERATOR_PORT = "7946", "7443"
+# The deadline for what Fusebox does after ten minutes.
+_LONG_WAIT_SECONDS = 900
+
+
+def assert_undisturbed(bed: Testbed, job: UnattendedJob, what: str, seconds: float = 40) -> None:
+    """Watches for longer than the fence time. The same processes must still make steps then."""
+    job.driver.wait(lambda: job.training_epoch() != job.epoch or job.removed_pods(), seconds)
+    seen = len(job.events())
+
+    def all_ranks_step() -> bool:
+        assert (job.training_epoch(), job.removed_pods(), bed.ever_tainted(job)) == (job.epoch, [], set()), what
+        return {line.pod for line in job.events()[seen:] if line.what == "step"} == set(job.pods)
+
+    job.until("a healthy group", lambda: all_ranks_step() and job.driver.group_is("Ready", len(job.pods)))
+    bed.report(what, job.kind, "nothing is replaced or killed")
+
+
+def long_save(bed: Testbed) -> None:
+    with bed.running("save", Workload("JobSet", SOUND_NODES)) as (job,):
+        (job.folder / "save-seconds").write_text("90")
+        began = time.monotonic()
+        send(signal.SIGUSR1, [job.pid(job.pods[1], job.epoch)])
+        seconds = job.until_next_epoch() - began
+        assert any(line.what == "saved" for line in job.events()), "rank 0 was killed while it saved"
+        assert not job.removed_pods()
+        bed.report("a save of 90 s", job.kind, f"nothing is replaced or killed; runs again after {seconds:.1f} s")
+
+
+def no_spare_node(bed: Testbed) -> None:
+    with bed.running("no-spare", Workload("Job", nodes(8, 9))) as (job,), bed.bad_node_turn, ExitStack() as stack:
+        stack.callback(bed.release, "node9")
+        began = stack.enter_context(faults.defect(bed, job, "node9"))
+        job.driver.until("the taint", lambda: bed.ever_tainted(job))
+        job.driver.until("the release", lambda: TAINT not in bed.taints("node9"), _LONG_WAIT_SECONDS, 2)
+        bed.report("no spare node", job.kind, f"the node is released after {time.monotonic() - began:.0f} s")
+        assert_ends_and_holds_no_node(bed, job, "no spare node", began)
+
+
+def assert_ends_and_holds_no_node(bed: Testbed, job: UnattendedJob, what: str, began: float) -> None:
+    job.driver.until("the job to fail", lambda: job.owner_is("Failed"), _LONG_WAIT_SECONDS, 1)
+    tainted = sorted(bed.ever_tainted(job))
+    assert len(tainted) <= 1, f"{what}: {tainted} were tainted"
+    bed.until_untainted(tainted)
+    result = f"ends after {time.monotonic() - began:.0f} s; tainted and released: {''.join(tainted) or 'no node'}"
+    bed.report(what, job.kind, result)
+
+
+def agents_cut_from_peers(bed: Testbed) -> None:
+    _block_ports(bed, "agents-cut-from-peers", nodes(7, 10, 11), [_PEER_PORT])
+
+
+def agents_cut_from_all(bed: Testbed) -> None:
+    _block_ports(bed, "agents-cut-from-all", nodes(10, 11), [_PEER_PORT, _OPERATOR_PORT])
+
+
+def _block_ports(bed: Testbed, name: str, on: list[str], ports: list[str]) -> None:
+    """The embedded cluster enforces no NetworkPolicy, so the nodes drop the frames, also those of replacements."""
+    with bed.running(name, Workload("StatefulSet", on)) as (job,), ExitStack() as stack:
+        for port in ports:
+            stack.enter_context(faults.injected(bed, "cut", ["node/node10", "node/node11"], f"--tcp-port={port}"))
+        _assert_stalls(bed, job, name, lambda: None)
+
+
+def all_agents_crash(bed: Testbed) -> None:
+    _crash_agents(bed, "all-agents-crash", 2)
+
+
+def one_agent_crashes(bed: Testbed) -> None:
+    _crash_agents(bed, "one-agent-crashes", 1)
+
+
+def _crash_agents(bed: Testbed, name: str, count: int) -> None:
+    """The agents of that many ranks are killed at each start, also in replacements, as if their image crashed."""
+
+    def crash() -> None:
+        for pod in job.driver.pods():
+            if pod["metadata"]["name"] in job.pods[:count]:
+                send(signal.SIGKILL, processes_in(pod["metadata"]["uid"], "java"))
+
+    with bed.running(name, Workload("StatefulSet", SOUND_NODES)) as (job,):
+        bed.note(name)
+        _assert_stalls(bed, job, name, crash)
+
+
+def _assert_stalls(bed: Testbed, job: UnattendedJob, name: str, keep_broken: Callable[[], None]) -> None:
+    """The job is a StatefulSet, because the back-off of a Job would hide a loop of deletions."""
+
+    def stall_reason() -> str:
+        keep_broken()
+        removed = Counter(job.removed_pods())
+        # Two replacements lead to the stall, and the third follows the first back-off.
+        assert max(removed.values(), default=0) <= 3, f"pods are deleted in a loop: {removed}"
+        return str((job.driver.group_is("Stalled") or {}).get("reason", ""))
+
+    began = time.monotonic()
+    reason = job.driver.until("the condition Stalled", stall_reason, _LONG_WAIT_SECONDS, 1)
+    stalled = time.monotonic()
+    job.driver.until("a stall two minutes later", lambda: stall_reason() and time.monotonic() > stalled + 120, 300, 1)
+    result = f"Stalled ({reason}) after {stalled - began:.0f} s; {len(job.removed_pods())} pods deleted"
+    bed.report(name.replace("-", " "), job.kind, result)

@@ -1,0 +1,178 @@
+"""Jobs with the word `unattended` get through faults by themselves. All cases share one installation."""
+
+import statistics
+import time
+import traceback
+from collections import defaultdict
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
+
+import bad_night
+import lasting_faults as faults
+import pytest
+import slow_cases as slow
+from driver.host import processes_in
+from fault_injection import agent_stopped
+from testbed import TAINT, nodes
+from workloads import Workload
+
+# Each round hits another rank, because a Job doubles its wait for each replacement of the same one.
+FIRST, SPARES = nodes(2, 3, 4), nodes(8, 9, 10, 11)
+JOB_AND_JOBSET = Workload("Job", FIRST, SPARES), Workload("JobSet", FIRST, SPARES)
+OUTAGE_SECONDS = 300
+
+
+class Times:
+    """The seconds from a fault until all ranks run again."""
+
+    def __init__(self, bed):
+        self._bed, self._rows = bed, defaultdict(list)
+
+    def take(self, what, job, began, bound):
+        seconds = job.until_next_epoch() - began
+        self._rows[what, job.kind, bound].append(seconds)
+        self._bed.report(what, job.kind, f"{seconds:.1f} s")
+
+    def assert_medians_within_bounds(self):
+        medians = {row: statistics.median(times) for row, times in self._rows.items()}
+        for (what, kind, bound), median in medians.items():
+            self._bed.report(what, kind, f"median {median:.1f} s, bound {bound} s")
+        assert all(median <= bound for (_, _, bound), median in medians.items()), medians
+
+
+@pytest.mark.long
+@pytest.mark.timeout(0)  # The first case builds the controllers, and each wait has its own deadline.
+class TestUnattended:
+    def test_job_leaves_a_bad_node_after_at_most_two_crashes(self, bed):
+        with bed.running("bad", Workload("JobSet", FIRST, SPARES)) as (job,), faults.defect(bed, job, "node3") as began:
+            seconds = job.until_next_epoch() - began
+            bed.report("bad node", job.kind, f"runs elsewhere after {job.crashes().total()} crashes, {seconds:.1f} s")
+            assert job.crashes().total() <= 2
+            assert (bed.ever_tainted(job), bed.taints("node3"), len(job.removed_pods())) == ({"node3"}, [TAINT], 1)
+
+    @pytest.mark.parametrize("place", ["rank-1", "everywhere"])
+    def test_bug_ends_the_job_and_keeps_no_node_tainted(self, bed, place):
+        with bed.running("bug", Workload("JobSet", FIRST, SPARES)) as (job,), faults.defect(bed, job, place) as began:
+            slow.assert_ends_and_holds_no_node(bed, job, f"a bug: {place}", began)
+
+    @pytest.mark.measurement
+    def test_jobs_of_three_and_two_nodes_run_again_in_time_after_a_lost_node(self, bed):
+        times = Times(bed)
+        with bed.running("three", *JOB_AND_JOBSET) as jobs:
+            for node in FIRST:
+                two = Workload("Job", [node, "node5"], SPARES)
+                with bed.running(f"two-{node}", two) as (pair,), faults.lost_node(bed, node) as began:
+                    for job in jobs:
+                        times.take("lost node", job, began, bound=50)
+                    times.take("lost node, of two", pair, began, bound=80)
+                bed.release(node)
+        times.assert_medians_within_bounds()
+
+    @pytest.mark.measurement
+    @pytest.mark.parametrize("fault", [faults.stopped_machine, faults.deleted_node])
+    def test_jobs_run_again_in_time_after_the_cloud_takes_a_node(self, bed, fault):
+        times = Times(bed)
+        with bed.running("three", *JOB_AND_JOBSET) as jobs:
+            for node in FIRST:
+                with fault(bed, node) as began:
+                    for job in jobs:
+                        times.take(fault.__name__.replace("_", " "), job, began, bound=50)
+                bed.release(node)
+        times.assert_medians_within_bounds()
+
+    @pytest.mark.measurement
+    def test_jobs_run_again_in_time_after_a_pod_is_cut_off_or_frozen(self, bed):
+        times = Times(bed)
+        with bed.running("cut", *JOB_AND_JOBSET) as cut, bed.running("frozen", *JOB_AND_JOBSET) as frozen:
+            hits = [(job, faults.cut_pod) for job in cut] + [(job, faults.frozen_pod) for job in frozen]
+            for index in range(3):
+                with ExitStack() as stack:
+                    starts = []
+                    for job, fault in hits:
+                        starts.append(stack.enter_context(fault(bed, job, index)))
+                        time.sleep(3)  # The four replacements do not start at once.
+                    for (job, fault), began in zip(hits, starts):
+                        times.take(fault.__name__.replace("_", " "), job, began, bound=60)
+            assert [len(job.removed_pods()) for job, _ in hits] == [3] * 4
+        times.assert_medians_within_bounds()
+
+    @pytest.mark.measurement
+    def test_job_runs_again_in_time_after_two_of_six_nodes_are_lost(self, bed):
+        times = Times(bed)
+        with bed.running("six", Workload("JobSet", nodes(2, 3, 4, 5, 6, 7), SPARES)) as (job,):
+            for lost in nodes(2, 3), nodes(4, 5), nodes(6, 7):
+                with faults.lost_node(bed, *lost) as began:
+                    times.take("two of six nodes", job, began, bound=80)
+                for node in lost:
+                    bed.release(node)
+        times.assert_medians_within_bounds()
+
+    def test_bad_night_and_the_slow_cases_pass_side_by_side(self, bed, torch_environment, pytestconfig):
+        def night(bed):
+            bad_night.run(
+                bed, torch_environment, pytestconfig.getoption("seed"), pytestconfig.getoption("night_faults")
+            )
+
+        def run_lane(number, lane):
+            time.sleep(10 * number)  # The first jobs of the lanes do not start at once.
+            for case in (case for case in lane if case.__name__ in chosen):
+                try:
+                    case(bed)
+                except Exception as error:
+                    bed.report(case.__name__, "FAILED", repr(error)[:300])
+                    failures.append(traceback.format_exc())
+
+        lanes = [
+            [slow.no_spare_node],
+            [slow.agents_cut_from_peers, slow.agents_cut_from_all],
+            [slow.long_save, slow.one_agent_crashes],
+            [slow.all_agents_crash],
+            [night],
+        ]
+        names, failures = {case.__name__ for lane in lanes for case in lane}, []
+        chosen = set(filter(None, pytestconfig.getoption("cases").split(","))) or names
+        assert chosen <= names, f"--cases takes some of {','.join(sorted(names))}"
+        with ThreadPoolExecutor(len(lanes)) as pool:
+            list(pool.map(run_lane, range(len(lanes)), lanes))
+        assert not failures, "\n".join(failures)
+
+    def test_other_controllers_recover_from_a_lost_node_and_a_frozen_pod(self, bed):
+        with ExitStack() as running:
+            jobs = []
+            # They start in turn, because twelve pods at once overload a small machine.
+            for kind in ("TrainJob", "PyTorchJob", "StatefulSet", "LeaderWorkerSet"):
+                jobs += running.enter_context(bed.running("others", Workload(kind, FIRST, SPARES)))
+            with faults.lost_node(bed, "node4") as began:
+                for job in jobs:
+                    bed.report("lost node", job.kind, f"{job.until_next_epoch() - began:.1f} s")
+            # Some replacements have their predecessors' names, by which a fault finds its target.
+            jobs[0].until("the replaced pods to end", lambda: not processes_in("/node4/kubepods/"))
+            with ExitStack() as frozen:
+                for job, began in [(job, frozen.enter_context(faults.frozen_pod(bed, job, 1))) for job in jobs]:
+                    bed.report("frozen pod", job.kind, f"{job.until_next_epoch() - began:.1f} s")
+
+    def test_hiccups_leave_the_job_alone(self, bed):
+        with bed.running("hiccups", Workload("JobSet", FIRST, SPARES)) as (job,):
+            job.driver.fault("cut", job.pods[0], "--for=8s")
+            slow.assert_undisturbed(bed, job, "8 s without network")
+            job.driver.fault("kill", job.pods[1], "--container=fusebox-agent")
+            slow.assert_undisturbed(bed, job, "an agent is killed")
+            with agent_stopped(job, job.pods[2]):
+                bed.note(f"the agent of {job.pods[2]} is stopped")
+                time.sleep(20)
+            slow.assert_undisturbed(bed, job, "an agent is stopped for 20 s")
+
+    def test_outage_of_api_server_or_operator_leaves_the_job_alone(self, bed):
+        """After each outage, the job is watched beyond the minute in which the leader repairs nothing."""
+        with bed.running("outage", Workload("JobSet", FIRST, SPARES)) as (job,):
+            bed.note("the API server is stopped")
+            bed.cluster.control("api", "stop")
+            try:
+                time.sleep(OUTAGE_SECONDS)
+            finally:
+                bed.cluster.control("api", "start")
+            slow.assert_undisturbed(bed, job, "no API server for five minutes", seconds=80)
+            with bed.cluster.operator_stopped():
+                bed.note("the operator is stopped")
+                time.sleep(OUTAGE_SECONDS)
+            slow.assert_undisturbed(bed, job, "no operator for five minutes", seconds=80)

@@ -1,0 +1,61 @@
+"""An unattended job under its real controller, as its programs' log and its pods show it."""
+
+from collections import Counter
+
+import checker
+from driver import Job
+from driver.manifests import true_condition
+from running_job import RunningJob
+from workloads import Workload
+
+_OWNERS = {"Job": "batch/v1", "JobSet": "jobset.x-k8s.io/v1alpha2", "PyTorchJob": "kubeflow.org/v1"}
+
+
+class UnattendedJob(RunningJob):
+    def __init__(self, driver: Job, workload: Workload) -> None:
+        super().__init__(driver)
+        self.workload, self.kind = workload, workload.kind
+        self.ranks_per_pod = 2 if workload.torch else 1
+        # The epoch in which the test last saw all ranks run.
+        self.epoch = 0
+        self._pod_changes = driver.watch("v1", "pods")
+        driver.apply(workload.objects(driver.folder))
+
+    def training_epoch(self) -> int:
+        """Takes the pods from the log, in the order of their ranks, and so needs no API server."""
+        self.events()
+        lines = self.events(max(self._by_epoch, default=0))
+        ranks = sorted({(line.process, line.pod) for line in lines if line.what == "step"})
+        if len(ranks) < len(self.workload.nodes) * self.ranks_per_pod:
+            return 0
+        self.pods = list(dict.fromkeys(pod for _, pod in ranks))
+        return int(super().training_epoch())
+
+    def until_next_epoch(self) -> float:
+        """Returns when the last rank made its first step, on the monotonic clock."""
+        self.epoch = self.until_training(after_epoch=self.epoch)
+        first_steps = {line.process: line.at for line in reversed(self.events(self.epoch)) if line.what == "step"}
+        return float(max(first_steps.values()))
+
+    def node_of(self, index: int) -> str:
+        return str(self.driver.nodes()[self.pods[index]])
+
+    def crashes(self) -> Counter[str]:
+        """For each node, the number of epochs in which a defect has struck there."""
+        return Counter(node for node, _ in {(one.value, one.epoch) for one in self.events() if one.what == "crashed"})
+
+    def removed_pods(self) -> list[str]:
+        """A name is listed once for each pod that had it."""
+        versions = [(change.type, change.object["metadata"]) for change in self._pod_changes]
+        removed = [pod for change, pod in versions if change == "DELETED" or "deletionTimestamp" in pod]
+        return list({pod["uid"]: pod["name"] for pod in removed}.values())
+
+    def owner_is(self, condition: str) -> bool:
+        (owner,) = self.driver.items(_OWNERS[self.kind], f"{self.kind.lower()}s")
+        return bool(true_condition(owner, condition))
+
+    def has_succeeded(self) -> bool:
+        return self.owner_is("Succeeded")
+
+    def assert_no_rank_ran_twice(self) -> None:
+        self.assert_none(checker.violations(self.events()))
