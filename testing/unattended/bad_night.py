@@ -53,7 +53,7 @@ def _survive(bed: Testbed, job: UnattendedJob, kind: str, index: int, title: str
     before = uids()
     job.note_fault(job.pods[index], job.epoch, kind)
     with _fault(bed, job, kind, index) as began:
-        bed.report(title, job.kind, f"{job.until_next_epoch() - began:.1f} s")
+        bed.report(title, job.kind, f"{job.recovery_seconds(began):.1f} s")
     replaced = before - uids()
     assert len(replaced) == (2 if kind == "two lost nodes" else 1), f"{title}: {len(replaced)} pods were replaced"
     # A replacement has its predecessor's name, by which the next fault finds its target.

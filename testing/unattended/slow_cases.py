@@ -39,7 +39,7 @@ def long_save(bed: Testbed) -> None:
         (job.folder / "save-seconds").write_text("90")
         began = time.monotonic()
         send(signal.SIGUSR1, [job.pid(job.pods[1], job.epoch)])
-        seconds = job.until_next_epoch() - began
+        seconds = job.recovery_seconds(began)
         assert any(line.what == "saved" for line in job.events()), "rank 0 was killed while it saved"
         assert not job.removed_pods()
         bed.report("a save of 90 s", job.kind, f"nothing is replaced or killed; runs again after {seconds:.1f} s")

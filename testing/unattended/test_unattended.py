@@ -29,7 +29,7 @@ class Times:
         self._bed, self._rows = bed, defaultdict(list)
 
     def take(self, what, job, began, bound):
-        seconds = job.until_next_epoch() - began
+        seconds = job.recovery_seconds(began)
         self._rows[what, job.kind, bound].append(seconds)
         self._bed.report(what, job.kind, f"{seconds:.1f} s")
 
@@ -45,7 +45,7 @@ class Times:
 class TestUnattended:
     def test_job_leaves_a_bad_node_after_at_most_two_crashes(self, bed):
         with bed.running("bad", Workload("JobSet", FIRST, SPARES)) as (job,), faults.defect(bed, job, "node3") as began:
-            seconds = job.until_next_epoch() - began
+            seconds = job.recovery_seconds(began)
             bed.report("bad node", job.kind, f"runs elsewhere after {job.crashes().total()} crashes, {seconds:.1f} s")
             assert job.crashes().total() <= 2
             assert (bed.ever_tainted(job), bed.taints("node3"), len(job.removed_pods())) == ({"node3"}, [TAINT], 1)
@@ -144,12 +144,12 @@ class TestUnattended:
                 jobs += running.enter_context(bed.running("others", Workload(kind, FIRST, SPARES)))
             with faults.lost_node(bed, "node4") as began:
                 for job in jobs:
-                    bed.report("lost node", job.kind, f"{job.until_next_epoch() - began:.1f} s")
+                    bed.report("lost node", job.kind, f"{job.recovery_seconds(began):.1f} s")
             # Some replacements have their predecessors' names, by which a fault finds its target.
             jobs[0].until("the replaced pods to end", lambda: not processes_in("/node4/kubepods/"))
             with ExitStack() as frozen:
                 for job, began in [(job, frozen.enter_context(faults.frozen_pod(bed, job, 1))) for job in jobs]:
-                    bed.report("frozen pod", job.kind, f"{job.until_next_epoch() - began:.1f} s")
+                    bed.report("frozen pod", job.kind, f"{job.recovery_seconds(began):.1f} s")
 
     def test_hiccups_leave_the_job_alone(self, bed):
         with bed.running("hiccups", Workload("JobSet", FIRST, SPARES)) as (job,):

@@ -37,6 +37,12 @@ class UnattendedJob(RunningJob):
         first_steps = {line.process: line.at for line in reversed(self.events(self.epoch)) if line.what == "step"}
         return float(max(first_steps.values()))
 
+    def recovery_seconds(self, fault_began: float) -> float:
+        """Waits until all ranks run again."""
+        seconds = self.until_next_epoch() - fault_began
+        assert seconds > 0, f"the {self.kind} had restarted before the fault; see {self.folder}"
+        return seconds
+
     def node_of(self, index: int) -> str:
         return str(self.driver.nodes()[self.pods[index]])
 
