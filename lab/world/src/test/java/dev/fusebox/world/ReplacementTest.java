@@ -160,6 +160,8 @@ class ReplacementTest extends UnattendedScenario {
     void spentBudgetDelaysAReplacementUntilItsWindowHasPassed() {
         start();
         job.group.editRemediation("'maxActions':1,'windowSeconds':300");
+        // A pod that misses a new roster gets the whole fence time.
+        world.run(5);
         inject(LastingFault.POD_FROZEN, 0);
         expectRecoveryWithin(60);
         inject(LastingFault.POD_FROZEN, 1);

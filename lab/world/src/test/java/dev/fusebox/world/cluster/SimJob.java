@@ -94,10 +94,10 @@ public final class SimJob {
                                 && command.ranks.members().size() == pods.size());
     }
 
-    /** A deleted pod that is frozen on an island stays so, because its kubelet never learns of the deletion. */
+    /** An unattended job works again while its replaced pod is still frozen. The referee judges that one. */
     private List<SimCommand> unabandoned() {
         return commands.stream()
-                .filter(command -> !(command.pod.node.onIsland && command.isFrozen() && !command.pod.isLive()))
+                .filter(command -> !(group.workload.isPresent() && command.isFrozen() && !command.pod.isLive()))
                 .toList();
     }
 

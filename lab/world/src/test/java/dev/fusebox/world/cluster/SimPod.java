@@ -269,7 +269,12 @@ public final class SimPod {
         } else if (application.hasTerminated() && !outlivesKill) {
             group.job.ifPresent(job -> reportStatus());
             kill(false);
-            world.api.remove(path);
+            if (group.workload.isPresent()) {
+                // The last status and the deletion are two requests, so the operator sees the container's end.
+                world.after(0.05, () -> world.api.remove(path));
+            } else {
+                world.api.remove(path);
+            }
         }
     }
 
