@@ -161,7 +161,7 @@ final class LostPods {
                 : Optional.of(Reason.PEERS_NOT_STABLE);
     }
 
-    /** Of two pods that fail each other's probes, the one whose rank has had fewer new pods in vain goes first. */
+    /** Of two pods that fail each other's probes, the one whose rank was replaced less often goes first. */
     private boolean isTurnOfItsWitness(PodFact pod) {
         return heard.size() == 2
                 && heard.contains(pod)

@@ -82,7 +82,7 @@ final class StuckPods {
     }
 
     private static String obstacle(Decision forced) {
-        return "Fusebox has not deleted the pod by force: "
+        return "Neither forceDelete nor replace has removed the pod: "
                 + forced.blockedBy().map(Reason::message).orElse("check its finalizers");
     }
 
