@@ -77,6 +77,7 @@ interface Incident {
   at: string;
   cause?: string;
   message?: string;
+  result?: string;
   how?: string;
   members?: { name: string; node?: string }[];
   timeline?: { event: string; milliseconds?: number }[];

@@ -78,7 +78,8 @@ class ShortFenceTest {
     @AfterEach
     void noRankHasRunTwice(TestInfo test) throws IOException {
         try (world) {
-            String name = test.getTestMethod().orElseThrow().getName() + test.getDisplayName().hashCode();
+            String name = test.getTestMethod().orElseThrow().getName()
+                    + test.getDisplayName().hashCode();
             Files.writeString(Files.createDirectories(TRACES).resolve(name + ".current"), job().traces(false));
             assertThat(job().referee.violations()).as(world::timeline).isEmpty();
             assertThat(job().referee.metKnownLimit()).as(world::timeline).isFalse();
@@ -165,7 +166,9 @@ class ShortFenceTest {
         add(SimOwner.JOB_SET, 3, 1, 3).job.releasedPods = number -> released;
         SimPod lost = warmUp().getFirst();
         isolate(List.of(lost));
-        assertThat(world.runUntil(() -> !world.api.has(lost.path), 200)).as(world::timeline).isTrue();
+        assertThat(world.runUntil(() -> !world.api.has(lost.path), 200))
+                .as(world::timeline)
+                .isTrue();
         world.operators.leader().orElseThrow().crash();
 
         expectNextEpochBetween(30, 200);

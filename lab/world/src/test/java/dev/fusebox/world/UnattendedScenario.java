@@ -81,7 +81,9 @@ abstract class UnattendedScenario {
     }
 
     List<String> actions(String verb) {
-        return world.referee.actions().stream().filter(action -> action.startsWith(verb)).toList();
+        return world.referee.actions().stream()
+                .filter(action -> action.startsWith(verb))
+                .toList();
     }
 
     void expectForced(String... pods) {

@@ -105,8 +105,10 @@ final class UnattendedSeed {
         UnattendedJob.Shape shape = shape();
         int lostZones = Collections.frequency(lasting, LastingFault.ZONE_ISLAND);
         int zones = lostZones + random.nextInt(1, 4);
-        String faults = shape.owner() + (shape.minMembers() < shape.pods() ? ", elastic, " : ", ")
-                + Stream.concat(lasting.stream(), passing.stream().map(f -> f.getClass().getSimpleName()))
+        String faults = shape.owner()
+                + (shape.minMembers() < shape.pods() ? ", elastic, " : ", ")
+                + Stream.concat(lasting.stream(), passing.stream().map(f -> f.getClass()
+                                .getSimpleName()))
                         .map(Object::toString)
                         .collect(Collectors.joining(" + "));
         try (World world = new World(seed, nodes(shape, zones, lostZones), UnattendedJob.GRANTS)) {
@@ -161,7 +163,9 @@ final class UnattendedSeed {
         int released = pick(List.of(0, 0, 0, 0, 0, 0, 1, shape.pods()));
         job.job.releasedPods = number -> number < released;
         world.log(released + " pods of 0.3.0");
-        assertThat(world.runUntil(job::works, RECOVERY_SECONDS)).as("the job starts").isTrue();
+        assertThat(world.runUntil(job::works, RECOVERY_SECONDS))
+                .as("the job starts")
+                .isTrue();
         world.run(random.nextDouble(3));
         return job;
     }

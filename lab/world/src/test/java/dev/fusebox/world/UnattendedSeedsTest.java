@@ -31,7 +31,8 @@ class UnattendedSeedsTest {
     @Test
     void unattendedJobRunsAgainWithNoRankTwiceAndNoWorkingPodRemoved() {
         String chosen = System.getProperty("fusebox.world.unattended", "0-15");
-        int[] numbers = Stream.of(chosen.split("[-,]", -1)).mapToInt(Integer::parseInt).toArray();
+        int[] numbers =
+                Stream.of(chosen.split("[-,]", -1)).mapToInt(Integer::parseInt).toArray();
         if (chosen.contains("-")) {
             run(IntStream.rangeClosed(numbers[0], numbers[1]).parallel(), world -> {});
         } else {
@@ -63,7 +64,9 @@ class UnattendedSeedsTest {
         System.out.println(done + " seeds of unattended jobs, " + failed.size() + " failed");
         printTimes(byPassed.getOrDefault(true, List.of()));
         assertThat(done).as("the number of seeds").hasPositiveValue();
-        assertThat(failed.stream().map(UnattendedSeed.Outcome::seed)).as("the failed seeds").isEmpty();
+        assertThat(failed.stream().map(UnattendedSeed.Outcome::seed))
+                .as("the failed seeds")
+                .isEmpty();
     }
 
     private static UnattendedSeed.Outcome run(int seed, Consumer<World> atEnd, AtomicInteger done) {

@@ -40,7 +40,8 @@ final class PeerSilence {
         probers.clear();
         for (PodFact pod : started) {
             String uid = pod.uid();
-            if (cluster.hears(pod) && (!pod.live() || !(disputed || accused.contains(uid) || before.containsKey(uid)))) {
+            if (cluster.hears(pod)
+                    && (!pod.live() || !(disputed || accused.contains(uid) || before.containsKey(uid)))) {
                 continue;
             }
             List<String> asked = witnesses.stream()

@@ -199,10 +199,7 @@ final class Execution {
         if (mayRestart) {
             client.insist(api -> api.burn(epoch, trigger), onBurn);
         } else {
-            client.call(
-                    api -> api.burn(epoch, trigger),
-                    REPORT_SECONDS,
-                    first -> onBurn.accept(first.orElse(true)));
+            client.call(api -> api.burn(epoch, trigger), REPORT_SECONDS, first -> onBurn.accept(first.orElse(true)));
         }
     }
 

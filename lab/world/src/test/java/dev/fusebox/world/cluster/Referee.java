@@ -20,7 +20,6 @@ public final class Referee {
     public final PlannedReferee planned;
     public final ForcedDeletionReferee forced;
 
-
     /** Judges instead, in a world with an {@link UnattendedJob}. */
     Optional<ReplacementReferee> replacements = Optional.empty();
 

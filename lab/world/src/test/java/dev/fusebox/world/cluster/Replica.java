@@ -133,7 +133,8 @@ public final class Replica implements LeadershipListener {
             hub.receive(inbox.removeFirst(), now);
         }
         if (hub.advance(now) && world.operators.busy) {
-            hub.tickEnded(new Moment(now.nanos() + BUSY_TICK_NANOS, now.wall(), now.leading(), now.leadingSinceNanos()));
+            hub.tickEnded(
+                    new Moment(now.nanos() + BUSY_TICK_NANOS, now.wall(), now.leading(), now.leadingSinceNanos()));
         }
     }
 

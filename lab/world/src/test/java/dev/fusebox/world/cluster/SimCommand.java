@@ -14,7 +14,6 @@ final class SimCommand {
     /** What the supervisor sees of a failure. Only the commands of a labelled job have different symptoms. */
     Crash crash = Crash.EXIT;
 
-
     private final World world;
     private final SimJob job;
     private final SimProcess process;

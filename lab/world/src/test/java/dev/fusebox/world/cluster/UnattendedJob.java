@@ -130,7 +130,8 @@ public final class UnattendedJob {
         if (2 * silent > world.nodes.size() && 2 * heard < group.replicas) {
             return Optional.of("most nodes and agents are silent");
         }
-        long bad = world.nodes.stream().filter(node -> referee.crashesOn(node) > 0).count();
+        long bad =
+                world.nodes.stream().filter(node -> referee.crashesOn(node) > 0).count();
         return bad > 1 && group.reason("Stalled").equals("RepeatedFailure")
                 ? Optional.of("two bad nodes look like a bug")
                 : Optional.empty();

@@ -66,7 +66,9 @@ public final class WrappedCommands {
                 wrapped.isEmpty() || !unended.isEmpty() ? Optional.empty() : StartObstacle.find(wrapped, now, epoch),
                 now);
         // A job that has run before also waits if its controller has recreated all pods, and none of them starts.
-        boolean holdsNodes = wrapped.stream().anyMatch(pod -> pod.running() || (epoch.number() > 0 && !pod.node().isEmpty()));
+        boolean holdsNodes = wrapped.stream()
+                .anyMatch(pod ->
+                        pod.running() || (epoch.number() > 0 && !pod.node().isEmpty()));
         waiting.update(epoch.fuse() != Fuse.INTACT && holdsNodes, now.nowNanos());
         stall = findStall(wrapped);
         advice = wrapped.stream().collect(Collectors.toMap(PodFact::uid, pod -> advice(pod, now)));
