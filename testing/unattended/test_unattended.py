@@ -56,21 +56,8 @@ class TestUnattended:
             slow.assert_ends_and_holds_no_node(bed, job, f"a bug: {place}", began)
 
     @pytest.mark.measurement
-    def test_jobs_of_three_and_two_nodes_run_again_in_time_after_a_lost_node(self, bed):
-        times = Times(bed)
-        with bed.running("three", *JOB_AND_JOBSET) as jobs:
-            for node in FIRST:
-                two = Workload("Job", [node, "node5"], SPARES)
-                with bed.running(f"two-{node}", two) as (pair,), faults.lost_node(bed, node) as began:
-                    for job in jobs:
-                        times.take("lost node", job, began, bound=50)
-                    times.take("lost node, of two", pair, began, bound=80)
-                bed.release(node)
-        times.assert_medians_within_bounds()
-
-    @pytest.mark.measurement
-    @pytest.mark.parametrize("fault", [faults.stopped_machine, faults.deleted_node])
-    def test_jobs_run_again_in_time_after_the_cloud_takes_a_node(self, bed, fault):
+    @pytest.mark.parametrize("fault", [faults.lost_node, faults.stopped_machine, faults.deleted_node])
+    def test_jobs_run_again_in_time_without_one_of_their_nodes(self, bed, fault):
         times = Times(bed)
         with bed.running("three", *JOB_AND_JOBSET) as jobs:
             for node in FIRST:
@@ -97,12 +84,15 @@ class TestUnattended:
         times.assert_medians_within_bounds()
 
     @pytest.mark.measurement
-    def test_job_runs_again_in_time_after_two_of_six_nodes_are_lost(self, bed):
+    def test_jobs_run_again_in_time_without_two_of_six_nodes_or_one_of_two(self, bed):
+        """Neither job gets an early taint, so both wait for NotReady and neither helps the other."""
         times = Times(bed)
         with bed.running("six", Workload("JobSet", nodes(2, 3, 4, 5, 6, 7), SPARES)) as (job,):
             for lost in nodes(2, 3), nodes(4, 5), nodes(6, 7):
-                with faults.lost_node(bed, *lost) as began:
+                two = Workload("Job", [lost[0], "node8"], nodes(9, 10, 11))
+                with bed.running(f"two-{lost[0]}", two) as (pair,), faults.lost_node(bed, *lost) as began:
                     times.take("two of six nodes", job, began, bound=80)
+                    times.take("one of two nodes", pair, began, bound=80)
                 for node in lost:
                     bed.release(node)
         times.assert_medians_within_bounds()
