@@ -68,19 +68,15 @@ class TestUnattended:
         times.assert_medians_within_bounds()
 
     @pytest.mark.measurement
-    def test_jobs_run_again_in_time_after_a_pod_is_cut_off_or_frozen(self, bed):
+    @pytest.mark.parametrize("fault", [faults.cut_pod, faults.frozen_pod])
+    def test_jobs_run_again_in_time_after_a_pod_is_cut_off_or_frozen(self, bed, fault):
         times = Times(bed)
-        with bed.running("cut", *JOB_AND_JOBSET) as cut, bed.running("frozen", *JOB_AND_JOBSET) as frozen:
-            hits = [(job, faults.cut_pod) for job in cut] + [(job, faults.frozen_pod) for job in frozen]
+        with bed.running("three", *JOB_AND_JOBSET) as jobs:
             for index in range(3):
                 with ExitStack() as stack:
-                    starts = []
-                    for job, fault in hits:
-                        starts.append(stack.enter_context(fault(bed, job, index)))
-                        time.sleep(3)  # The four replacements do not start at once.
-                    for (job, fault), began in zip(hits, starts):
+                    for job, began in [(job, stack.enter_context(fault(bed, job, index))) for job in jobs]:
                         times.take(fault.__name__.replace("_", " "), job, began, bound=60)
-            assert [len(job.removed_pods()) for job, _ in hits] == [3] * 4
+            assert [len(job.removed_pods()) for job in jobs] == [3, 3]
         times.assert_medians_within_bounds()
 
     @pytest.mark.measurement
