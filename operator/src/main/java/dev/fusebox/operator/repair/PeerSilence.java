@@ -31,8 +31,10 @@ final class PeerSilence {
                 .toList();
         List<String> sound =
                 heard.stream().filter(uid -> !accused.contains(uid)).toList();
-        // If the only two agents that are heard cannot reach each other, either may be at fault.
-        boolean disputed = heard.size() == 2 && heard.stream().anyMatch(sinceNanos::containsKey);
+        // Either of two agents that cannot reach each other may be at fault, and so may one that accuses all others.
+        boolean disputed = heard.size() == 2
+                ? heard.stream().anyMatch(sinceNanos::containsKey)
+                : heard.size() > 2 && sound.size() == 1;
         // The survivor of a pair finds itself cut off, so it is accused too.
         List<String> witnesses = sound.isEmpty() || disputed ? heard : sound;
         Map<String, Long> before = sinceNanos;
