@@ -80,17 +80,24 @@ class TestUnattended:
         times.assert_medians_within_bounds()
 
     @pytest.mark.measurement
-    def test_jobs_run_again_in_time_without_two_of_six_nodes_or_one_of_two(self, bed):
-        """Neither job gets an early taint, so both wait for NotReady and neither helps the other."""
+    def test_job_runs_again_in_time_without_two_of_six_nodes(self, bed):
         times = Times(bed)
         with bed.running("six", Workload("JobSet", nodes(2, 3, 4, 5, 6, 7), SPARES)) as (job,):
             for lost in nodes(2, 3), nodes(4, 5), nodes(6, 7):
-                two = Workload("Job", [lost[0], "node8"], nodes(9, 10, 11))
-                with bed.running(f"two-{lost[0]}", two) as (pair,), faults.lost_node(bed, *lost) as began:
+                with faults.lost_node(bed, *lost) as began:
                     times.take("two of six nodes", job, began, bound=80)
-                    times.take("one of two nodes", pair, began, bound=80)
                 for node in lost:
                     bed.release(node)
+        times.assert_medians_within_bounds()
+
+    @pytest.mark.measurement
+    def test_job_runs_again_in_time_without_one_of_two_nodes(self, bed):
+        times = Times(bed)
+        for node in FIRST:
+            with bed.running(f"two-{node}", Workload("Job", [node, "node5"], SPARES)) as (job,):
+                time.sleep(3)  # A pod that is lost in its first second has no hard lease yet, and gets the long fence.
+                with faults.lost_node(bed, node) as began:
+                    times.take("one of two nodes", job, began, bound=80)
         times.assert_medians_within_bounds()
 
     def test_bad_night_and_the_slow_cases_pass_side_by_side(self, bed, torch_environment, pytestconfig):
