@@ -175,6 +175,34 @@ class ReplacementRestraintTest extends UnattendedScenario {
     }
 
     @Test
+    void slowStartOfAnAgentDoesNotCountAsSilence() {
+        start();
+        job.workload.onScheduled.add(pod -> {
+            pod.operatorBlocked = true;
+            pod.setPeersBlocked(true);
+            world.after(45, () -> pod.operatorBlocked = false);
+            world.after(65, () -> pod.setPeersBlocked(false));
+        });
+        inject(LastingFault.POD_FROZEN, 0);
+
+        expectAfter(130, "evicted m0");
+    }
+
+    @Test
+    void podWhoseHeartbeatsArriveStaysAtTheNextCrashAlthoughItsProbesTimeOut() {
+        start();
+        job.group.pods().forEach(pod -> pod.probesTimeOut = true);
+        pod(0).operatorBlocked = true;
+        world.run(20);
+        pod(0).operatorBlocked = false;
+        world.run(40);
+        job.job.saveSeconds = OptionalDouble.of(10);
+        job.crash(pod(1), Crash.EXIT);
+
+        expectAfter(20);
+    }
+
+    @Test
     void eightSecondsWithoutNetworkDisturbNothing() {
         start();
         new NodeCutOff().inject(world, pod(0), 8);

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Finds out for how long each pod of a group has not answered its peers. One peer's word is enough, as long as no other
@@ -21,10 +22,14 @@ import java.util.TreeMap;
 final class PeerSilence {
     private final Map<String, List<String>> probers = new TreeMap<>();
     private Map<String, Long> sinceNanos = new HashMap<>();
+    /** The pods whose agents had never reached this leader at the last update. */
+    private Set<String> neverHeard = Set.of();
 
     /** Takes the pods whose agents have run. */
     void update(GroupState state, List<PodFact> started, ClusterView cluster) {
         Set<String> accused = state.faulty();
+        Set<String> watched = state.reachedByPeers().collect(Collectors.toSet());
+        forgetSlowStarts(started, cluster);
         List<String> heard = started.stream()
                 .filter(pod -> pod.live() && cluster.hears(pod))
                 .map(PodFact::uid)
@@ -42,8 +47,9 @@ final class PeerSilence {
         probers.clear();
         for (PodFact pod : started) {
             String uid = pod.uid();
-            if (cluster.hears(pod)
-                    && (!pod.live() || !(disputed || accused.contains(uid) || before.containsKey(uid)))) {
+            // A heartbeat is an answer too. On a busy node it arrives, while a probe's new connection times out.
+            boolean inDoubt = !watched.contains(uid) && (disputed || accused.contains(uid) || before.containsKey(uid));
+            if (cluster.hears(pod) && !(pod.live() && inDoubt)) {
                 continue;
             }
             List<String> asked = witnesses.stream()
@@ -67,6 +73,17 @@ final class PeerSilence {
                                 lastHeardNanos(uid, heard, state, cluster).orElse(known)));
             }
         }
+    }
+
+    /** The silence of an agent begins anew when it first reaches the leader, because until then it was starting. */
+    private void forgetSlowStarts(List<PodFact> started, ClusterView cluster) {
+        Set<String> before = neverHeard;
+        neverHeard = started.stream()
+                .map(PodFact::uid)
+                .filter(uid -> cluster.agents().connection(uid).isEmpty())
+                .collect(Collectors.toSet());
+        long nowNanos = cluster.now().nanos();
+        sinceNanos.replaceAll((uid, since) -> before.contains(uid) && !neverHeard.contains(uid) ? nowNanos : since);
     }
 
     /** The probes of a frozen pod may begin only with its verdict, whose witnesses know when they last heard it. */

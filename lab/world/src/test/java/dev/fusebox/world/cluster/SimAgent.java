@@ -198,7 +198,9 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
     @Override
     public void sendFreshProbe(String address, Message.ProbeQuery query, long timeoutNanos) {
         perform(new Effect.SendFreshProbe(
-                address, ProbeCodec.query(ProbeCodec.encode(query)).orElseThrow(), timeoutNanos));
+                address,
+                ProbeCodec.query(ProbeCodec.encode(query)).orElseThrow(),
+                pod.probesTimeOut ? 1 : timeoutNanos));
     }
 
     @Override

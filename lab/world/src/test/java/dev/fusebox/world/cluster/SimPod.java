@@ -30,6 +30,9 @@ public final class SimPod {
     /** Whether the agent's connections to the operator are blocked. */
     public boolean operatorBlocked;
 
+    /** Whether this pod's probes over a new connection time out, as on a busy node. */
+    public boolean probesTimeOut;
+
     /** Whether the kubelet reports the application's device as unhealthy. */
     public boolean unhealthyDevice;
 
