@@ -20,6 +20,9 @@ class UnattendedJob(RunningJob):
         self.epoch = 0
         self._pod_changes = driver.watch("v1", "pods")
         driver.apply(workload.objects(driver.folder))
+        if self.kind == "Job":
+            # It keeps each failed pod until there is a replacement, so its namespace would never end.
+            driver.cleanup.callback(driver.kubectl, "delete", "jobs", "--all", "--wait=false")
 
     def training_epoch(self) -> int:
         """Takes the pods from the log, in the order of their ranks, and so needs no API server."""
