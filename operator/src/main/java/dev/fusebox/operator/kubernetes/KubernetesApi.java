@@ -9,6 +9,7 @@ import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.NodeMark;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.Action;
+import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.RepairHistory;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -219,6 +220,11 @@ public final class KubernetesApi {
         if (mark.filter(found -> found.isOfCordon(tainted)).isPresent() && !takenOver) {
             spec.put("unschedulable", null);
         }
+        // A node that is released early was not bad, or has been repaired, so its count of relapses begins anew.
+        BadNodeMark.parse(marks.path(NodeFact.MARKER).asText())
+                .ifPresent(bad -> annotations.put(
+                        NodeFact.WAS_BAD,
+                        wall.get().isBefore(bad.until()) ? null : bad.stored().text()));
         if (marks.has(NodeFact.REMEDIATED) && !takenOver) {
             annotations.put(NodeFact.REMEDIATED, null);
             String template = marks.path(NodeFact.REMEDIATED).asText().replaceFirst(".* ", "");

@@ -83,6 +83,7 @@ public final class NodeReader {
                                 LabelsAndAnnotations.annotations(metadata).get(key)))
                         .findFirst()
                         .orElse(""),
+                LabelsAndAnnotations.annotations(metadata).getOrDefault(NodeFact.WAS_BAD, ""),
                 conditions.stream()
                         .map(c -> (c.getType() + "=" + c.getStatus()).intern())
                         .collect(Collectors.toUnmodifiableSet()),

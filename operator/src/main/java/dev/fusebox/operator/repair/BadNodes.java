@@ -13,10 +13,7 @@ import java.util.stream.Collectors;
 
 /** The nodes that are held as bad, and those that lately were. Followers keep this too. Not thread-safe. */
 final class BadNodes {
-    private static final Duration RELAPSE_WITHIN = Duration.ofDays(1);
-
-    /** A follower sees a mark for the last time a little before its release. */
-    private static final Duration ALMOST = Duration.ofMinutes(1);
+    private static final Duration MEMORY = Duration.ofDays(1);
 
     private record Seen(BadNodeMark mark, Instant at) {}
 
@@ -28,7 +25,7 @@ final class BadNodes {
         nodes.stream().filter(NodeFact::tainted).forEach(node -> BadNodeMark.of(node)
                 .ifPresent(mark -> found.put(node.name(), mark)));
         found.forEach((name, mark) -> lastSeen.put(name, new Seen(mark, now)));
-        lastSeen.values().removeIf(seen -> seen.at().plus(RELAPSE_WITHIN).isBefore(now));
+        lastSeen.values().removeIf(seen -> seen.at().plus(MEMORY).isBefore(now));
         marks = found;
     }
 
@@ -49,13 +46,5 @@ final class BadNodes {
         return lastSeen.get(node) instanceof Seen seen
                 && seen.mark().move().epoch() == epoch
                 && seen.mark().move().rank().equals(rank);
-    }
-
-    /** A node that was released early was not bad, or has been repaired, so its count begins anew. */
-    int nextRound(String node) {
-        return lastSeen.get(node) instanceof Seen seen
-                        && seen.at().plus(ALMOST).isAfter(seen.mark().until())
-                ? seen.mark().move().round() + 1
-                : 1;
     }
 }

@@ -59,7 +59,11 @@ final class Moves {
 
     private static Optional<Move> step(PodFact pod, Removal.Ground ground, long epoch, ClusterView cluster) {
         Optional<BadNodeMark> mark = Optional.ofNullable(cluster.bad().marks().get(pod.node()));
-        int round = mark.map(known -> known.move().round()).orElse(cluster.bad().nextRound(pod.node()));
+        int round = mark.map(known -> known.move().round())
+                .or(() -> cluster.facts()
+                        .node(pod.node())
+                        .map(node -> BadNodeMark.nextRound(node, cluster.now().wall())))
+                .orElse(1);
         RemovalId id = new RemovalId(RemovalId.Kind.MOVE, epoch, RemovalId.rankOf(pod), round);
         boolean tainted =
                 cluster.facts().node(pod.node()).filter(NodeFact::tainted).isPresent();

@@ -13,6 +13,7 @@ import java.util.Set;
  * @param unschedulable whether it is cordoned, by Fusebox or otherwise
  * @param tainted whether it has Fusebox's taint
  * @param marker the value of {@link #MARKER}, else of {@link #REMEDIATED}; empty if it has neither
+ * @param servedMark the value of {@link #WAS_BAD}, or empty
  * @param conditions each as {@code Type=Status}
  */
 public record NodeFact(
@@ -26,6 +27,7 @@ public record NodeFact(
         boolean unschedulable,
         boolean tainted,
         String marker,
+        String servedMark,
         Set<String> conditions,
         Closure closure) {
     /** What the taints of other tools say about a node. */
@@ -45,6 +47,9 @@ public record NodeFact(
 
     /** The node annotation that has the {@link NodeMark} of a remediation. */
     public static final String REMEDIATED = "fusebox.dev/remediated-by";
+
+    /** The node annotation that keeps the mark of a bad node that has stayed out for its whole time. */
+    public static final String WAS_BAD = "fusebox.dev/was-bad";
 
     /** Returns whether the scheduler may still put a replacement here. */
     public boolean takesPods() {

@@ -18,10 +18,24 @@ import java.util.regex.Pattern;
 public record BadNodeMark(String group, RemovalId move, String evidence, Instant since) {
     private static final Pattern ID = Pattern.compile("(.+)[.](\\w+)[.](\\d{1,12})");
     private static final int MAX_DOUBLINGS = 5;
+    private static final Duration RELAPSE_WITHIN = Duration.ofDays(1);
 
     /** Returns the node's mark, if it is of this kind. */
     public static Optional<BadNodeMark> of(NodeFact node) {
-        return NodeMark.parse(node.marker()).flatMap(mark -> Optional.of(ID.matcher(mark.id()))
+        return parse(node.marker());
+    }
+
+    /** Returns the round of the node's next mark: 1, or one more than that of a mark that ended within a day. */
+    public static int nextRound(NodeFact node, Instant now) {
+        return parse(node.servedMark())
+                .filter(last -> now.isBefore(last.until().plus(RELAPSE_WITHIN)))
+                .map(last -> last.move().round() + 1)
+                .orElse(1);
+    }
+
+    /** Reads the stored form. */
+    public static Optional<BadNodeMark> parse(String text) {
+        return NodeMark.parse(text).flatMap(mark -> Optional.of(ID.matcher(mark.id()))
                 .filter(Matcher::matches)
                 .flatMap(parts -> RemovalId.parse(parts.group(1))
                         .map(move -> new BadNodeMark(

@@ -14,7 +14,7 @@ public record Removal(Ground ground, RemovalId id, List<Reason> doubts) {
         DELETED_NODE("the job waits for %s, whose Node is deleted"),
         UNKILLABLE("the job waits for %s, whose command cannot be killed"),
         NO_ANSWER("the job waits for %s, which has not answered its peers for 30 s"),
-        REPEATED_FAILURE("%s alone has caused two failures on this node within six hours"),
+        REPEATED_FAILURE("%s has caused a failure, the second on this node within six hours"),
         UNHEALTHY_DEVICE("%s alone has caused a failure, and one of its devices is unhealthy"),
         NODE_CONDITION("%s alone has caused a failure, and its node has one of the nodeConditions"),
         TAINTED_NODE("%s alone has caused a failure on a node that Fusebox holds as bad");

@@ -36,6 +36,7 @@ class NodeReaderTest {
                         false,
                         false,
                         "",
+                        "",
                         Set.of("Ready=True"),
                         NodeFact.Closure.NONE));
     }

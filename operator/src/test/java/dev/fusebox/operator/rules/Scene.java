@@ -180,6 +180,7 @@ final class Scene {
                 unschedulable,
                 tainted,
                 marker,
+                "",
                 Set.of(condition),
                 closure);
     }

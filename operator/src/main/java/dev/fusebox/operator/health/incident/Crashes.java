@@ -12,11 +12,13 @@ import dev.fusebox.operator.rules.Limits;
 import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.operator.rules.RepairHistory;
 import dev.fusebox.proto.v1.Cause;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Counts which pod crashes where, for remediation.replace. While a pod is due to leave its node, the next epoch waits
@@ -85,7 +87,9 @@ public final class Crashes {
         Optional<PodFact> known =
                 Optional.ofNullable(byEpoch.get(incident.epoch)).flatMap(Crash::alone);
         Optional<PodFact> alone = causes.size() != 1
-                ? Optional.empty()
+                ? firstOnCommonNode(causes, now)
+                        .or(() -> known.filter(pod ->
+                                causes.contains(pod.uid()) && !now.byUid().containsKey(pod.uid())))
                 : Optional.ofNullable(now.byUid().get(causes.getFirst()))
                         .or(() -> known.filter(pod -> causes.contains(pod.uid())));
         boolean excused = incident.burn.getTrigger() == Cause.Trigger.REQUESTED
@@ -100,6 +104,19 @@ public final class Crashes {
                         incident.epoch, alone, failure, epoch.burntNanos(), epoch.burntNanos() - formedNanos));
     }
 
+    /** Pods that share a node count as one cause, unless the job has no other node to compare it with. */
+    private static Optional<PodFact> firstOnCommonNode(List<String> causes, Evaluation now) {
+        List<PodFact> pods = causes.stream()
+                .flatMap(uid -> Stream.ofNullable(now.byUid().get(uid)))
+                .toList();
+        return pods.stream()
+                .min(Comparator.comparing(PodFact::name))
+                .filter(first -> pods.size() == causes.size()
+                        && pods.stream().allMatch(pod -> pod.node().equals(first.node())))
+                .filter(first -> now.byUid().values().stream()
+                        .anyMatch(pod -> !pod.node().equals(first.node())));
+    }
+
     private Optional<Removal.Ground> ground(Crash crash, PodFact pod, RemediationPolicy policy) {
         Optional<NodeFact> node = nodes.apply(pod.node());
         if (pod.containers().unhealthyDevice()) {
@@ -109,7 +126,7 @@ public final class Crashes {
             return Optional.of(Removal.Ground.NODE_CONDITION);
         }
         boolean repeated = byEpoch.values().stream()
-                .filter(earlier -> earlier.epoch() < crash.epoch() && earlier.isAtSamePlaceAs(crash))
+                .filter(earlier -> earlier.epoch() < crash.epoch() && earlier.isRepeatedBy(crash))
                 .anyMatch(earlier ->
                         crash.atNanos() - earlier.atNanos() < TimeUnit.SECONDS.toNanos(RepairHistory.MEMORY_SECONDS));
         return repeated

@@ -28,6 +28,7 @@ class ClusterFactsTest {
                 false,
                 false,
                 "",
+                "",
                 Set.of(),
                 NodeFact.Closure.NONE);
     }
