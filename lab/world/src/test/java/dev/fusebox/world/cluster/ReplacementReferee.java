@@ -2,8 +2,10 @@ package dev.fusebox.world.cluster;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Judges the operator's actions for a group with {@code remediation.replace}, by what really happened. */
 public final class ReplacementReferee {
@@ -22,6 +24,8 @@ public final class ReplacementReferee {
     private final SimJob job;
     private final Spells<SimNode> silent = new Spells<>(SILENT_NODE_SECONDS);
     private final Spells<SimPod> unanswering = new Spells<>(LOST_AGENT_SECONDS);
+    private final Spells<SimPod> suspect = new Spells<>(0);
+    private final Set<SimPod> evictedAsLost = new HashSet<>();
     private final Spells<SimGroup> allowed = new Spells<>(0);
     private final Map<SimNode, Integer> crashes = new HashMap<>();
 
@@ -62,8 +66,9 @@ public final class ReplacementReferee {
     void sample() {
         world.nodes.forEach(node -> silent.sample(node, !node.reachesApi()));
         // If no two agents reach each other, neither they nor the operator can tell on which side the fault is.
-        boolean alone = world.pods.stream().filter(SimPod::isReachable).count() == 1
-                && world.pods.stream().anyMatch(pod -> !pod.isReachable() && pod.reachesOperator());
+        boolean alone = world.pods.stream().filter(SimPod::isReachable).count() == 1;
+        boolean accused = alone && world.pods.stream().anyMatch(pod -> !pod.isReachable() && pod.reachesOperator());
+        world.pods.forEach(pod -> suspect.sample(pod, accused || !pod.isReachable()));
         world.pods.forEach(pod -> unanswering.sample(pod, pod.agentStarts > 0 && (alone || !pod.isReachable())));
         allowed.sample(group, group.allowsActions());
     }
@@ -76,6 +81,9 @@ public final class ReplacementReferee {
 
     void onRemoval(SimPod pod, boolean evicted) {
         sample();
+        if (isLost(pod)) {
+            evictedAsLost.add(pod);
+        }
         boolean leavesBadNode = crashesOn(pod.node) > 0 && pod.node.isHeld();
         forbid(!evicted, "not evicted first", pod);
         forbid(!allowed.isRecent(group), "removed against the owner's wish", pod);
@@ -90,7 +98,8 @@ public final class ReplacementReferee {
     void onForcedDeletion(SimPod pod) {
         sample();
         forbid(!allowed.isRecent(group), "deleted by force against the owner's wish", pod);
-        forbid(!isLost(pod), "deleted by force although not lost", pod);
+        boolean onlyObjectIsLeft = evictedAsLost.contains(pod) && pod.hasTerminated();
+        forbid(!isLost(pod) && !onlyObjectIsLeft, "deleted by force although not lost", pod);
     }
 
     void onTaint(SimNode node) {
@@ -102,7 +111,9 @@ public final class ReplacementReferee {
     /** A pod that freezes or loses its network causes a failure too. */
     private boolean hasHadLostPods(SimNode node) {
         return world.pods.stream()
-                        .filter(pod -> pod.node == node && unanswering.lastedAt.containsKey(pod))
+                        .filter(pod -> pod.node == node
+                                && unanswering.lastedAt.containsKey(pod)
+                                && suspect.lastedAt.containsKey(pod))
                         .count()
                 > 1;
     }
@@ -116,7 +127,7 @@ public final class ReplacementReferee {
     }
 
     private boolean isLostOnLiveNode(SimPod pod) {
-        return unanswering.isRecent(pod) || job.unkillable.contains(pod);
+        return (unanswering.isRecent(pod) && suspect.isRecent(pod)) || job.unkillable.contains(pod);
     }
 
     private boolean worksWithItsPeers(SimPod pod) {

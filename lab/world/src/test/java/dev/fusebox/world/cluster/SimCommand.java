@@ -76,11 +76,13 @@ final class SimCommand {
 
     private void exitAfter(double seconds, int code, Crash how) {
         process.after(World.nanos(seconds), () -> {
-            if (!terminated && !killed && !exited && !job.unkillable.contains(pod)) {
+            // A command that cannot be killed can still crash, and then leaves a process behind.
+            boolean stuck = job.unkillable.contains(pod);
+            if (!terminated && !killed && !exited && (!stuck || (code != 0 && how.mayComeFromNode()))) {
                 crash = how;
                 world.referee.replacements.ifPresent(referee -> referee.onCrash(pod, how));
                 world.log(this + (code == 0 ? " is done" : " fails: " + how));
-                parent.onProcessEnd(code, job.random.nextBoolean());
+                parent.onProcessEnd(code, !stuck && job.random.nextBoolean());
             }
         });
     }

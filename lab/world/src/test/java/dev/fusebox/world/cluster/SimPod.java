@@ -130,6 +130,10 @@ public final class SimPod {
         return agentRuns() && !peersBlocked && splits.isEmpty() && !node.isCutOff();
     }
 
+    boolean hasTerminated() {
+        return application.hasTerminated();
+    }
+
     /** Returns whether the programs of both pods can exchange data, if only on an island. */
     boolean reaches(SimPod other) {
         return splits.equals(other.splits) && hasNetwork() && other.hasNetwork();

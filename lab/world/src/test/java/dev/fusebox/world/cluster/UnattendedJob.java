@@ -122,7 +122,9 @@ public final class UnattendedJob {
         if (!group.condition("Stalled").path("status").asText().equals("True")) {
             return Optional.empty();
         }
-        if (isUnheard() && group.status().path("fuse").asText().equals("Intact")) {
+        // A group has no fuse while all its pods terminate.
+        if (isUnheard()
+                && Set.of("Intact", "").contains(group.status().path("fuse").asText())) {
             return Optional.of("all pods went silent before a burn");
         }
         long silent = world.nodes.stream().filter(node -> !node.reachesApi()).count();
