@@ -31,6 +31,7 @@ spec:
       reportAfterSeconds: 2
       # burnAfterSeconds: 600                # no default; without it, hangs are only reported
       # burnWhenAllWaitAfterSeconds: 900     # no default; for a stuck kernel or link
+      # burnWhenLifelessAfterSeconds: 120    # no default; a pause that visibly works may be longer
   onLeave: Continue                          # Continue | Burn
   fate: Notify                               # None | Notify | RestartContainers | RestartPods
   reform: Automatic                          # Automatic | Manual

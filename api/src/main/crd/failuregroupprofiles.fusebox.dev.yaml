@@ -217,8 +217,9 @@ spec:
                       burnAfterSeconds:
                         description: "Burns the fuse this long after the last progress,\
                           \ if a member was reported and the group is not paused.\
-                          \ Choose more than the job's longest pause. Without it,\
-                          \ hangs are only reported. 1 to 86400 s."
+                          \ Choose more than the job's longest pause. Without any\
+                          \ of the three limits, hangs are only reported. 1 to 86400\
+                          \ s."
                         maximum: 86400.0
                         minimum: 1.0
                         type: "integer"
@@ -226,10 +227,19 @@ spec:
                         description: "Burns the fuse once every rank has waited for\
                           \ this long, as with a stuck GPU kernel or link, unless\
                           \ the group is paused. Needs fusebox-run --watch-ranks.\
-                          \ Choose more than the job's longest pause. Without it,\
-                          \ such a job is only reported. 1 to 86400 s."
+                          \ Choose more than the job's longest pause. 1 to 86400 s."
                         maximum: 86400.0
                         minimum: 1.0
+                        type: "integer"
+                      burnWhenLifelessAfterSeconds:
+                        description: "Burns the fuse once some rank waits and the\
+                          \ job has shown no sign of life for this long, unless the\
+                          \ group is paused. A pause that visibly works may take any\
+                          \ time. Needs fusebox-run --watch-ranks. The limit grows\
+                          \ with the job's own silent pauses. 1 to 86400 s, or 0 for\
+                          \ never."
+                        maximum: 86400.0
+                        minimum: 0.0
                         type: "integer"
                       reportAfterSeconds:
                         default: 2

@@ -19,13 +19,19 @@ public final class HangSpec {
     @Min(1)
     @Max(86400)
     @JsonPropertyDescription(
-            "Burns the fuse this long after the last progress, if a member was reported and the group is not paused. Choose more than the job's longest pause. Without it, hangs are only reported. 1 to 86400 s.")
+            "Burns the fuse this long after the last progress, if a member was reported and the group is not paused. Choose more than the job's longest pause. Without any of the three limits, hangs are only reported. 1 to 86400 s.")
     public Integer burnAfterSeconds;
 
     // Has no default, because operators up to 0.2.0 exit when they read a field that they do not know.
     @Min(1)
     @Max(86400)
     @JsonPropertyDescription(
-            "Burns the fuse once every rank has waited for this long, as with a stuck GPU kernel or link, unless the group is paused. Needs fusebox-run --watch-ranks. Choose more than the job's longest pause. Without it, such a job is only reported. 1 to 86400 s.")
+            "Burns the fuse once every rank has waited for this long, as with a stuck GPU kernel or link, unless the group is paused. Needs fusebox-run --watch-ranks. Choose more than the job's longest pause. 1 to 86400 s.")
     public Integer burnWhenAllWaitAfterSeconds;
+
+    @Min(0)
+    @Max(86400)
+    @JsonPropertyDescription(
+            "Burns the fuse once some rank waits and the job has shown no sign of life for this long, unless the group is paused. A pause that visibly works may take any time. Needs fusebox-run --watch-ranks. The limit grows with the job's own silent pauses. 1 to 86400 s, or 0 for never.")
+    public Integer burnWhenLifelessAfterSeconds;
 }

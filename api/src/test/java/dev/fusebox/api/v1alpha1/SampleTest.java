@@ -40,6 +40,7 @@ class SampleTest {
         // A copy of the sample must only report hangs.
         expected.remove("detection.hang.burnAfterSeconds");
         expected.remove("detection.hang.burnWhenAllWaitAfterSeconds");
+        expected.remove("detection.hang.burnWhenLifelessAfterSeconds");
         assertThat(shown).isEqualTo(expected);
     }
 

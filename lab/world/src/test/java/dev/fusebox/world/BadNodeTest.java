@@ -34,6 +34,22 @@ class BadNodeTest extends UnattendedScenario {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    void twoCrashesSufficeIfPodsShareTheNode(boolean together) {
+        start(new UnattendedJob.Shape(SimOwner.JOB_SET, 4, 2, 4, 30, false, false), 6);
+        for (int index = 0; index < 2; index++) {
+            expectAfter(5);
+            job.crash(pod(index), Crash.EXCEPTION);
+            if (together) {
+                job.crash(pod(1 - index), Crash.EXCEPTION);
+            }
+            expectRecoveryWithin(120);
+        }
+
+        assertThat(actions("held")).as(world::timeline).containsExactly("held n0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
     void oneCrashSufficesWithAnUnhealthyDeviceOrAListedCondition(boolean device) {
         start();
         job.group.editRemediation("'nodeConditions':[{'type':'GpuXidError'}]");

@@ -11,6 +11,7 @@ import dev.fusebox.operator.health.epoch.EpochTakeover;
 import dev.fusebox.operator.health.epoch.RosterReviser;
 import dev.fusebox.operator.health.incident.Crashes;
 import dev.fusebox.operator.health.incident.IncidentTracker;
+import dev.fusebox.operator.health.incident.LifelessRestarts;
 import dev.fusebox.operator.health.incident.RecoveryRecorder;
 import dev.fusebox.operator.health.incident.TimeLostTracker;
 import dev.fusebox.operator.health.input.AgentStates;
@@ -59,6 +60,7 @@ public final class GroupController {
     private final AgentNotifier notifier;
     private final WrappedCommands wrapped;
     private final Crashes crashes;
+    private final LifelessRestarts lifeless;
     private final GroupStateBuilder stateBuilder;
     private List<HealthEvent> events = new ArrayList<>();
     private RemediationView remediation = RemediationView.EMPTY;
@@ -92,7 +94,8 @@ public final class GroupController {
         this.notifier = new AgentNotifier(epoch, agentStates, cases);
         this.wrapped = new WrappedCommands(epoch, agentStates, barrier);
         this.crashes = new Crashes(epoch, incidents, nowNanos);
-        this.stateBuilder = new GroupStateBuilder(epoch, formation.waiting(), cases, incidents, wrapped);
+        this.lifeless = new LifelessRestarts(epoch, incidents);
+        this.stateBuilder = new GroupStateBuilder(epoch, formation.waiting(), cases, incidents, wrapped, lifeless);
     }
 
     /**
@@ -137,6 +140,7 @@ public final class GroupController {
         }
         // After the burn, which creates the incident.
         incidents.weigh(now, workload);
+        lifeless.update(now);
 
         // Before the next epoch begins, which may happen in the evaluation in which the last command has ended.
         recovery.observe(now, remediation);
@@ -153,6 +157,7 @@ public final class GroupController {
             notifier.epochBegins();
             epoch.members().announce(incidents.firstError(before), incidents.blame());
             wrapped.epochBegins(now);
+            lifeless.epochBegins();
         }
         wrapped.update(now, remediation, isNodeReady);
     }
@@ -246,6 +251,7 @@ public final class GroupController {
     /** Records a member's report about the application's progress in the current epoch. */
     public void progressReported(ProgressReport report, long nowNanos) {
         incidents.progressReported(report, nowNanos);
+        lifeless.progressReported(report, nowNanos);
     }
 
     /** Records a member's first step of an epoch. Returns whether the status changes. */
@@ -263,6 +269,11 @@ public final class GroupController {
     /** Returns the crashes that count against nodes. */
     public Crashes crashes() {
         return crashes;
+    }
+
+    /** Returns the pods that are due to go, because a restart in place does not get going. */
+    public Optional<LifelessRestarts.Renewal> renewal() {
+        return lifeless.renewal();
     }
 
     /** Returns the names of the pods whose commands cannot be killed, for remediation.replace. */

@@ -9,6 +9,7 @@ import dev.fusebox.operator.health.epoch.EpochReports;
 import dev.fusebox.operator.health.epoch.GroupPhase;
 import dev.fusebox.operator.health.epoch.WaitReason;
 import dev.fusebox.operator.health.incident.IncidentTracker;
+import dev.fusebox.operator.health.incident.LifelessRestarts;
 import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.model.Case;
@@ -32,6 +33,7 @@ final class GroupStateBuilder {
     private final OpenFailureCases cases;
     private final IncidentTracker incidents;
     private final WrappedCommands wrapped;
+    private final LifelessRestarts lifeless;
 
     private final UnreplacedPods unreplacedPods = new UnreplacedPods();
     private final UnschedulablePods unschedulablePods = new UnschedulablePods();
@@ -41,7 +43,9 @@ final class GroupStateBuilder {
             WaitReason waiting,
             OpenFailureCases cases,
             IncidentTracker incidents,
-            WrappedCommands wrapped) {
+            WrappedCommands wrapped,
+            LifelessRestarts lifeless) {
+        this.lifeless = lifeless;
         this.wrapped = wrapped;
         this.epoch = epoch;
         this.waiting = waiting;
@@ -84,6 +88,7 @@ final class GroupStateBuilder {
                                 .givenUp()
                                 .or(() -> unschedulable)
                                 .or(wrapped::stall)
+                                .or(() -> lifeless.stall(now.nowNanos()))
                                 .or(waiting::stall)
                                 .or(() -> wrapped.longWait(waiting.what(), now.nowNanos()))),
                 now.pods().failedToStart(spec),

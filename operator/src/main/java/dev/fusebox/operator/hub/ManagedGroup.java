@@ -118,6 +118,7 @@ final class ManagedGroup {
                 () -> pods(facts),
                 controller.deadlines(),
                 controller.crashes(),
+                controller.renewal(),
                 controller.unkillable(),
                 planner));
     }

@@ -101,6 +101,10 @@ public final class SpecReader {
                     .setHangBurnAfterSeconds(hangSeconds("burnAfterSeconds", spec.hang.burnAfterSeconds))
                     .setHangBurnWhenAllWaitAfterSeconds(
                             hangSeconds("burnWhenAllWaitAfterSeconds", spec.hang.burnWhenAllWaitAfterSeconds));
+            Integer lifeless = spec.hang.burnWhenLifelessAfterSeconds;
+            if (lifeless != null && lifeless != 0) {
+                detection.setHangBurnWhenLifelessAfterSeconds(hangSeconds("burnWhenLifelessAfterSeconds", lifeless));
+            }
         }
         if (spec.refusedTimeoutMilliseconds != null) {
             detection.setRefusedTimeoutMilliseconds(spec.refusedTimeoutMilliseconds);

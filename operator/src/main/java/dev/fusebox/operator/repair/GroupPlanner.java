@@ -120,6 +120,9 @@ public final class GroupPlanner {
         Situations situations = new Situations(group, found, limits, history, cluster);
         suspects.forEach(situations::addSuspect);
         RepairHistory known = history.orElse(RepairHistory.empty(spec)).current(spec, now.wall());
+        group.renewal()
+                .filter(due -> group.replaces() && group.spec().reformsAutomatically())
+                .ifPresent(situations::addRenewal);
         Optional<Moves.Move> move = moves.review(group, known, cluster);
         move.ifPresent(due -> situations.addRemoval(due.onNode(), due.pod(), due.removal()));
         replacements

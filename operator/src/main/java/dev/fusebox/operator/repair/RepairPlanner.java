@@ -4,6 +4,7 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.barrier.CommandDeadlines;
 import dev.fusebox.operator.health.incident.Crashes;
 import dev.fusebox.operator.health.incident.Incident;
+import dev.fusebox.operator.health.incident.LifelessRestarts;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.health.model.Case;
@@ -54,6 +55,7 @@ public final class RepairPlanner {
             Supplier<List<PodFact>> pods,
             CommandDeadlines deadlines,
             Crashes crashes,
+            Optional<LifelessRestarts.Renewal> renewal,
             List<String> unkillable,
             GroupPlanner planner) {
         boolean repairs() {
@@ -95,6 +97,7 @@ public final class RepairPlanner {
             // A member's failure or lost stream ends its group's rest.
             if (!group.state().atRest()
                     || !group.planner().isIdle()
+                    || group.renewal().isPresent()
                     || (group.replaces() && group.pods().get().stream().anyMatch(PodFact::ending))
                     || (group.repairs()
                             && (!view.stale().isEmpty()

@@ -1,14 +1,17 @@
 package dev.fusebox.operator.repair;
 
+import dev.fusebox.operator.health.incident.LifelessRestarts;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Evidence;
 import dev.fusebox.operator.rules.Evidence.SelfReport;
 import dev.fusebox.operator.rules.Limits;
 import dev.fusebox.operator.rules.Removal;
+import dev.fusebox.operator.rules.RemovalId;
 import dev.fusebox.operator.rules.RepairHistory;
 import dev.fusebox.operator.rules.Situation;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -55,6 +58,14 @@ final class Situations {
     void addRemoval(boolean onNode, PodFact pod, Removal removal) {
         Evidence evidence = found.about(pod, cluster.now().nanos());
         (onNode ? onNodes : onPods).put(pod.uid(), situation(onNode, pod, evidence, Optional.of(removal)));
+    }
+
+    /** Adds the evictions that give a job new pods. */
+    void addRenewal(LifelessRestarts.Renewal due) {
+        RemovalId id = new RemovalId(RemovalId.Kind.RENEW, due.epoch(), RemovalId.ALL_RANKS, 1);
+        group.state().selected().stream()
+                .filter(pod -> due.uids().contains(pod.uid()))
+                .forEach(pod -> addRemoval(false, pod, new Removal(Removal.Ground.LIFELESS_RESTART, id, List.of())));
     }
 
     private boolean needsNodeAction(Situation now) {

@@ -96,6 +96,7 @@ public record GroupSpec(
                 detection.toBuilder()
                         .clearHangBurnAfterSeconds()
                         .clearHangBurnWhenAllWaitAfterSeconds()
+                        .clearHangBurnWhenLifelessAfterSeconds()
                         .build(),
                 fate,
                 burnOnLeave,
@@ -115,6 +116,8 @@ public record GroupSpec(
                         remediation.pauseRequests().isEmpty() ? detection.getHangBurnAfterSeconds() : 0)
                 .setHangBurnWhenAllWaitAfterSeconds(
                         remediation.pauseRequests().isEmpty() ? detection.getHangBurnWhenAllWaitAfterSeconds() : 0)
+                .setHangBurnWhenLifelessAfterSeconds(
+                        remediation.pauseRequests().isEmpty() ? detection.getHangBurnWhenLifelessAfterSeconds() : 0)
                 .build();
     }
 

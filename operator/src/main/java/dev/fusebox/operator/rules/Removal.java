@@ -14,6 +14,8 @@ public record Removal(Ground ground, RemovalId id, List<Reason> doubts) {
         DELETED_NODE("the job waits for %s, whose Node is deleted"),
         UNKILLABLE("the job waits for %s, whose command cannot be killed"),
         NO_ANSWER("the job waits for %s, which has not answered its peers for 30 s"),
+        LIFELESS_RESTART(
+                "the job has shown no sign of life since its restart in place, so %s may hold leftovers of the last start"),
         REPEATED_FAILURE("%s has caused a failure, the second on this node within six hours"),
         UNHEALTHY_DEVICE("%s alone has caused a failure, and one of its devices is unhealthy"),
         NODE_CONDITION("%s alone has caused a failure, and its node has one of the nodeConditions"),
@@ -36,7 +38,7 @@ public record Removal(Ground ground, RemovalId id, List<Reason> doubts) {
         }
     }
 
-    /** Returns whether the pod leaves a bad node. Otherwise it is lost. */
+    /** Returns whether the pod leaves a bad node. */
     public boolean isMove() {
         return id.kind() == RemovalId.Kind.MOVE;
     }

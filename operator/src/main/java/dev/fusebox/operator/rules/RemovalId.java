@@ -20,12 +20,14 @@ public record RemovalId(Kind kind, long epoch, String rank, int round) {
     /** Stands for every rank of a group. */
     public static final String ALL_RANKS = "all";
 
-    private static final Pattern FORM = Pattern.compile("(replace|move|stay)-(\\d{1,18})-(\\w+)-([1-9]\\d{0,8})");
+    private static final Pattern FORM = Pattern.compile("(replace|renew|move|stay)-(\\d{1,18})-(\\w+)-([1-9]\\d{0,8})");
 
     /** What happens to the rank. */
     public enum Kind {
         /** Its lost pod is replaced. */
         REPLACE,
+        /** It gets a new pod, because a restart in the old one did not get going. */
+        RENEW,
         /** It leaves a bad node. */
         MOVE,
         /** A move has not helped, so it stays where it is. */

@@ -30,6 +30,8 @@ final class ReplaceRule {
         removal.doubts().forEach(reason -> found.add(reason, true));
         if (removal.isMove()) {
             now.node().ifPresent(node -> checkMove(now, node, found));
+        } else if (!now.replacesLostPod()) {
+            found.add(Reason.POD_ENDING, !pod.live());
         } else {
             boolean open = now.node().filter(NodeFact::takesPods).isPresent();
             found.add(Reason.NODE_STILL_READY, removal.ground() == Removal.Ground.SILENT_NODE && open);

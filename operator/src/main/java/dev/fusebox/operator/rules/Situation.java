@@ -130,7 +130,8 @@ public record Situation(
 
     /** Returns whether the action removes a lost pod for remediation.replace. */
     public boolean replacesLostPod() {
-        return removal.filter(known -> !known.isMove()).isPresent();
+        return removal.filter(known -> known.id().kind() == RemovalId.Kind.REPLACE)
+                .isPresent();
     }
 
     /** Returns the mark that the action leaves, if it taints a bad node. */

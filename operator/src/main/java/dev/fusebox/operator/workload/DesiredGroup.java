@@ -71,9 +71,12 @@ record DesiredGroup(Workload workload, Owner owner, Membership membership, boole
         if (workload.profile().found().isPresent()) {
             Optional.ofNullable(group.annotations().get(Unattended.ANNOTATION))
                     .ifPresent(state -> before.put(Unattended.ANNOTATION, state));
+            // The definition of release 0.3.0 drops these fields during a rollback.
             if (!group.hasReplaceField() && applied.path("remediation") instanceof ObjectNode remediation) {
-                // The definition of release 0.3.0 drops this field during a rollback.
                 remediation.remove("replace");
+            }
+            if (!group.hasLifelessField() && applied.at("/detection/hang") instanceof ObjectNode hang) {
+                hang.remove(Profile.LIFELESS);
             }
         }
         ObjectNode changes = difference(applied, spec);

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param owner the workload for which it was created; {@link Owner#NONE} if it is hand-written
  * @param collectable whether it has an owner reference, so that the garbage collector may delete it
  * @param hasReplaceField whether remediation.replace is set, to either value
+ * @param hasLifelessField whether detection.hang.burnWhenLifelessAfterSeconds is set, to any value
  */
 public record ExistingGroup(
         String name,
@@ -27,7 +28,8 @@ public record ExistingGroup(
         Map<String, String> annotations,
         boolean collectable,
         boolean paused,
-        boolean hasReplaceField) {
+        boolean hasReplaceField,
+        boolean hasLifelessField) {
     static final String PROFILE = "fusebox.dev/profile";
     static final String OWNER = "fusebox.dev/owner";
     static final String APPLIED = "fusebox.dev/applied";
@@ -55,7 +57,15 @@ public record ExistingGroup(
                         .map(r -> r.pauseRequests)
                         .filter(all -> !all.isEmpty())
                         .isPresent(),
-                spec.map(s -> s.remediation).map(r -> r.replace).isPresent());
+                spec.map(s -> s.remediation).map(r -> r.replace).isPresent(),
+                spec.map(s -> s.detection)
+                        .map(d -> d.hang)
+                        .map(h -> h.burnWhenLifelessAfterSeconds)
+                        .isPresent());
+    }
+
+    boolean hasNewField() {
+        return hasReplaceField || hasLifelessField;
     }
 
     /** Returns whether the operator created the group. It never changes another one. */

@@ -17,6 +17,8 @@ public record Profile(JsonNode spec, Unattended unattended) {
     static final String SERVING = "serving";
     static final String UNATTENDED = "unattended";
 
+    static final String LIFELESS = "burnWhenLifelessAfterSeconds";
+
     /** Reads the spec of a FailureGroupProfile. */
     public static Profile of(JsonNode spec) {
         return new Profile(
@@ -49,6 +51,13 @@ public record Profile(JsonNode spec, Unattended unattended) {
         return isBasedOn(SERVING) && !spec.has("readiness");
     }
 
+    /** Returns whether its groups get a field that release 0.3.0 does not know. */
+    boolean hasNewField() {
+        return asksForReplacements()
+                || isBasedOn(UNATTENDED)
+                || spec.at("/detection/hang").has(LIFELESS);
+    }
+
     boolean asksForReplacements() {
         return spec.at("/remediation/replace").asBoolean(isBasedOn(UNATTENDED));
     }
@@ -56,13 +65,7 @@ public record Profile(JsonNode spec, Unattended unattended) {
     /** Returns new fields for a FailureGroup's spec. */
     ObjectNode settings() {
         ObjectNode settings = inherited();
-        spec.<JsonNode>deepCopy().forEachEntry((name, value) -> {
-            if (value instanceof ObjectNode block) {
-                settings.withObjectProperty(name).setAll(block);
-            } else {
-                settings.set(name, value);
-            }
-        });
+        merge(spec.deepCopy(), settings);
         boolean withheld = unattended.whyWithheld().isPresent();
         if (withheld && isBasedOn(UNATTENDED)) {
             // Without the inherited fields, its own would select other repairs than its author meant.
@@ -70,7 +73,20 @@ public record Profile(JsonNode spec, Unattended unattended) {
         } else if (withheld || !asksForReplacements()) {
             settings.withObjectProperty("remediation").remove("replace");
         }
+        if (unattended == Unattended.AWAITS_UPGRADE && settings.at("/detection/hang") instanceof ObjectNode hang) {
+            hang.remove(LIFELESS);
+        }
         return settings.retain("detection", "onLeave", "fate", "reform", "remediation");
+    }
+
+    private static void merge(JsonNode own, ObjectNode inherited) {
+        own.forEachEntry((name, value) -> {
+            if (value.isObject()) {
+                merge(value, inherited.withObjectProperty(name));
+            } else {
+                inherited.set(name, value);
+            }
+        });
     }
 
     /** docs/guides/tuning.md explains the timeouts. The definition of profiles has no defaults for these fields. */
@@ -83,6 +99,7 @@ public record Profile(JsonNode spec, Unattended unattended) {
                     .put("refusedTimeoutMilliseconds", 0);
         }
         if (unattended == Unattended.ACTIVE) {
+            settings.withObject("/detection/hang").put(LIFELESS, 120);
             settings.putObject("remediation")
                     .put("mode", "Enforce")
                     .put("replace", true)

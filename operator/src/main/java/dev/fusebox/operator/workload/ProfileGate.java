@@ -17,8 +17,8 @@ public record ProfileGate(boolean granted, Supplier<Optional<Boolean>> replicasK
         if (profile.unattended() == Unattended.ACTIVE && !granted) {
             return profile.withheld(Unattended.NOT_GRANTED);
         }
-        boolean mustWait = profile.asksForReplacements()
-                && !replicasKnowReplace.get().orElseGet(() -> groups.stream().anyMatch(ExistingGroup::hasReplaceField));
+        boolean mustWait = profile.hasNewField()
+                && !replicasKnowReplace.get().orElseGet(() -> groups.stream().anyMatch(ExistingGroup::hasNewField));
         return mustWait ? profile.withheld(Unattended.AWAITS_UPGRADE) : profile;
     }
 }

@@ -200,6 +200,16 @@ public final class EpochMembers {
         firstError = error;
     }
 
+    /** Returns the detection settings with which the epoch began. */
+    public Detection detection() {
+        return detection;
+    }
+
+    /** Adds what the agents have learnt in earlier epochs, before a roster is sent. */
+    public void remind(Detection learnt) {
+        detection = detection.toBuilder().mergeFrom(learnt).build();
+    }
+
     void longestGrace(int milliseconds) {
         longestGraceMilliseconds = milliseconds;
     }

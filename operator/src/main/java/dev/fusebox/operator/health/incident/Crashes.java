@@ -77,7 +77,7 @@ public final class Crashes {
 
     private Optional<Crash> read(OpenIncident incident, Evaluation now) {
         Explanation explained = incident.explanation;
-        List<String> causes = explained.how() == FailureKind.UNHEALTHY
+        List<String> causes = explained.how() == FailureKind.UNHEALTHY || explained.how() == FailureKind.HUNG
                 ? explained.members()
                 : explained
                         .finding()

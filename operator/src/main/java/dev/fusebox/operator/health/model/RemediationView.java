@@ -69,6 +69,8 @@ public record RemediationView(
             REPLACEMENTS_CANNOT_START,
             /** The command fails the same way again and again. */
             REPEATED_FAILURE,
+            /** A job that made progress shows no sign of life after its restart. */
+            LIFELESS_RESTART,
             /** The selector matches more pods than a group can have. */
             TOO_MANY_MEMBERS,
             /** The operator refuses agents of the group, because it has as many as it can serve. */

@@ -60,7 +60,8 @@ class UnattendedProfileTest {
         start(UNATTENDED);
         ml.run(60);
         assertThat(applied()).isEqualTo(yaml("""
-                detection: {suspicionTimeoutMilliseconds: 10000, unresponsiveTimeoutMilliseconds: 30000, refusedTimeoutMilliseconds: 0}
+                detection: {suspicionTimeoutMilliseconds: 10000, unresponsiveTimeoutMilliseconds: 30000, refusedTimeoutMilliseconds: 0,
+                  hang: {burnWhenLifelessAfterSeconds: 120}}
                 remediation: {mode: Enforce, replace: true, podAction: None, nodeAction: Taint, maxActions: 100, minIntervalSeconds: 0}
                 minMembers: 2
                 """));
@@ -80,6 +81,44 @@ class UnattendedProfileTest {
         ml.run(40 * 60);
         assertThat(ml.warnings()).hasSize(2);
         assertThat(ml.rules("train-0").noGroup()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "reportAfterSeconds: 5, 120",
+        "burnWhenLifelessAfterSeconds: 600, 600",
+        "burnWhenLifelessAfterSeconds: 0, 0"
+    })
+    void extendedProfileKeepsTheLifelessLimitUnlessItSetsItsOwn(String hang, int seconds) {
+        workloads.customProfile("extends: unattended, detection: {hang: {" + hang + "}}");
+        start(CUSTOM);
+        assertThat(lifelessSeconds()).isEqualTo(seconds);
+    }
+
+    @Test
+    void lifelessLimitWaitsForTheUpgradeAndAFailedListKeepsIt() {
+        ml.replicasKnowReplace = Optional.of(false);
+        workloads.customProfile("extends: training, detection: {hang: {burnWhenLifelessAfterSeconds: 60}}");
+        start(CUSTOM);
+        assertThat(lifelessSeconds()).isZero();
+        ml.replicasKnowReplace = Optional.of(true);
+        ml.run(3);
+        ml.replicasKnowReplace = Optional.empty();
+        ml.restartOperator(true);
+        ml.run(3);
+        assertThat(lifelessSeconds()).isEqualTo(60);
+    }
+
+    @Test
+    void lifelessLimitThatARollbackHasDroppedReturns() {
+        start(UNATTENDED);
+        ml.editGroup("spec: {remediation: {replace: null}, detection: {hang: {burnWhenLifelessAfterSeconds: null}}}");
+        ml.run(3);
+        assertThat(lifelessSeconds()).isEqualTo(120);
+    }
+
+    private int lifelessSeconds() {
+        return SpecReader.spec(ml.group()).detection().getHangBurnWhenLifelessAfterSeconds();
     }
 
     @Test

@@ -1,0 +1,135 @@
+package dev.fusebox.operator.health.incident;
+
+import dev.fusebox.operator.health.epoch.CurrentEpoch;
+import dev.fusebox.operator.health.input.Evaluation;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.PodUids;
+import dev.fusebox.operator.health.model.RemediationView.Stall;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.proto.v1.ProgressReport;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Follows a job through its restarts, and finds one that does not get going. A container keeps the lock files and shared
+ * memory of its last start, so new pods may help. Not thread-safe; time is an argument.
+ */
+public final class LifelessRestarts {
+    private static final int STALL_SECONDS = 600;
+
+    /** Agents repeat a report every 10 s. */
+    private static final long EXPIRY_NANOS = TimeUnit.SECONDS.toNanos(25);
+
+    private final CurrentEpoch epoch;
+    private final IncidentTracker incidents;
+    private Optional<IncidentRun> run = Optional.empty();
+    private LearntLimit learnt = new LearntLimit();
+    private Past past;
+    private ProgressReport latest = ProgressReport.getDefaultInstance();
+    private long heardNanos;
+    private Set<String> members = Set.of();
+    private boolean inPlace;
+    private Optional<Renewal> renewal = Optional.empty();
+
+    private enum Past {
+        NEVER_WORKED,
+        /** Its watched ranks have made progress, and it has not got new pods for that reason since. */
+        WORKED,
+        /** It has got new pods since its last progress, or may have under another leader. */
+        MAY_BE_RENEWED
+    }
+
+    /** The UIDs of the pods that are due to go, because that epoch did not get going. */
+    public record Renewal(long epoch, Set<String> uids) {}
+
+    public LifelessRestarts(CurrentEpoch epoch, IncidentTracker incidents) {
+        this.epoch = epoch;
+        this.incidents = incidents;
+        this.past = incidents
+                        .ofThisRun()
+                        .filter(last -> last.timeline.has(TimelineEvent.LAST_PROGRESS))
+                        .isPresent()
+                ? Past.MAY_BE_RENEWED
+                : Past.NEVER_WORKED;
+    }
+
+    /** Records a member's report about the current epoch. */
+    public void progressReported(ProgressReport report, long nowNanos) {
+        latest = report;
+        heardNanos = nowNanos;
+        learnt.raiseTo(report.getLearntLifelessSeconds());
+        if (report.hasSinceFirstProgressMilliseconds()) {
+            past = report.getRanksWatched() ? Past.WORKED : past;
+            renewal = Optional.empty();
+        }
+    }
+
+    /** Decides whether new pods are due. Must precede the beginning of the next epoch. */
+    public void update(Evaluation now) {
+        List<PodFact> selected = now.pods().selected();
+        if (run.filter(known -> known.isSucceededBy(selected)).isPresent()) {
+            learnt = new LearntLimit();
+            past = Past.NEVER_WORKED;
+            renewal = Optional.empty();
+        }
+        run = selected.isEmpty() ? run : Optional.of(IncidentRun.of(selected));
+        Set<String> live = PodUids.uids(selected);
+        if (epoch.phase().hasEpoch()
+                && !Collections.disjoint(live, epoch.members().uids())) {
+            members = Set.copyOf(epoch.members().uids());
+            learnt.add(epoch.members().detection());
+        }
+        if (renewal.filter(due -> !live.containsAll(due.uids())).isPresent()) {
+            // The first eviction ends the epoch, and the other pods follow it.
+            past = Past.MAY_BE_RENEWED;
+            renewal = renewal.filter(due -> !Collections.disjoint(live, due.uids()));
+        } else if (epoch.fuse() != Fuse.BURNT) {
+            // A controller may recreate all pods after one eviction, so one opt-out keeps them all.
+            boolean due = past == Past.WORKED
+                    && inPlace
+                    && selected.stream().noneMatch(PodFact::excluded)
+                    && isLifelessFor(0, now.nowNanos());
+            renewal = due ? Optional.of(new Renewal(epoch.number(), members)) : Optional.empty();
+        }
+        renewal = renewal.filter(
+                due -> limitSeconds() > 0 && epoch.spec().remediation().replace());
+    }
+
+    /** Passes what was learnt to the epoch that has just begun. */
+    public void epochBegins() {
+        incidents.ofThisRun().ifPresent(last -> learnt.add(last.burn));
+        epoch.members().remind(learnt.asSettings());
+        inPlace = !Collections.disjoint(members, epoch.members().uids());
+    }
+
+    private int limitSeconds() {
+        return epoch.spec().detection().getHangBurnWhenLifelessAfterSeconds();
+    }
+
+    private boolean isLifelessFor(int leastSeconds, long nowNanos) {
+        int limit = Math.max(limitSeconds(), latest.getLifelessLimitSeconds());
+        return epoch.fuse() == Fuse.INTACT
+                && latest.getGroupEpoch().getEpoch() == epoch.number()
+                && nowNanos - heardNanos < EXPIRY_NANOS
+                && latest.getLifelessStartMilliseconds() >= TimeUnit.SECONDS.toMillis(Math.max(leastSeconds, limit));
+    }
+
+    public Optional<Renewal> renewal() {
+        return renewal;
+    }
+
+    /** Returns the stall of a job that gets no new pods, or that they have not helped. */
+    public Optional<Stall> stall(long nowNanos) {
+        if (past == Past.NEVER_WORKED || !isLifelessFor(STALL_SECONDS, nowNanos)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Stall(
+                        Stall.Kind.LIFELESS_RESTART,
+                        "The job made progress before its restart, but has now shown no sign of life for ten minutes. Fusebox leaves it running."
+                                + " It may wait for a lock file of its last start: delete its pods, and look for such files on its volumes."));
+    }
+}
