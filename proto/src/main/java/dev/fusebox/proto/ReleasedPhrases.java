@@ -10,7 +10,7 @@ import java.util.Optional;
 /** Reads the phrases that releases up to 0.3.0 send and store in place of a trigger. No other class reads them. */
 public final class ReleasedPhrases {
     private static final Map<String, Trigger> SIGNALS = Map.of(
-            "(?s)(MemberHangs|AllRanksWait): .*", Trigger.HANG,
+            "(?s)(MemberHangs|AllRanksWait|JobHangs): .*", Trigger.HANG,
             "rank \\d+ ended with exit code \\d+", Trigger.COMMAND_FAILED,
             "rank \\d+ ended with exit code \\d+ after it lost a peer", Trigger.COMMAND_LOST_PEER,
             "rank \\d+ has ended its command, because it lost its agent", Trigger.AGENT_LOST,

@@ -22,6 +22,7 @@ public final class ApplicationHealth implements NoticeListener {
     private final Lifelines lifelines = new Lifelines();
     private final PendingExit exit;
     private final ProcessSteps steps = new ProcessSteps();
+    private final BusyMarks marks = new BusyMarks();
 
     private final EpochSteps epochSteps = new EpochSteps();
     private Optional<Leave> latestLeave = Optional.empty();
@@ -135,9 +136,14 @@ public final class ApplicationHealth implements NoticeListener {
         ranks = report.apply(environment.nowNanos());
     }
 
-    /** Returns the latest report about the ranks, however old. */
+    /** Returns the latest report about the ranks, however old. Marks count in it as signs of life. */
     public RankSample ranks() {
-        return ranks;
+        return ranks.withLife(marks.unmarkedMillis(environment.nowNanos()));
+    }
+
+    /** Marks silent work for that long from now on. A length of 0 ends the mark with this id. */
+    public void markBusy(String id, long lengthNanos) {
+        marks.set(id, lengthNanos, environment.nowNanos());
     }
 
     /** Handles a new lifeline, and returns the action to run when it closes. */
@@ -196,6 +202,7 @@ public final class ApplicationHealth implements NoticeListener {
     /** Begins a new life on the supervisor's open lifeline. */
     public void restarted(Caller supervisor) {
         lifelines.restarted(supervisor);
+        marks.endAll(environment.nowNanos());
         beginLife(supervisor, true);
     }
 
@@ -274,7 +281,9 @@ public final class ApplicationHealth implements NoticeListener {
 
     @Override
     public void onNotice(Notice notice, long nowNanos) {
-
+        if (notice instanceof Notice.FuseBurnt) {
+            marks.endAll(environment.nowNanos());
+        }
         epochSteps.onNotice(notice);
     }
 

@@ -122,6 +122,12 @@ public final class GroupJson {
                     CaseFormat.UPPER_UNDERSCORE.to(
                             CaseFormat.UPPER_CAMEL, cause.trigger().name()));
         }
+        if (cause.lifeless().isPresent()) {
+            json.writeObjectFieldStart("lifeless");
+            json.writeStringField("place", cause.lifeless().get().place());
+            json.writeNumberField("limitSeconds", cause.lifeless().get().limitSeconds());
+            json.writeEndObject();
+        }
         writeMembers(json, "subjects", cause.subjects(), names);
         json.writeFieldName("origin");
         writeMember(json, cause.origin(), names);

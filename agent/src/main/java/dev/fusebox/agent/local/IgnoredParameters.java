@@ -23,6 +23,7 @@ final class IgnoredParameters {
     /** The routes through which applications pass parameters. */
     private static final List<Route> ROUTES = List.of(
             new Route("v1/progress", ProgressReports.STEP_NAMES, ProgressReports.STEP_NAMES),
+            new Route("v1/busy", List.of("id", "seconds"), List.of()),
             new Route("v1/leave", List.of("reason"), List.of()),
             new Route("v1/groups/*/signal", List.of("reason", "epoch", "trigger"), List.of()),
             new Route("v1/groups/*/await", List.of(), List.of("epoch", "timeoutMilliseconds")));

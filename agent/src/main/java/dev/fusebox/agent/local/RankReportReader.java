@@ -12,12 +12,15 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** Reads the body of {@code POST /v1/ranks}. Ignores unknown fields, so that a later fusebox-run can add some. */
 final class RankReportReader {
     /** About 35 years, or as many operations. */
     private static final long MAX_NUMBER = 1L << 40;
+
+    private static final String LIFELESS = "lifelessMilliseconds";
 
     private RankReportReader() {}
 
@@ -27,7 +30,9 @@ final class RankReportReader {
         List<RankSample.Entry> entries = new ArrayList<>();
         Set<Integer> worldSizes = new HashSet<>();
         long joiningMillis = 0;
+        long timeoutMillis = 0;
         for (Map<?, ?> process : objects(report, "processes")) {
+            timeoutMillis = Math.max(timeoutMillis, Math.min(number(process, "timeoutMilliseconds", Long.MAX_VALUE), MAX_NUMBER));
             if (name(process, "state").equals("joining")) {
                 joiningMillis = Math.max(joiningMillis, number(process, "mainStillMilliseconds", MAX_NUMBER));
             } else {
@@ -38,7 +43,18 @@ final class RankReportReader {
         entries.sort(Comparator.comparingInt(entry -> entry.process().rank()));
         // Processes of several jobs make up no whole one.
         int worldSize = worldSizes.size() == 1 ? worldSizes.iterator().next() : 0;
-        return new RankSample(nowNanos, worldSize, joiningMillis, entries);
+        return new RankSample(nowNanos, worldSize, joiningMillis, entries, lifelessMillis(report), timeoutMillis);
+    }
+
+    /** Returns the shortest time of the command and its processes. A process without one counts as alive. */
+    private static OptionalLong lifelessMillis(Map<?, ?> report) {
+        List<Map<?, ?>> parts = new ArrayList<>(objects(report, "processes"));
+        if (report.containsKey(LIFELESS)) {
+            parts.add(report);
+        }
+        return parts.stream().anyMatch(part -> part.containsKey(LIFELESS))
+                ? parts.stream().mapToLong(part -> number(part, LIFELESS, MAX_NUMBER)).min()
+                : OptionalLong.empty();
     }
 
     private static RankSample.Entry entry(Map<?, ?> fields) {

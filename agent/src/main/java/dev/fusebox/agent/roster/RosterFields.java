@@ -9,6 +9,7 @@ import dev.fusebox.core.roster.DetectorKind;
 import dev.fusebox.core.roster.Fate;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.HangSettings;
+import dev.fusebox.core.roster.LearntLimit;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.RosterMember;
@@ -117,6 +118,7 @@ final class RosterFields {
                         .number(
                                 "burnWhenAllWaitAfterSeconds",
                                 value -> numbers.put("burnWhenAllWaitAfterSeconds", value))
+.number("burnWhenLifelessAfterSeconds", value -> numbers.put("burnWhenLifelessAfterSeconds", value))
                         .read())
                 .field(
                         "onLinkFailure",
@@ -139,7 +141,7 @@ final class RosterFields {
                                     "reportAfterSeconds", defaults.hang().reportAfterSeconds()),
                             numbers.getOrDefault(
                                     "burnAfterSeconds", defaults.hang().burnAfterSeconds()),
-                            numbers.getOrDefault("burnWhenAllWaitAfterSeconds", 0)));
+                            numbers.getOrDefault("burnWhenAllWaitAfterSeconds", 0), numbers.getOrDefault("burnWhenLifelessAfterSeconds", 0), LearntLimit.NONE));
             detection = detection.withRefusedTimeout(
                     numbers.getOrDefault("refusedTimeoutMilliseconds", detection.refusedTimeoutMilliseconds()));
         } catch (IllegalArgumentException outOfRange) {

@@ -39,7 +39,11 @@ public final class GroupCodec {
     }
 
     public static dev.fusebox.proto.v1.Cause encode(BurnCause cause) {
-        return dev.fusebox.proto.v1.Cause.newBuilder()
+        dev.fusebox.proto.v1.Cause.Builder wire = dev.fusebox.proto.v1.Cause.newBuilder();
+        cause.lifeless().ifPresent(lifeless -> wire.setLifelessPlace(lifeless.place())
+                .setLifelessLimitSeconds(lifeless.limitSeconds())
+                .setLearntLifelessSeconds(lifeless.learntSeconds()));
+        return wire
                 .setKind(encode(cause.kind()))
                 .setVerdict(cause.verdict()
                         .map(GroupCodec::encode)
@@ -70,7 +74,8 @@ public final class GroupCodec {
                 FieldValidator.member(wire.getOrigin()),
                 detail,
                 wire.getUncorroborated(),
-                trigger);
+                trigger,
+                ClockCodec.lifeless(wire));
     }
 
     public static dev.fusebox.proto.v1.VerdictKind encode(VerdictKind kind) {

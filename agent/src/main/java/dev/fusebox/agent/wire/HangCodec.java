@@ -37,6 +37,7 @@ public final class HangCodec {
         ProgressReport.Builder wire = ProgressReport.newBuilder()
                 .setGroupEpoch(GroupCodec.encode(groupEpoch))
                 .setState(ProgressReport.State.valueOf(progress.state().name()));
+        ClockCodec.encode(progress.clock(), wire);
         progress.step().ifPresent(wire::setStep);
         progress.straggler().ifPresent(member -> wire.setStraggler(member.value()));
         progress.hang().ifPresent(hang -> wire.setHangMilliseconds(hang.millis())
@@ -75,6 +76,9 @@ public final class HangCodec {
                     .setUnread(activity.unread())
                     .setStepBeforeReset(activity.stepBeforeReset())
                     .setOnlyStartTraffic(activity.onlyStartTraffic())
+                    .setLifelessMilliseconds(activity.vitals().lifelessMillis())
+                    .setRaisedTimeoutMilliseconds(activity.vitals().raisedTimeoutMillis())
+                    .setWorkingMilliseconds(activity.vitals().workingMillis())
                     .setBlockingSamples(activity.blockingSamples())
                     .setOwnPauseMilliseconds(activity.pauses().ownMillis())
                     .setUnnamedPauseMilliseconds(activity.pauses().unnamedMillis());
@@ -138,7 +142,8 @@ public final class HangCodec {
                 hang,
                 wire.getStraggler().isEmpty()
                         ? Optional.empty()
-                        : Optional.of(FieldValidator.member(wire.getStraggler())));
+                        : Optional.of(FieldValidator.member(wire.getStraggler())),
+                ClockCodec.reading(wire));
     }
 
     private static Activity decode(ActivityReports.Report wire) {
@@ -158,7 +163,8 @@ public final class HangCodec {
                 wire.hasDiagnosis() ? decode(wire.getDiagnosis()) : Diagnosis.NONE,
                 FieldValidator.inRange("step before reset", wire.getStepBeforeReset(), 0, MAX_STEP),
                 wire.getOnlyStartTraffic(),
-                RankCodec.decode(wire.getRanks()));
+                RankCodec.decode(wire.getRanks()),
+                ClockCodec.vitals(wire));
     }
 
     private static Diagnosis decode(HangDiagnosis wire) {

@@ -103,6 +103,9 @@ public final class RosterCodec {
                 .setHangReportAfterSeconds(settings.hang().reportAfterSeconds())
                 .setHangBurnAfterSeconds(settings.hang().burnAfterSeconds())
                 .setHangBurnWhenAllWaitAfterSeconds(settings.hang().burnWhenAllWaitAfterSeconds())
+                .setHangBurnWhenLifelessAfterSeconds(settings.hang().burnWhenLifelessAfterSeconds())
+                .setHangLearntLifelessSeconds(settings.hang().learnt().seconds())
+                .addAllHangLifelessPlaces(settings.hang().learnt().places())
                 .build();
     }
 
@@ -135,7 +138,7 @@ public final class RosterCodec {
                 new HangSettings(
                         or(wire.getHangReportAfterSeconds(), defaults.hang().reportAfterSeconds()),
                         wire.getHangBurnAfterSeconds(),
-                        wire.getHangBurnWhenAllWaitAfterSeconds()),
+                        wire.getHangBurnWhenAllWaitAfterSeconds(), wire.getHangBurnWhenLifelessAfterSeconds(), ClockCodec.learnt(wire)),
                 wire.hasRefusedTimeoutMilliseconds()
                         ? wire.getRefusedTimeoutMilliseconds()
                         : DetectionSettings.defaultRefusedTimeout(suspicionTimeout));

@@ -15,6 +15,7 @@ import dev.fusebox.core.hang.Hang;
 import dev.fusebox.core.hang.PauseHistory;
 import dev.fusebox.core.hang.Progress;
 import dev.fusebox.core.hang.RankActivity;
+import dev.fusebox.core.hang.Vitals;
 import dev.fusebox.core.member.Contact;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.Notice;
@@ -76,7 +77,7 @@ class ViewRouteTest {
                 DIAGNOSIS,
                 0,
                 false,
-                RankActivity.NONE);
+                RankActivity.NONE, Vitals.UNKNOWN);
         views = List.of(view(2, FuseState.INTACT, progress, Optional.of(activity)));
 
         assertThat(get())

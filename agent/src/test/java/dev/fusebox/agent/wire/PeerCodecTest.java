@@ -16,6 +16,7 @@ import dev.fusebox.core.hang.Hang;
 import dev.fusebox.core.hang.PauseHistory;
 import dev.fusebox.core.hang.Progress;
 import dev.fusebox.core.hang.RankActivity;
+import dev.fusebox.core.hang.Vitals;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.message.ProbeReplyProof;
@@ -128,7 +129,7 @@ class PeerCodecTest {
                                 new Diagnosis("x", List.of(), List.of()),
                                 8,
                                 true,
-                                RankActivity.NONE))),
+                                RankActivity.NONE, new Vitals(130_000, 7_200_000, 900_000)))),
                 new Message.ProbeQuery(A, B, -1, OptionalLong.empty()),
                 new Message.ProbeQuery(A, B, -1, OptionalLong.of(0)),
                 new Message.ProbeReply(-1, 3, PROOF),

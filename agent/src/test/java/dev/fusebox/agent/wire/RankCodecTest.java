@@ -8,6 +8,7 @@ import dev.fusebox.core.hang.Diagnosis;
 import dev.fusebox.core.hang.PauseHistory;
 import dev.fusebox.core.hang.RankActivity;
 import dev.fusebox.core.hang.RankProcess;
+import dev.fusebox.core.hang.Vitals;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
@@ -49,7 +50,7 @@ class RankCodecTest {
                         Diagnosis.NONE,
                         0,
                         false,
-                        RANKS));
+                        RANKS, new Vitals(130_000, 7_200_000, 900_000)));
         List<Activity> received = new ArrayList<>();
         for (Message.ActivityReports message : Message.ActivityReports.split(new GroupEpoch("team/g", 1), reports)) {
             assertThat(HangCodec.encode(message).getSerializedSize()).isLessThan(48 * 1024);

@@ -1,6 +1,7 @@
 package dev.fusebox.core.fuse;
 
 import dev.fusebox.core.cut.VerdictKind;
+import dev.fusebox.core.roster.LearntLimit;
 import dev.fusebox.core.roster.MemberId;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param origin the member that burnt first, as far as known
  * @param detail human-readable text, at most {@value #MAX_DETAIL_LENGTH} characters, cut if longer
  * @param uncorroborated whether the evidence is enough for a burn only, and never for a repair
+ * @param lifeless present if the job showed no sign of life
  */
 public record BurnCause(
         Kind kind,
@@ -22,7 +24,8 @@ public record BurnCause(
         MemberId origin,
         String detail,
         boolean uncorroborated,
-        Trigger trigger) {
+        Trigger trigger,
+        Optional<Lifeless> lifeless) {
     /** Enough to name a node's pods. */
     public static final int MAX_SUBJECTS = 32;
 
@@ -43,9 +46,33 @@ public record BurnCause(
         TOMBSTONE
     }
 
+    /**
+     * A pause without a sign of life.
+     *
+     * @param place where the job stood: file and line, or a stand-in
+     * @param limitSeconds the limit that ran out
+     * @param learntSeconds the floor of the limit from now on
+     */
+    public record Lifeless(String place, int limitSeconds, int learntSeconds) {
+        /** Returns what later epochs learn from this burn. */
+        public LearntLimit lesson() {
+            return new LearntLimit(learntSeconds, List.of(place));
+        }
+    }
+
     public BurnCause {
         subjects = List.copyOf(subjects.subList(0, Math.min(subjects.size(), MAX_SUBJECTS)));
         detail = detail.length() <= MAX_DETAIL_LENGTH ? detail : detail.substring(0, MAX_DETAIL_LENGTH);
+    }
+
+    /** Creates a cause other than a lifeless job. */
+    public BurnCause(Kind kind, Optional<VerdictKind> verdict, List<MemberId> subjects, MemberId origin, String detail, boolean uncorroborated, Trigger trigger) {
+        this(kind, verdict, subjects, origin, detail, uncorroborated, trigger, Optional.empty());
+    }
+
+    /** Creates the cause of a hang. */
+    public static BurnCause hang(List<MemberId> subjects, MemberId origin, String detail, Optional<Lifeless> lifeless) {
+        return new BurnCause(Kind.SIGNAL, Optional.empty(), subjects, origin, detail, false, Trigger.HANG, lifeless);
     }
 
     /** Creates a cause without a verdict. */

@@ -28,7 +28,8 @@ public record Activity(
         Diagnosis diagnosis,
         long stepBeforeReset,
         boolean onlyStartTraffic,
-        RankActivity ranks) {
+        RankActivity ranks,
+        Vitals vitals) {
 
     /** How much traffic and how many steps there are to judge the member by. */
     public enum Signal {
@@ -65,7 +66,8 @@ public record Activity(
                 diagnosis,
                 stepBeforeReset,
                 onlyStartTraffic,
-                ranks);
+                ranks,
+                vitals);
     }
 
     /** Returns whether the application takes part in the job, and made no progress since the previous sample. */

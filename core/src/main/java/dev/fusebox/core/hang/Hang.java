@@ -7,8 +7,8 @@ import java.util.List;
  * A pause of the job that is much longer than any earlier pause of the members that cause it.
  *
  * @param millis time since the last progress
- * @param members the members that the others wait for; at most {@value #MAX_MEMBERS}, and none if all ranks wait
- *     or the job is in its rendezvous
+ * @param members the members that the others wait for; at most {@value #MAX_MEMBERS}, and none if the
+ *     evidence points at no member
  * @param because the evidence, in sentences; cut at {@value #MAX_BECAUSE} characters
  * @param diagnosis what the first of these members is doing
  * @param processes the ranks that the others wait for, if the job has probes; at most {@value #MAX_PROCESSES}

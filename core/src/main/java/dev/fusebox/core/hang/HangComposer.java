@@ -1,9 +1,11 @@
 package dev.fusebox.core.hang;
 
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.RosterMember;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -57,6 +59,33 @@ record HangComposer(Roster roster) {
                                 + in(odd.getFirst().location()) + "."
                         : "";
         return new Hang(pause.millis(), List.of(), "All " + waitIn(all) + "." + hint, Diagnosis.NONE);
+    }
+
+    /** Describes a pause of watched ranks in which none stands out. */
+    static Hang nameless(JobPause pause) {
+        List<RankProcess> waiting = pause.waiting();
+        int all = pause.members().getFirst().ranks().worldSize();
+        String because = waiting.isEmpty()
+                ? "None of the " + all + " ranks shows a sign of life, and none is known to wait for another."
+                : waitIn(waiting) + ". None of the " + all + " ranks stands out as the cause.";
+        return new Hang(pause.millis(), List.of(), because, Diagnosis.NONE);
+    }
+
+    /** Returns the detail of a burn. Earlier releases recognise a hang by the first two reasons. */
+    static String burnDetail(Naming.Kind kind, Hang hang, Optional<BurnCause.Lifeless> lifeless) {
+        String reason =
+                switch (kind) {
+                    case NAMED -> "MemberHangs: ";
+                    case ALL_WAIT -> "AllRanksWait: ";
+                    case NAMELESS -> "JobHangs: ";
+                };
+        if (lifeless.isEmpty()) {
+            return reason + hang.text();
+        }
+        String place = lifeless.get().place();
+        boolean needless = kind == Naming.Kind.NAMED || place.equals(JobPause.UNKNOWN_PLACE);
+        String silence = "No sign of life for " + lifeless.get().limitSeconds() + " s" + (needless ? "" : in(place));
+        return reason + new Hang(hang.millis(), hang.members(), silence + ". " + hang.because(), Diagnosis.NONE).text();
     }
 
     Hang rendezvous(List<TimedActivity> joining, long millis) {

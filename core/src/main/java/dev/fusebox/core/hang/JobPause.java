@@ -9,6 +9,7 @@ import java.util.function.ToLongFunction;
 /** The reports of the members that take part in a job, at a time when all of them are idle. */
 record JobPause(List<TimedActivity> members) {
     static final long SAMPLE_MILLIS = 1_000;
+    static final String UNKNOWN_PLACE = "unknown";
 
     /** Returns the time of the last progress. */
     long progressMillis() {
@@ -22,7 +23,7 @@ record JobPause(List<TimedActivity> members) {
 
     /** Returns the length of the pause that every member has confirmed. */
     long confirmedMillis() {
-        return members.stream().mapToLong(TimedActivity::sampledMillis).min().orElseThrow() - progressMillis();
+        return min(members, TimedActivity::sampledMillis) - progressMillis();
     }
 
     /** Returns this pause if it is longer than all earlier ones of these members. */
@@ -51,6 +52,20 @@ record JobPause(List<TimedActivity> members) {
         return all;
     }
 
+    List<RankProcess> waiting() {
+        return processes().stream().filter(p -> p.state() == RankProcess.State.WAITING).toList();
+    }
+
+    /** Returns the commonest line of the ranks that do not wait, or else of those that do. Never empty. */
+    String place() {
+        List<RankProcess> located = processes().stream().filter(p -> !p.location().isEmpty()).toList();
+        List<RankProcess> late = located.stream().filter(p -> p.state() != RankProcess.State.WAITING).toList();
+        return RankFinding.commonest(late.isEmpty() ? located : late, RankProcess::location).stream()
+                .map(RankProcess::location)
+                .findFirst()
+                .orElse(UNKNOWN_PLACE);
+    }
+
     /** Returns the members that run these ranks. */
     List<TimedActivity> membersOf(Set<Integer> ranks) {
         return members.stream()
@@ -60,6 +75,10 @@ record JobPause(List<TimedActivity> members) {
 
     static <T> long max(List<T> items, ToLongFunction<T> value) {
         return items.stream().mapToLong(value).max().orElse(0);
+    }
+
+    static <T> long min(List<T> items, ToLongFunction<T> value) {
+        return items.stream().mapToLong(value).min().orElse(0);
     }
 
     private long unnamedMillis() {

@@ -29,6 +29,8 @@ public final class OwnActivity {
 
     private final MemberId self;
     private final OwnRanks ranks = new OwnRanks();
+    private final WorkStart workStart = new WorkStart();
+    private OptionalLong firstSampleNanos = OptionalLong.empty();
     private Map<Long, ConnectionHistory> connections = Map.of();
     private long busiestBytes;
     private long trafficSamples;
@@ -55,6 +57,7 @@ public final class OwnActivity {
     /** Processes a sample. Only connections to members of the roster count, and no side groups. */
     public void update(Sample sample, Roster roster, List<String> sideGroups) {
         sampledNanos = sample.atNanos();
+        firstSampleNanos = OptionalLong.of(firstSampleNanos.orElse(sampledNanos));
         track(sample, roster);
         measureWork();
         findRole();
@@ -64,9 +67,13 @@ public final class OwnActivity {
             progressed = false;
             idleMillis = NEVER_MILLIS;
         }
+        if (progressed || ranks.haveJustMoved()) {
+            workStart.onProgress(Nanos.toMillis(sampledNanos));
+        }
         if (sample.step().filter(this::isNew).isPresent()) {
             step = sample.step();
             stepSamples++;
+            workStart.onStep(Nanos.toMillis(sampledNanos));
             progressed = true;
         }
         if (step.isPresent()) {
@@ -107,7 +114,22 @@ public final class OwnActivity {
                 diagnosis,
                 step.map(Sample.Step::beforeReset).orElse(0L),
                 hasOnlyStartTraffic(),
-                ranks.activity());
+                ranks.activity(),
+                vitals());
+    }
+
+    /** Progress is a sign of life, and so is the beginning of the epoch. */
+    private Vitals vitals() {
+        long epochMillis = Nanos.toMillis(sampledNanos - firstSampleNanos.orElse(sampledNanos));
+        return new Vitals(
+                progressed ? 0 : Math.min(ranks.lifelessMillis(), Math.min(idleMillis, epochMillis)),
+                ranks.raisedTimeoutMillis(),
+                workStart.workingMillis(Nanos.toMillis(sampledNanos)));
+    }
+
+    /** Returns whether the command's signs of life are watched, which begins before it has ranks. */
+    public boolean isLifeWatched() {
+        return ranks.isLifeWatched();
     }
 
     /** Returns whether there is anything to judge this member by. */

@@ -18,7 +18,11 @@ final class OwnRanks {
      * itself do that too: during a backward pass, and while a device works off its queue.
      */
     private static final long SIDE_MILLIS = 20_000;
+    /** The default timeout of gloo and of Hugging Face's Trainer. That of NCCL is shorter. */
+    private static final long DEFAULT_TIMEOUT_MILLIS = 1_800_000;
 
+    private RankSample sample = RankSample.NONE;
+    private long ageMillis;
     private RankActivity activity = RankActivity.NONE;
     private List<Integer> pids = List.of();
     private int movingSamples;
@@ -29,12 +33,12 @@ final class OwnRanks {
 
     /** Processes a sample. Movement in the job's side groups is no progress. */
     void update(RankSample latest, List<String> sideGroups, long nowNanos) {
-        long ageMillis = Math.max(0, Nanos.toMillis(nowNanos - latest.atNanos()));
-        RankSample sample = ageMillis > EXPIRY_MILLIS ? RankSample.NONE : latest;
+        ageMillis = Math.max(0, Nanos.toMillis(nowNanos - latest.atNanos()));
+        sample = ageMillis > EXPIRY_MILLIS ? RankSample.NONE : latest;
         List<RankProcess> processes = sample.entries().stream()
                 .map(entry -> entry.process().stillFor(stillMillis(entry, sideGroups) + ageMillis))
                 .toList();
-        boolean moved = !processes.isEmpty() && noteMovement(sample, sideGroups);
+        boolean moved = !processes.isEmpty() && noteMovement(sideGroups);
         long stillMillis = processes.isEmpty() ? Integer.MAX_VALUE : Nanos.toMillis(nowNanos) - movedMillis;
         idleMillis = moved ? 0 : Math.max(0, stillMillis);
         boolean fresh = ageMillis <= FRESH_MILLIS;
@@ -67,8 +71,26 @@ final class OwnRanks {
         return idleMillis;
     }
 
+    /** Returns whether a report of the last moments shows movement. An older one only leaves it possible. */
+    boolean haveJustMoved() {
+        return idleMillis == 0 && ageMillis <= SAMPLE_MILLIS;
+    }
+
+    boolean isLifeWatched() {
+        return sample.lifelessMillis().isPresent();
+    }
+
+    /** Returns the time without a sign of life that the latest report proves. */
+    long lifelessMillis() {
+        return ageMillis <= FRESH_MILLIS ? sample.lifelessMillis().orElse(0) : 0;
+    }
+
+    long raisedTimeoutMillis() {
+        return sample.timeoutMillis() > DEFAULT_TIMEOUT_MILLIS ? sample.timeoutMillis() : 0;
+    }
+
     /** Returns whether a rank has moved. A delay on the way makes a pause seem shorter, so its earliest start is kept. */
-    private boolean noteMovement(RankSample sample, List<String> sideGroups) {
+    private boolean noteMovement(List<String> sideGroups) {
         long atMillis = Nanos.toMillis(sample.atNanos());
         long stillMillis = sample.entries().stream()
                 .mapToLong(entry -> stillMillis(entry, sideGroups))

@@ -12,7 +12,7 @@ import java.util.OptionalLong;
  *     probes show what the job waits in
  * @param straggler the member that the others waited for during much of the last minute of work
  */
-public record Progress(State state, OptionalLong step, Optional<Hang> hang, Optional<MemberId> straggler) {
+public record Progress(State state, OptionalLong step, Optional<Hang> hang, Optional<MemberId> straggler, ClockReading clock) {
     /** There is nothing to judge by. */
     public static final Progress UNKNOWN = of(State.NO_TRAFFIC);
 
@@ -38,6 +38,16 @@ public record Progress(State state, OptionalLong step, Optional<Hang> hang, Opti
         SHARED_ADDRESS
     }
 
+    /** Creates a progress without times. */
+    public Progress(State state, OptionalLong step, Optional<Hang> hang, Optional<MemberId> straggler) {
+        this(state, step, hang, straggler, ClockReading.NONE);
+    }
+
+    /** Returns the same facts under another state. */
+    public Progress in(State other) {
+        return new Progress(other, step, hang, straggler, clock);
+    }
+
     /** Returns a state without details. */
     public static Progress of(State state) {
         return new Progress(state, OptionalLong.empty(), Optional.empty(), Optional.empty());
@@ -45,12 +55,13 @@ public record Progress(State state, OptionalLong step, Optional<Hang> hang, Opti
 
     /** Returns this progress as it stands that much later. */
     public Progress after(long millis) {
-        return new Progress(state, step, hang.map(h -> h.lasting(h.millis() + millis)), straggler);
+        return new Progress(state, step, hang.map(h -> h.lasting(h.millis() + millis)), straggler, clock.after(millis));
     }
 
-    /** Returns whether the two differ in more than the step and the duration of a hang. */
+    /** Returns whether the two differ in more than the step and the passing of time. */
     public boolean differsFrom(Progress other) {
         return state != other.state
+                || clock.differsFrom(other.clock)
                 || !straggler.equals(other.straggler)
                 || !hang.map(h -> h.lasting(0)).equals(other.hang.map(h -> h.lasting(0)));
     }

@@ -59,8 +59,10 @@ record RankFinding(Kind kind, List<RankProcess> named) {
         if (waiting.size() == all.size()) {
             return skipper(all);
         }
-        return waiting.size() == all.size() - 1
-                ? lastInDoubt(where(all, p -> p.state() != State.WAITING).getFirst(), waiting, places)
+        List<RankProcess> rest = where(all, p -> p.state() != State.WAITING);
+        boolean fewSilent = rest.size() <= waiting.size() && in(rest, State.SILENT).size() == rest.size();
+        return rest.size() == 1 || fewSilent
+                ? inDoubt(rest, waiting, places)
                 : unnamed(Kind.UNCLEAR);
     }
 
@@ -87,17 +89,18 @@ record RankFinding(Kind kind, List<RankProcess> named) {
         return named.stream().map(RankProcess::rank).collect(Collectors.toSet());
     }
 
-    /** Judges the only rank that is not known to wait. It is silent, or has an operation of its own open. */
-    private static RankFinding lastInDoubt(
-            RankProcess last, List<RankProcess> waiting, Map<Place, List<RankProcess>> places) {
+    /** Judges the ranks that are not known to wait: silent ones, or a single one with an operation of its own open. */
+    private static RankFinding inDoubt(
+            List<RankProcess> rest, List<RankProcess> waiting, Map<Place, List<RankProcess>> places) {
         // A collective that all its ranks have called is stuck in a device or a link, which explains the pause.
         boolean stuck = places.entrySet().stream()
                 .anyMatch(place -> place.getValue().size() == place.getKey().groupSize());
+        RankProcess last = rest.getFirst();
         Operation awaited = waiting.getFirst().operation();
         boolean missed = last.state() == State.SILENT
                 || (waiting.stream().allMatch(p -> p.operation().isLike(awaited))
                         && !last.operation().group().equals(awaited.group()));
-        return missed && !stuck ? new RankFinding(Kind.ABSENT, List.of(last)) : unnamed(Kind.UNCLEAR);
+        return missed && !stuck ? new RankFinding(Kind.ABSENT, rest) : unnamed(Kind.UNCLEAR);
     }
 
     /**

@@ -34,6 +34,10 @@ record TimedActivity(Activity activity, long sampledMillis, long progressMillis,
         return activity.member();
     }
 
+    Vitals vitals() {
+        return activity.vitals();
+    }
+
     RankActivity ranks() {
         return activity.ranks();
     }

@@ -65,7 +65,7 @@ class HangDetectorTest {
                             new Diagnosis("sleeping", List.of(), List.of()),
                             0,
                             onlyStartTraffic,
-                            RankActivity.NONE),
+                            RankActivity.NONE, Vitals.UNKNOWN),
                     millis);
         }
         return detector.evaluate(ROSTER, member -> false, millis);
@@ -95,7 +95,7 @@ class HangDetectorTest {
         signal = Activity.Signal.NEW;
 
         assertThat(at(60_000, 0, 1, 2).state()).isEqualTo(Progress.State.LEARNING);
-        assertThat(detector.isBurnDue()).isFalse();
+        assertThat(detector.dueBurn(new MemberId("m0"))).isEmpty();
     }
 
     @Test
@@ -110,9 +110,9 @@ class HangDetectorTest {
     void hangBurnsTheEpochOnlyAfterEveryMemberHasReportedPastTheTimeLimit() {
         at(9_900, 0, 1, 2);
         at(10_000, 1, 2);
-        assertThat(detector.isBurnDue()).isFalse();
+        assertThat(detector.dueBurn(new MemberId("m0"))).isEmpty();
         at(10_100, 0);
-        assertThat(detector.isBurnDue()).isTrue();
+        assertThat(detector.dueBurn(new MemberId("m0"))).isPresent();
     }
 
     @Test
@@ -141,6 +141,6 @@ class HangDetectorTest {
         onlyStartTraffic = true;
         at(600_000, 0, 1, 2);
 
-        assertThat(detector.isBurnDue()).isFalse();
+        assertThat(detector.dueBurn(new MemberId("m0"))).isEmpty();
     }
 }

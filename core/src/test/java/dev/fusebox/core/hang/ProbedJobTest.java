@@ -97,7 +97,7 @@ class ProbedJobTest {
             detector.record(members.get(m).report(pauses[m], Diagnosis.NONE, nanos), nowMillis);
         }
         progress = detector.evaluate(roster, member -> false, nowMillis);
-        burnt |= detector.isBurnDue();
+        burnt |= detector.dueBurn(id(0)).isPresent();
     }
 
     private String report() {
@@ -326,7 +326,7 @@ class ProbedJobTest {
         pause(60, HUNG);
         pause(1, ALL_COMPUTE);
 
-        assertThat(detector.isBurnDue()).isFalse();
+        assertThat(detector.dueBurn(id(0))).isEmpty();
     }
 
     @Test

@@ -64,14 +64,55 @@ class RankHangTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"8, 1", "9, 0"})
-    void ranksAreNamedInAtMostEightMembers(int hung, int reports) {
+    @CsvSource({"8, Rank 0 (", "9, None of the 80 ranks stands out"})
+    void ranksAreNamedInAtMostEightMembers(int hung, String report) {
         List<String> members =
                 IntStream.range(0, hung).mapToObj(member -> "m" + member).toList();
         String yaml =
                 "{members: 10, duration: 20s, job: {ranks: {queue: 12}, pauses: [{at: 8s, members: %s, cause: Stopped}]}}"
                         .formatted(members);
 
-        assertThat(run(yaml, 1)).hasSize(reports);
+        assertThat(run(yaml, 1)).singleElement().asString().contains(report);
+    }
+
+    /** Returns the burns of a job with two ranks in each member, and a limit of 10 s for lifeless pauses. */
+    private static List<String> lifelessBurns(int members, String older, String pause) {
+        String yaml = """
+                members: %d
+                duration: 24s
+                detection: {hang: {burnWhenLifelessAfterSeconds: 10}}
+                job: {ranks: {perMember: 2, older: [%s]}, pauses: [{at: 8s, %s}]}
+                """.formatted(members, older, pause);
+        return burns(run(yaml, 1));
+    }
+
+    private static List<String> burns(List<String> told) {
+        return told.stream().filter(text -> text.contains(": No progress")).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            4  | members: [m2]                            | MemberHangs
+            4  | members: [m1, m2], cause: InterpreterLock | MemberHangs
+            4  | members: [m2], cause: Link               | AllRanksWait
+            70 | cause: Stopped                           | JobHangs
+            """)
+    void lifelessJobBurnsWithOrWithoutANameAndThroughRelays(int members, String pause, String reason) {
+        assertThat(lifelessBurns(members, "", pause + ", life: Silent"))
+                .singleElement()
+                .asString()
+                .matches(reason + ": No progress for 1[0-4] s. No sign of life for 10 s.*");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', Works", "m0, Silent", "m3, Silent"})
+    void pauseBurnsNothingIfARankWorksOrAMemberIsOfAnEarlierRelease(String older, String life) {
+        assertThat(lifelessBurns(4, older, "members: [m2], life: " + life)).isEmpty();
+    }
+
+    @Test
+    void silentPauseOfFiveLimitsAtEachCheckpointCostsThreeRestarts() throws IOException {
+        assertThat(burns(run(Files.readString(Path.of("scenarios/silent-checkpoints.yaml")), 1)))
+                .zipSatisfy(List.of(10, 20, 40), (text, limit) -> assertThat(text).contains("No sign of life for " + limit + " s"));
     }
 }

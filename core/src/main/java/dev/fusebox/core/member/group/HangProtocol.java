@@ -3,19 +3,20 @@ package dev.fusebox.core.member.group;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.EpochFuse;
 import dev.fusebox.core.fuse.FuseState;
-import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.hang.Activity;
+import dev.fusebox.core.hang.ClockReading;
 import dev.fusebox.core.hang.Diagnosis;
-import dev.fusebox.core.hang.Hang;
 import dev.fusebox.core.hang.HangDetector;
 import dev.fusebox.core.hang.OwnActivity;
 import dev.fusebox.core.hang.PauseHistory;
 import dev.fusebox.core.hang.Progress;
 import dev.fusebox.core.hang.Sample;
 import dev.fusebox.core.member.EffectCollector;
+import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.member.peer.PeerConnections;
 import dev.fusebox.core.message.Message;
+import dev.fusebox.core.roster.LearntLimit;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.time.Nanos;
 import java.util.ArrayList;
@@ -54,6 +55,15 @@ final class HangProtocol {
     private MemberId parent;
     private Progress progress = Progress.UNKNOWN;
     private long statusMillis;
+    private long progressMillis;
+    private LearntLimit learnt = LearntLimit.NONE;
+    /** The latest reading of any coordinator, from which this member continues if it takes over. */
+    private ClockReading reading = ClockReading.NONE;
+
+    private long readingMillis;
+    /** The state while there is nothing to judge by. */
+    private Progress.State blindState = Progress.State.NO_TRAFFIC;
+
     private Optional<Received> reported = Optional.empty();
     private long relayedMillis;
     private long evaluatedMillis;
@@ -80,11 +90,12 @@ final class HangProtocol {
     /** Takes over what was learnt in the previous epoch. */
     void continueFrom(HangProtocol previous) {
         pauses = previous.pauses;
+        learnt = previous.learnt.and(previous.fuse.cause().flatMap(BurnCause::lifeless).map(BurnCause.Lifeless::lesson).orElse(LearntLimit.NONE));
     }
 
     /** Returns the group's progress as this member knows it. */
     Progress progress(long clockNanos) {
-        return progress.after(Math.max(0, Nanos.toMillis(clockNanos) - statusMillis));
+        return progress.after(Math.max(0, Nanos.toMillis(clockNanos) - progressMillis));
     }
 
     /** Returns the latest sample of this member's application, if it shows anything about the intact epoch. */
@@ -109,7 +120,8 @@ final class HangProtocol {
                 sample,
                 fuse.roster(),
                 status.map(Message.ProgressStatus::sideGroups).orElse(List.of()));
-        boolean eligible = own.hasEvidence() && !members.hasOwnLeave();
+        blindState = sample.obstacle().orElse(Progress.State.NO_TRAFFIC);
+        boolean eligible = (own.hasEvidence() || own.isLifeWatched()) && !members.hasOwnLeave();
         if (isCoordinator() && !eligible) {
             broadcast(Progress.UNKNOWN, nowMillis);
             status = Optional.empty();
@@ -117,12 +129,12 @@ final class HangProtocol {
             status = Optional.empty();
         }
         if (eligible && (status.isEmpty() || self.compareTo(status.get().coordinator()) < 0)) {
-            detector = new HangDetector();
+            detector = new HangDetector(learnt, reading, readingMillis);
             reported = Optional.empty();
             broadcast(Progress.UNKNOWN, nowMillis);
         }
         if (status.isEmpty()) {
-            apply(Progress.of(sample.obstacle().orElse(Progress.State.NO_TRAFFIC)), nowMillis);
+            apply(Progress.of(blindState), nowMillis);
         } else {
             report(clockNanos);
         }
@@ -202,9 +214,11 @@ final class HangProtocol {
     private void report(long clockNanos) {
         long nowMillis = Nanos.toMillis(clockNanos);
         Activity activity = own.report(pauses, diagnosis, clockNanos);
-        boolean due = activity.isIdle()
+        boolean due = isCoordinator()
+                || isPaused(activity)
                 || reported.isEmpty()
-                || reported.get().activity().isIdle()
+                || isPaused(reported.get().activity())
+                || (reported.get().activity().vitals().workingMillis() == 0 && activity.vitals().workingMillis() > 0)
                 || reported.get().activity().signal() != activity.signal()
                 || !reported.get().activity().ranks().equals(activity.ranks())
                 || nowMillis - reported.get().atMillis() >= REPEAT_MILLIS;
@@ -217,6 +231,10 @@ final class HangProtocol {
         } else {
             relay(nowMillis);
         }
+    }
+
+    private static boolean isPaused(Activity activity) {
+        return activity.isIdle() || activity.vitals().lifelessMillis() > 0;
     }
 
     private void collect(Activity report, long nowMillis) {
@@ -240,18 +258,18 @@ final class HangProtocol {
     private void evaluate(long nowMillis) {
         evaluatedMillis = nowMillis;
         Progress found = detector.evaluate(fuse.roster(), members::hasLeft, nowMillis);
+        if (found.state() == Progress.State.NO_TRAFFIC && !own.hasEvidence()) {
+            found = found.in(blindState);
+        }
         if (found.differsFrom(progress)
                 || detector.lastRecord().millis()
                         != status.orElseThrow().lastRecord().millis()
                 || nowMillis - statusMillis >= REPEAT_MILLIS) {
             broadcast(found, nowMillis);
+        } else {
+            apply(found, nowMillis);
         }
-        if (detector.isBurnDue()) {
-            // A signal, because agents of every release know that cause, and because it opens no case for a repair.
-            Hang hang = found.hang().orElseThrow();
-            String reason = hang.members().isEmpty() ? "AllRanksWait: " : "MemberHangs: ";
-            burn.accept(BurnCause.signal(Trigger.HANG, hang.members(), self, reason + hang.text()));
-        }
+        detector.dueBurn(self).ifPresent(burn);
     }
 
     private void broadcast(Progress found, long nowMillis) {
@@ -267,7 +285,22 @@ final class HangProtocol {
     private void adopt(Message.ProgressStatus newer, long nowMillis) {
         status = Optional.of(newer);
         pauses = pauses.with(newer.lastRecord(), self);
+        statusMillis = nowMillis;
+        remember(newer.progress().clock(), nowMillis);
         apply(newer.progress(), nowMillis);
+    }
+
+    private void remember(ClockReading newer, long nowMillis) {
+        // A coordinator announces its beginning and its end without a reading.
+        if (newer.equals(ClockReading.NONE)) {
+            return;
+        }
+        if (newer.lifelessPauses() > reading.lifelessPauses()) {
+            out.count(MetricCounter.LIFELESS_PAUSES);
+        }
+        learnt = learnt.and(new LearntLimit(newer.learntSeconds(), List.of()));
+        reading = newer;
+        readingMillis = nowMillis;
     }
 
     private void apply(Progress newer, long nowMillis) {
@@ -276,13 +309,13 @@ final class HangProtocol {
                 : progress.hang().isEmpty();
         if (!same) {
             diagnosis = Diagnosis.NONE;
-            progress.after(nowMillis - statusMillis)
+            progress.after(nowMillis - progressMillis)
                     .hang()
                     .ifPresent(hang -> out.publish(new Notice.HangEnded(fuse.groupEpoch(), hang)));
             newer.hang().ifPresent(hang -> out.publish(new Notice.HangDetected(fuse.groupEpoch(), hang)));
         }
         progress = newer;
-        statusMillis = nowMillis;
+        progressMillis = nowMillis;
     }
 
     private static List<MemberId> blockers(Progress of) {

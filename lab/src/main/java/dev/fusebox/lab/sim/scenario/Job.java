@@ -29,8 +29,9 @@ public record Job(Pattern pattern, long stepNanos, List<Pause> pauses, Optional<
      *
      * @param forNanos {@link #FOREVER} for a hang
      * @param process which process of each member pauses, in a job with ranks
+     * @param silent whether that process shows no sign of life. A silent pause that a burn cuts short comes again.
      */
-    public record Pause(long atNanos, List<Integer> members, long forNanos, int process, Cause cause) {
+    public record Pause(long atNanos, List<Integer> members, long forNanos, int process, Cause cause, boolean silent) {
         /** Longer than any scenario, and small enough to be added up for all members. */
         public static final long FOREVER = 1L << 52;
     }
@@ -41,8 +42,9 @@ public record Job(Pattern pattern, long stepNanos, List<Pause> pauses, Optional<
      * @param tensor the size of a tensor group
      * @param queue by how many operations a CPU can run ahead of its device
      * @param sideGroupNanos the interval of another thread's collective in a group of its own; 0 for none
+     * @param older the members that report no signs of life, like those of an earlier release
      */
-    public record Ranks(int perMember, int tensor, int stages, int queue, long sideGroupNanos) {}
+    public record Ranks(int perMember, int tensor, int stages, int queue, long sideGroupNanos, List<Integer> older) {}
 
     /** Why a rank pauses. */
     public enum Cause {

@@ -65,7 +65,8 @@ record JobReader(YamlSource source, int members) {
                 map.integer("tensor", 1, 1, all),
                 map.integer("stages", 1, 1, all),
                 map.integer("queue", 1, 1, MAX_QUEUE),
-                map.duration("sideGroup", 0));
+                map.duration("sideGroup", 0),
+ members(map, "older").orElse(List.of()));
         map.end();
         if (all % ((long) ranks.tensor() * ranks.stages()) != 0) {
             throw source.error(node, "tensor times stages must divide the " + all + " ranks");
@@ -77,14 +78,18 @@ record JobReader(YamlSource source, int members) {
         YamlMapping map = new YamlMapping(source, node, "the pause");
         Job.Pause pause = new Job.Pause(
                 map.duration("at"),
-                map.find("members")
-                        .map(list -> map.list(list, "members", (member, key) -> member(member, map.text(member, key))))
+                members(map, "members")
                         .orElseGet(() -> IntStream.range(0, members).boxed().toList()),
                 map.duration("for", Job.Pause.FOREVER),
                 ranks.isPresent() ? map.integer("process", 0, 0, ranks.get().perMember() - 1) : 0,
-                ranks.isPresent() ? map.word("cause", CAUSES, Job.Cause.CODE) : Job.Cause.CODE);
+                ranks.isPresent() ? map.word("cause", CAUSES, Job.Cause.CODE) : Job.Cause.CODE,
+ ranks.isPresent() && map.word("life", Map.of("Works", false, "Silent", true), false));
         map.end();
         return pause;
+    }
+
+    private Optional<List<Integer>> members(YamlMapping map, String name) {
+        return map.find(name).map(list -> map.list(list, name, (member, key) -> member(member, map.text(member, key))));
     }
 
     private int member(Node node, String name) {

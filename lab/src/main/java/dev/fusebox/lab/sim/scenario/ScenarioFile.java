@@ -4,6 +4,7 @@ import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.DetectorKind;
 import dev.fusebox.core.roster.Fate;
 import dev.fusebox.core.roster.HangSettings;
+import dev.fusebox.core.roster.LearntLimit;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.lab.text.BadInput;
 import java.io.IOException;
@@ -189,7 +190,7 @@ public final class ScenarioFile {
         HangSettings settings = new HangSettings(
                 any(map, "reportAfterSeconds", HangSettings.DEFAULTS.reportAfterSeconds()),
                 any(map, "burnAfterSeconds", 0),
-                any(map, "burnWhenAllWaitAfterSeconds", 0));
+                any(map, "burnWhenAllWaitAfterSeconds", 0), any(map, "burnWhenLifelessAfterSeconds", 0), LearntLimit.NONE);
         map.end();
         return settings;
     }

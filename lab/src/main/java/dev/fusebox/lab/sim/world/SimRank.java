@@ -33,6 +33,7 @@ final class SimRank {
     private long plannedLaunch;
     private Job.Cause cause = Job.Cause.CODE;
     private long resumeNanos;
+    private boolean silent;
     private Operation usual = Operation.NONE;
 
     /** A call in the device's queue. It cannot end before {@code stuckUntilNanos}. */
@@ -84,6 +85,11 @@ final class SimRank {
         return new RankSample.Entry(process, still, Nanos.toMillis(nowNanos - launchedNanos));
     }
 
+    /** Returns the time since the CPU last launched a call, or worked in a pause. */
+    long lifelessMillis(long nowNanos) {
+        return nowNanos < resumeNanos && !silent ? 0 : Nanos.toMillis(nowNanos - launchedNanos);
+    }
+
     private RankProcess look(long stillMillis, boolean paused) {
         if (paused && (cause == Job.Cause.STOPPED || cause == Job.Cause.INTERPRETER_LOCK)) {
             State silent = cause == Job.Cause.STOPPED ? State.STOPPED : State.SILENT;
@@ -130,6 +136,7 @@ final class SimRank {
 
     private void begin(Job.Pause pause, Call call, long nowNanos) {
         cause = pause.cause();
+        silent = pause.silent();
         switch (cause) {
             case KERNEL, LINK -> enqueue(call, nowNanos + pause.forNanos(), nowNanos);
             case OTHER_COLLECTIVE -> {

@@ -6,12 +6,17 @@ import dev.fusebox.lab.sim.scenario.Job;
 import dev.fusebox.lab.sim.watch.GroundTruth;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Plays a {@link Job} with several processes per member. Each device works off its queue in order, and an operation
  * ends when the devices of all its ranks have reached it. This models NCCL's streams; it is no evidence about GPUs.
  */
 final class SimRanks {
+    /** After a restart, the job needs this long to get back to the pause that was cut short. */
+    private static final long REPLAY_NANOS = 10_000_000_000L;
+
     private final Job.Ranks layout;
     private final int worldSize;
     private final long tickNanos;
@@ -22,6 +27,10 @@ final class SimRanks {
     /** Whether an operation on a broken link still ends for the other ranks. */
     private final boolean linksFailAtOneEnd;
 
+    /** The silent pause that is under way and would end, and by how much restarts have delayed all pauses. */
+    private Optional<Job.Pause> silence = Optional.empty();
+
+    private long delayNanos;
     private long epoch = -1;
     private long playedNanos;
     private boolean hangs;
@@ -48,7 +57,7 @@ final class SimRanks {
             ranks.forEach(this::advanceDevice);
             ranks.forEach(rank -> rank.launch(playedNanos));
         }
-        if (hangs) {
+        if (hangs || silence.isPresent()) {
             truth.causeBegins(nowNanos);
             truth.causeEnds(nowNanos);
             truth.disturbed(nowNanos);
@@ -60,13 +69,20 @@ final class SimRanks {
                 0,
                 own.stream()
                         .map(rank -> rank.probe(layout.sideGroupNanos(), nowNanos))
-                        .toList());
+                        .toList(),
+                layout.older().contains(member) ? OptionalLong.empty() : own.stream().mapToLong(rank -> rank.lifelessMillis(nowNanos)).min(),
+                0);
     }
 
     private void restart(long newEpoch, long nowNanos) {
         epoch = newEpoch;
         playedNanos = nowNanos;
         hangs = false;
+        silence.ifPresent(pause -> {
+            pausesToCome.add(pause);
+            delayNanos = nowNanos + REPLAY_NANOS - pause.atNanos();
+        });
+        silence = Optional.empty();
         ranks.clear();
         for (int rank = 0; rank < worldSize; rank++) {
             int depth = layout.queue() - (int) random.upTo(layout.queue() / 3);
@@ -75,12 +91,16 @@ final class SimRanks {
     }
 
     private void planPauses() {
+        silence = silence.filter(pause -> playedNanos < pause.atNanos() + delayNanos + pause.forNanos());
         List<Job.Pause> due = pausesToCome.stream()
-                .filter(pause -> pause.atNanos() <= playedNanos)
+                .filter(pause -> pause.atNanos() + delayNanos <= playedNanos)
                 .toList();
         pausesToCome.removeAll(due);
         for (Job.Pause pause : due) {
             hangs |= pause.forNanos() == Job.Pause.FOREVER;
+            if (pause.silent() && pause.forNanos() != Job.Pause.FOREVER) {
+                silence = Optional.of(pause);
+            }
             pause.members().forEach(member -> ranks.get(member * layout.perMember() + pause.process())
                     .plan(pause, random));
         }

@@ -74,7 +74,7 @@ class ManyRanksTest {
                         .as("seed %d of %s", seed, yaml)
                         .containsExactly(8 * fault.members().getFirst() + fault.process());
             }
-            String unnamed = reports.isEmpty() ? ": no name" : ": all wait";
+            String unnamed = reports.isEmpty() ? ": no report" : ": no name";
             outcomes.merge(cause + (named.isEmpty() ? unnamed : ": named"), 1, Integer::sum);
         }
         outcomes.forEach((outcome, count) -> System.out.println(outcome + " " + count));

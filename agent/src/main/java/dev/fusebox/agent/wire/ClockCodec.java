@@ -1,0 +1,74 @@
+package dev.fusebox.agent.wire;
+
+import dev.fusebox.core.fuse.BurnCause;
+import dev.fusebox.core.hang.ClockReading;
+import dev.fusebox.core.hang.RankProcess;
+import dev.fusebox.core.hang.Vitals;
+import dev.fusebox.core.roster.HangSettings;
+import dev.fusebox.core.roster.LearntLimit;
+import dev.fusebox.proto.v1.ActivityReports;
+import dev.fusebox.proto.v1.Cause;
+import dev.fusebox.proto.v1.Detection;
+import dev.fusebox.proto.v1.ProgressReport;
+import java.util.Optional;
+
+/** The fields about the clock of progress and lifeless pauses. Decoding throws on anything out of range. */
+final class ClockCodec {
+    private static final int MAX_PAUSES = 1 << 30;
+
+    private ClockCodec() {}
+
+    static void encode(ClockReading clock, ProgressReport.Builder wire) {
+        clock.work().ifPresent(work -> wire.setSinceFirstProgressMilliseconds(work.sinceFirstMillis()).setIdleMilliseconds(work.idleMillis()));
+        wire.setRanksWatched(clock.ranksWatched())
+                .setLifelessStartMilliseconds(clock.lifelessStartMillis())
+                .setLifelessLimitSeconds(clock.limitSeconds())
+                .setLearntLifelessSeconds(clock.learntSeconds())
+                .setLifelessPauses(clock.lifelessPauses())
+                .setLongestLifelessPauseMilliseconds(clock.longestLifelessMillis());
+    }
+
+    static ClockReading reading(ProgressReport wire) {
+        ClockReading.Work work = new ClockReading.Work(
+                FieldValidator.counter("working time", wire.getSinceFirstProgressMilliseconds()),
+                FieldValidator.counter("idle time", wire.getIdleMilliseconds()));
+        return new ClockReading(
+                wire.hasSinceFirstProgressMilliseconds() ? Optional.of(work) : Optional.empty(),
+                wire.getRanksWatched(),
+                FieldValidator.counter("lifeless start", wire.getLifelessStartMilliseconds()),
+                seconds(wire.getLifelessLimitSeconds()),
+                seconds(wire.getLearntLifelessSeconds()),
+                FieldValidator.inRange("lifeless pauses", wire.getLifelessPauses(), 0, MAX_PAUSES),
+                FieldValidator.counter("lifeless pause", wire.getLongestLifelessPauseMilliseconds()));
+    }
+
+    static Vitals vitals(ActivityReports.Report wire) {
+        return new Vitals(
+                FieldValidator.counter("lifeless time", wire.getLifelessMilliseconds()),
+                FieldValidator.counter("raised timeout", wire.getRaisedTimeoutMilliseconds()),
+                FieldValidator.counter("working time", wire.getWorkingMilliseconds()));
+    }
+
+    static Optional<BurnCause.Lifeless> lifeless(Cause wire) {
+        return wire.getLifelessPlace().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new BurnCause.Lifeless(
+                        place(wire.getLifelessPlace()),
+                        seconds(wire.getLifelessLimitSeconds()),
+                        seconds(wire.getLearntLifelessSeconds())));
+    }
+
+    static LearntLimit learnt(Detection wire) {
+        return new LearntLimit(
+                seconds(wire.getHangLearntLifelessSeconds()),
+                wire.getHangLifelessPlacesList().stream().filter(place -> !place.isEmpty()).map(ClockCodec::place).toList());
+    }
+
+    private static int seconds(int value) {
+        return FieldValidator.inRange("lifeless limit", value, 0, HangSettings.MAX_SECONDS);
+    }
+
+    private static String place(String value) {
+        return FieldValidator.text("lifeless place", value, RankProcess.MAX_LOCATION);
+    }
+}
