@@ -7,9 +7,10 @@ import json
 import os
 import time
 import urllib.parse
+from contextlib import AbstractContextManager
 from typing import Any
 
-from fusebox import progress
+from fusebox import busy, progress
 from fusebox.errors import AgentError, NoSuchGroupError, NotUnderstoodError, NotWholeError, RefusedError
 from fusebox.events import Events
 from fusebox.exchange import Exchange
@@ -90,6 +91,16 @@ class Agent:
         if step is not None and step < 0:
             raise ValueError(f"step must be at least 0, not {step}")
         progress.report(self.address, None if step is None else int(step))
+
+    def busy(self, seconds: float) -> AbstractContextManager[None]:
+        """Mark a `with` block as work that shows no sign of life, such as a wait for another service.
+
+        The job counts as alive until the block ends, or for `seconds` at most. Marks may nest and overlap. This never
+        waits for the agent, and raises only for a wrong argument.
+        """
+        if not seconds >= 0:
+            raise ValueError(f"seconds must be at least 0, not {seconds}")
+        return busy.mark(self.address, float(seconds))
 
     def leave(self, reason: str = "") -> None:
         """Announce a planned exit: the lifelines that this process holds now may close without a failure.

@@ -13,7 +13,7 @@ import socket
 import sys
 import threading
 import time
-from typing import Any
+from typing import Any, TypeVar
 
 from fusebox.exchange import caller_headers
 from fusebox.lines import LOG
@@ -24,7 +24,7 @@ FLUSH_SECONDS = 1.0
 _POLL_SECONDS = 0.02
 _FLUSH_POLL_SECONDS = 0.002
 _RETRY_SECONDS = 0.25
-_WARNING = "cannot report progress to the agent at %s: %s; the program goes on, and so do the reports"
+_WARNING = "cannot report %s to the agent at %s: %s; the program goes on, and so do the reports"
 _STATUS_LINE = re.compile(rb"HTTP/1\.[01] (\d\d\d)")
 _STATUS_LINE_BYTES = len("HTTP/1.1 204")
 
@@ -34,11 +34,10 @@ _Address = tuple[socket.AddressFamily, Any]
 class _Request:
     """One report on a connection of its own, which never blocks."""
 
-    def __init__(self, address: _Address, host: str, step: int | None) -> None:
-        body = "" if step is None else json.dumps({"step": step})
+    def __init__(self, address: _Address, host: str, route: str, body: str) -> None:
         headers = {"Host": host, **caller_headers(), "Connection": "close", "Content-Length": str(len(body))}
         head = "".join(f"{name}: {value}\r\n" for name, value in headers.items())
-        self._unsent = f"POST /v1/progress HTTP/1.1\r\n{head}\r\n{body}".encode()
+        self._unsent = f"POST {route} HTTP/1.1\r\n{head}\r\n{body}".encode()
         self._answer = b""
         self._address: Any = address[1]
         self.socket = socket.socket(address[0], socket.SOCK_STREAM)
@@ -77,6 +76,9 @@ class ProgressSender:
     background thread sends it and repeats it. A request has no timeout: a stopped agent that goes on could otherwise
     read an abandoned step after a later one.
     """
+
+    route = "/v1/progress"
+    subject = "progress"
 
     def __init__(self, host: str, port: int) -> None:
         self._host, self._port = host, port
@@ -129,6 +131,13 @@ class ProgressSender:
         if self._request:
             self._request.socket.close()
 
+    def _body(self) -> str:
+        return "" if self._unconfirmed_step is None else json.dumps({"step": self._unconfirmed_step})
+
+    def _repeat_seconds(self) -> float:
+        """Return when an answered report is sent again; -1 for never."""
+        return -1
+
     def _has_work(self) -> bool:
         return self._due or self._request is not None or self._sending.locked()
 
@@ -144,7 +153,9 @@ class ProgressSender:
 
     def _run(self) -> None:
         warned = False
-        while self._wake.acquire():
+        while True:
+            if not self._wake.acquire(timeout=self._repeat_seconds()):
+                self._due = True
             while self._has_work():
                 if not self._addresses:
                     self._resolve()
@@ -153,7 +164,7 @@ class ProgressSender:
                 problem = self._problem
                 if problem and not warned:
                     with self._logging:
-                        LOG.warning(_WARNING, self._host_header, problem)
+                        LOG.warning(_WARNING, self.subject, self._host_header, problem)
                 warned = bool(problem)
 
     def _resolve(self) -> None:
@@ -177,7 +188,7 @@ class ProgressSender:
                 self._due = False
                 if self._new_step:
                     self._unconfirmed_step = self._new_step.pop()
-                self._request = _Request(self._addresses[0], self._host_header, self._unconfirmed_step)
+                self._request = _Request(self._addresses[0], self._host_header, self.route, self._body())
                 self._request.status()
         except OSError as error:
             self._due = True
@@ -194,18 +205,26 @@ class ProgressSender:
                 request.socket.close()
 
 
-_senders: dict[tuple[str, int], ProgressSender] = {}
-"""By address. All clients of a process share a sender, which keeps their reports in order and them picklable."""
+_Sender = TypeVar("_Sender", bound=ProgressSender)
+
+_senders: dict[tuple[type, tuple[str, int]], Any] = {}
+"""All clients of a process share these senders, which keeps their reports in order and them picklable."""
+
+
+def sender_of(kind: type[_Sender], address: tuple[str, int]) -> _Sender:
+    """Return this process's sender of that kind."""
+    sender: _Sender = _senders.get((kind, address)) or _senders.setdefault((kind, address), kind(*address))
+    return sender
 
 
 def report(address: tuple[str, int], step: int | None) -> None:
     """Report progress to the agent at that address."""
-    (_senders.get(address) or _senders.setdefault(address, ProgressSender(*address))).report(step)
+    sender_of(ProgressSender, address).report(step)
 
 
 def flush(address: tuple[str, int]) -> None:
     """Wait briefly until the agent at that address has the last report."""
-    if sender := _senders.get(address):
+    if sender := _senders.get((ProgressSender, address)):
         sender.flush()
 
 
