@@ -13,6 +13,7 @@ import (
 	"fusebox.dev/run/internal/process"
 	"fusebox.dev/run/internal/ranks"
 	"fusebox.dev/run/internal/rankwatch"
+	"fusebox.dev/run/internal/vitals"
 	"fusebox.dev/run/internal/warm"
 )
 
@@ -36,6 +37,8 @@ type command struct {
 	// ranks and memory are those of the latest start.
 	ranks  *rankwatch.Run
 	memory process.Memory
+	// agentPorts holds the []int of the latest start.
+	agentPorts atomic.Value
 }
 
 // watchRanks gives the command's ranks a probe.
@@ -91,6 +94,7 @@ func (c *command) close() {
 
 func (c *command) Start(world ranks.World) (<-chan int, error) {
 	c.logReplacements(world)
+	c.agentPorts.Store(world.AgentPorts)
 	advised := c.scope == options.DirectRank && world.FailWithRank
 	c.anyRank.Store(advised || c.scope == options.AnyRank)
 	if advised && c.probes == nil {
@@ -108,6 +112,21 @@ func (c *command) Start(world ranks.World) (<-chan int, error) {
 }
 
 func (c *command) Ranks() *rankwatch.Run { return c.ranks }
+
+func (c *command) LogStacks() {
+	if c.probes != nil {
+		for _, entry := range c.probes.Stacks() {
+			log(entry)
+		}
+	}
+}
+
+func (c *command) vitals() *vitals.Reader {
+	return &vitals.Reader{Processes: c.Processes, AgentPorts: func() []int {
+		ports, _ := c.agentPorts.Load().([]int)
+		return ports
+	}}
+}
 
 func (c *command) OutOfMemory() string { return process.ReadMemory("").KilledSince(c.memory) }
 

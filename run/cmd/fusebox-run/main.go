@@ -175,11 +175,11 @@ func superviseCommand(
 	defer cmd.close()
 	reporter := &diagnose.Reporter{Client: local.Client, Host: cmd.Host, OnHang: o.OnHang, Log: log}
 	local.Client.OnHang = reporter.Report
-	if cmd.probes != nil {
+	if cmd.probes != nil && o.WatchRanks {
 		reporter.WaitsForRanks = cmd.probes.Waits
 		ctx, cancel := context.WithCancel(context.Background())
 		defer cancel()
-		go cmd.probes.Forward(ctx, local.Client.ReportRanks)
+		go cmd.probes.Forward(ctx, cmd.vitals().Read, local.Client.ReportRanks)
 	}
 	supervisor := &supervise.Supervisor{
 		Group:       group,

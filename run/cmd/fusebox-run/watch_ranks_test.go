@@ -13,6 +13,7 @@ import (
 
 	"fusebox.dev/run/internal/agent"
 	"fusebox.dev/run/internal/agenttest"
+	"fusebox.dev/run/internal/testenv"
 )
 
 //go:embed testdata/distributed_c10d.py
@@ -73,13 +74,13 @@ func writeBelow(t *testing.T, folder, name, text string) {
 	}
 }
 
-func TestProbeReportsFromTheRendezvousUntilTheGroupIsDestroyedAndAgainWithTheNext(t *testing.T) {
+func TestProbeReportsFromTheRendezvousOnAlsoAfterItsGroupIsDestroyed(t *testing.T) {
 	j := startWatched(t, `dist.init_process_group(input)
 input()
 dist.destroy_process_group(); input()
 dist.init_process_group(); input()
 sys.exit(7)`)
-	for _, ranks := range []string{"joining", "working job.py:3", "", "working job.py:5"} {
+	for _, ranks := range []string{"joining", "working job.py:3", "working job.py:4", "working job.py:5"} {
 		j.goOnAfter(t, ranks)
 	}
 	j.expectEnd(t, 7, 0)
@@ -174,4 +175,20 @@ func TestProbeStartsInAWarmSuccessorThatHasTakenOver(t *testing.T) {
 	})
 	j.restart("warm")
 	j.fake.AwaitRanks(t, "waiting job.py:7")
+}
+
+func TestRankThatHoldsTheGILRightAfterDestroyingItsGroupIsSilent(t *testing.T) {
+	j := startWatched(t, "dist.init_process_group(); input()\ndist.destroy_process_group(); ctypes.PyDLL(None).getchar()")
+	j.goOnAfter(t, "working job.py:2")
+	j.fake.AwaitRanks(t, "silent")
+}
+
+func TestBurnForAHangLogsTheStack(t *testing.T) {
+	j := startWatched(t, "dist.init_process_group(); dist.recv()")
+	j.fake.AwaitRanks(t, "waiting job.py:2")
+	j.fake.BurnForHang()
+	testenv.Eventually(t, "the log has the stack", func() bool {
+		_, stack, _ := strings.Cut(j.err.String(), "the stack of rank 1 (")
+		return strings.Contains(stack, `job.py", line 2 in <module>`)
+	})
 }

@@ -21,6 +21,9 @@ const (
 // requested is the trigger of an application's own signal.
 const requested Trigger = "Requested"
 
+// hung is the trigger of the agents' burn for a hang.
+const hung Trigger = "Hang"
+
 // Signal is a supervisor's request to burn the fuse.
 type Signal struct {
 	Trigger        Trigger
@@ -41,7 +44,7 @@ type Cause struct {
 func (c Cause) epochEnd() EpochEnd {
 	byLeave, trigger := c.Verdict == "Left", c.trigger()
 	return EpochEnd{
-		Reason: c.String(), Unexplained: c.Kind == "Tombstone", Requested: trigger == requested,
+		Reason: c.String(), Unexplained: c.Kind == "Tombstone", Requested: trigger == requested, ByHang: trigger == hung,
 		ByLeave: byLeave, ByVictim: trigger == CommandLostPeer, ByIsolation: c.Verdict == "Isolated",
 		Planned: byLeave || trigger == Joined || trigger == Departs || trigger == OtherDeparts,
 	}

@@ -31,6 +31,8 @@ type EpochEnd struct {
 	ByIsolation bool
 	// ByVictim is whether the fuse was burnt by a command that had only lost a peer.
 	ByVictim bool
+	// ByHang is whether the fuse burnt because the job made no progress.
+	ByHang bool
 	// Requested is whether an application asked for the burn.
 	Requested bool
 	// Planned is whether the fuse burnt because a member leaves or joins.

@@ -32,3 +32,10 @@ func (a *Agent) takeRanks(w http.ResponseWriter, r *http.Request) {
 func (a *Agent) SetHang(hang agent.Hang) {
 	a.change("", func() { a.groups.Self, a.groups.Groups[0].Hang = agent.Member{ID: "b"}, hang })
 }
+
+// BurnForHang burns the fuse as the agents do for a hang.
+func (a *Agent) BurnForHang() {
+	a.change("", func() {
+		a.groups.Groups[0].Fuse, a.groups.Groups[0].Cause = "Burnt", agent.Cause{Kind: "Signal", Trigger: "Hang"}
+	})
+}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net"
 	"slices"
+	"strconv"
 
 	"fusebox.dev/run/internal/agent"
 )
@@ -19,6 +20,8 @@ type World struct {
 	Rank int
 	// Hosts are the members' addresses, without a port, by rank.
 	Hosts []string
+	// AgentPorts are the distinct ports of the members' agents.
+	AgentPorts []int
 	// ByController is whether the ranks are those of the job's controller.
 	ByController bool
 	// MayShrink is whether the epoch may have fewer pods than the workload.
@@ -46,12 +49,15 @@ func WorldOf(group agent.Group) (World, error) {
 	})
 	world := World{Group: group.Name, Epoch: group.Epoch, Rank: -1}
 	for rank, member := range members {
-		host, _, err := net.SplitHostPort(member.Address)
+		host, port, err := net.SplitHostPort(member.Address)
 		if err != nil {
 			return World{}, fmt.Errorf("member %s of group %s has no address: %q", member.ID, group.Name,
 				member.Address)
 		}
 		world.Hosts = append(world.Hosts, host)
+		if number, _ := strconv.Atoi(port); !slices.Contains(world.AgentPorts, number) {
+			world.AgentPorts = append(world.AgentPorts, number)
+		}
 		if member.RankOrder > 0 {
 			world.names = append(world.names, member.Name)
 			world.spansJobs = member.RankOrder/ordersPerJob != members[0].RankOrder/ordersPerJob

@@ -18,9 +18,9 @@ const (
 	maxProcesses = 32
 )
 
-// Forward sends the state of all processes until the context ends. It rests while no process has a probe.
-func (t *table) Forward(ctx context.Context, send func(context.Context, []agent.Rank) error) {
-	var due <-chan time.Time
+// Forward sends the state of all processes until the context ends, also before the first of them has a probe.
+func (t *table) Forward(ctx context.Context, read ReadVitals, send func(context.Context, []agent.Rank, time.Duration) error) {
+	clock, due := lifeClock{read: read, log: t.logOnce}, time.After(period)
 	for {
 		select {
 		case <-ctx.Done():
@@ -28,13 +28,12 @@ func (t *table) Forward(ctx context.Context, send func(context.Context, []agent.
 		case <-t.changed:
 		case <-due:
 		}
-		ranks, pause := t.ranks(time.Now()), shortestPeriod
-		if due = nil; len(ranks) > 0 {
-			due = time.After(period)
-		}
-		if len(ranks) > maxProcesses {
+		now := time.Now()
+		reports, pause := t.current(now), shortestPeriod
+		due = time.After(period)
+		if len(reports) > maxProcesses {
 			t.logOnce(fmt.Sprintf("--watch-ranks names no rank, because this pod has more than %d", maxProcesses))
-		} else if err := send(ctx, ranks); agent.IsFinal(err) {
+		} else if err := send(ctx, ranksOf(reports), clock.lifeless(reports, now)); agent.IsFinal(err) && len(reports) > 0 {
 			t.logOnce(fmt.Sprintf("--watch-ranks names no rank while the agent refuses its reports (%v); "+
 				"the command goes on; upgrade the agent if it is older than fusebox-run", err))
 			pause = refusedPeriod

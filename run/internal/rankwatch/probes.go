@@ -13,14 +13,13 @@ import (
 	"sync"
 	"time"
 
-	"fusebox.dev/run/internal/agent"
 	"fusebox.dev/run/internal/process"
 	"fusebox.dev/run/internal/pyfolder"
 )
 
 const (
 	maxConnections = 256
-	maxReportBytes = 8 << 10
+	maxReportBytes = 32 << 10
 )
 
 //go:embed python/*.py python/fusebox_probe/*.py
@@ -96,21 +95,21 @@ func (p *Probes) read(id int, conn net.Conn) {
 	defer conn.Close()
 	defer p.remove(id)
 	for packet := make([]byte, maxReportBytes); ; {
-		var report struct {
-			agent.Rank
+		var message struct {
+			report
 			Log, Note string
 		}
 		n, err := conn.Read(packet)
-		if err != nil || json.Unmarshal(packet[:n], &report) != nil {
+		if err != nil || json.Unmarshal(packet[:n], &message) != nil {
 			return
 		}
-		if report.Log != "" {
-			p.logOnce(report.Log)
+		if message.Log != "" {
+			p.logOnce(message.Log)
 			return
 		}
-		if report.Note != "" {
-			p.noted.Do(func() { p.log(report.Note) })
+		if message.Note != "" {
+			p.noted.Do(func() { p.log(message.Note) })
 		}
-		p.put(id, report.Rank, time.Now())
+		p.put(id, message.report, time.Now())
 	}
 }

@@ -25,8 +25,23 @@ type table struct {
 	lastLine string
 }
 
+// report is a probe's message. The agent gets only its Rank.
 type report struct {
 	agent.Rank
+	// QuietMilliseconds is the time since the main thread or one of its operations has moved.
+	QuietMilliseconds int64
+	// Excused is whether the main thread saves, or is in a debugger.
+	Excused bool
+	// PollsLock is whether it waits for a lock file.
+	PollsLock bool
+	// HasLeft is whether the rank has destroyed its process groups.
+	HasLeft bool
+	// Thread is the probe's own.
+	Thread int
+	// Stack is empty outside a pause.
+	Stack string
+	Dump  dump
+
 	at time.Time
 }
 
@@ -34,16 +49,17 @@ func newTable(stateOf func(int) (bool, bool), log func(string)) *table {
 	return &table{stateOf: stateOf, log: log, changed: make(chan struct{}, 1), reports: map[int]report{}}
 }
 
-func (t *table) put(id int, rank agent.Rank, now time.Time) {
+func (t *table) put(id int, latest report, now time.Time) {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
-	if t.reports[id].State != rank.State {
+	if t.reports[id].State != latest.State {
 		select {
 		case t.changed <- struct{}{}:
 		default:
 		}
 	}
-	t.reports[id] = report{rank, now}
+	latest.at = now
+	t.reports[id] = latest
 }
 
 func (t *table) remove(id int) {
@@ -63,30 +79,50 @@ func (t *table) logOnce(line string) {
 	}
 }
 
-// ranks returns the living processes by rank, with their times counted back from now.
-func (t *table) ranks(now time.Time) (ranks []agent.Rank) {
+// current returns the living processes by rank, with their times counted back from now.
+func (t *table) current(now time.Time) (reports []report) {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
 	for _, latest := range t.reports {
+		if latest.HasLeft && t.isSuperseded(latest.Rank) {
+			continue
+		}
 		age := max(0, now.Sub(latest.at))
-		rank := aged(latest.Rank, age.Milliseconds())
+		latest.Rank = aged(latest.Rank, age.Milliseconds())
 		if age >= silenceLimit {
 			// A child that native code has forked keeps the connection of a dead process open.
-			alive, stopped := t.stateOf(rank.PID)
+			alive, stopped := t.stateOf(latest.PID)
 			if !alive {
 				continue
 			}
-			rank = silenced(rank, stopped)
+			latest.Rank, latest.Stack = silenced(latest.Rank, stopped), ""
 		}
-		ranks = append(ranks, rank)
+		reports = append(reports, latest)
 	}
-	slices.SortFunc(ranks, func(a, b agent.Rank) int { return cmp.Or(a.Rank-b.Rank, a.PID-b.PID) })
+	slices.SortFunc(reports, func(a, b report) int { return cmp.Or(a.Rank.Rank-b.Rank.Rank, a.PID-b.PID) })
+	return reports
+}
+
+// isSuperseded returns whether other processes have formed a new group since that rank has left its own.
+func (t *table) isSuperseded(former agent.Rank) bool {
+	for _, other := range t.reports {
+		if !other.HasLeft && other.WorldSize > 0 && (other.Rank.Rank == former.Rank || other.WorldSize != former.WorldSize) {
+			return true
+		}
+	}
+	return false
+}
+
+func ranksOf(reports []report) (ranks []agent.Rank) {
+	for _, each := range reports {
+		ranks = append(ranks, each.Rank)
+	}
 	return ranks
 }
 
 // Waits returns whether the process waits for other ranks.
 func (t *table) Waits(pid int) bool {
-	return slices.ContainsFunc(t.ranks(time.Now()), func(rank agent.Rank) bool {
+	return slices.ContainsFunc(t.current(time.Now()), func(rank report) bool {
 		return rank.PID == pid && rank.State == "waiting"
 	})
 }
@@ -109,7 +145,7 @@ func silenced(last agent.Rank, stopped bool) agent.Rank {
 		return last
 	}
 	rank := agent.Rank{Rank: last.Rank, WorldSize: last.WorldSize, PID: last.PID, State: "silent", Groups: last.Groups}
-	if stopped {
+	if rank.TimeoutMilliseconds = last.TimeoutMilliseconds; stopped {
 		rank.State = "stopped"
 	}
 	return rank

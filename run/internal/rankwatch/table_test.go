@@ -29,9 +29,9 @@ func TestProcessWithoutNewReportsAgesAndThenIsSilentStoppedOrForgotten(t *testin
 		{2 * time.Second, false, false, nil},
 	} {
 		table, at := newTable(func(int) (bool, bool) { return c.alive, c.stopped }, nil), time.Unix(0, 0)
-		table.put(1, rank("waiting", "a.py:1", 100)[0], at)
+		table.put(1, report{Rank: rank("waiting", "a.py:1", 100)[0]}, at)
 		for range 2 {
-			if got := table.ranks(at.Add(c.age)); !reflect.DeepEqual(got, c.wanted) {
+			if got := ranksOf(table.current(at.Add(c.age))); !reflect.DeepEqual(got, c.wanted) {
 				t.Errorf("%+v: got %+v", c, got)
 			}
 		}
@@ -44,7 +44,7 @@ func TestReportsAndLogLinesInAMinuteDependOnTheProcessesAndTheAgent(t *testing.T
 		answer         error
 		reports, lines int32
 	}{
-		"no probe":           {0, nil, 0, 0},
+		"no probe":           {0, nil, 59, 0},
 		"eight probes":       {8, nil, 60, 0},
 		"absent agent":       {8, errors.New("connection refused"), 60, 0},
 		"older agent":        {8, agent.StatusError{Status: 404}, 2, 1},
@@ -54,11 +54,11 @@ func TestReportsAndLogLinesInAMinuteDependOnTheProcessesAndTheAgent(t *testing.T
 			var reports, lines atomic.Int32
 			table := newTable(func(int) (bool, bool) { return true, false }, func(string) { lines.Add(1) })
 			for id := range c.processes {
-				table.put(id, agent.Rank{State: "moving"}, time.Now())
+				table.put(id, report{Rank: agent.Rank{State: "moving"}}, time.Now())
 			}
 			ctx, cancel := context.WithTimeout(t.Context(), time.Minute-time.Millisecond)
 			defer cancel()
-			table.Forward(ctx, func(ctx context.Context, _ []agent.Rank) error {
+			table.Forward(ctx, new(testingKernel).read, func(context.Context, []agent.Rank, time.Duration) error {
 				reports.Add(1)
 				return c.answer
 			})

@@ -170,7 +170,7 @@ func (x *execution) stepAt(event any, now time.Time) error {
 	}
 	if next.cause != x.state.cause {
 		x.resetFailuresAfter(time.Since(x.begunAt))
-		x.startReport(next.cause, next.exitCode)
+		x.startReport(next.cause, next.exitCode, next.hung)
 	}
 	x.state = next
 	return out.err

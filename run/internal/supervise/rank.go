@@ -19,6 +19,8 @@ type Inspector interface {
 	Ranks() *rankwatch.Run
 	// OutOfMemory returns an error line if the kernel has killed a process for its memory since that start.
 	OutOfMemory() string
+	// LogStacks logs where the watched ranks are. The command must be about to end.
+	LogStacks()
 	Excerpt(traceback string) string
 	RunsLauncher() bool
 	Unwarned() int

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"strings"
+	"sync"
 	"time"
 
 	"fusebox.dev/run/internal/agent"
@@ -20,7 +21,7 @@ type report struct {
 	err     error
 }
 
-func (x *execution) startReport(why cause, code int) {
+func (x *execution) startReport(why cause, code int, hung bool) {
 	switch why {
 	case signalled:
 		return
@@ -29,7 +30,13 @@ func (x *execution) startReport(why cause, code int) {
 		x.closePort()
 	}
 	x.background.Go(func() {
+		var evidence sync.WaitGroup
+		if hung {
+			// The ranks soon lose their peers, so their stacks cannot wait for the agent's answers.
+			evidence.Go(x.Command.LogStacks)
+		}
 		result := x.tellAgent(why, code)
+		evidence.Wait()
 		x.send(announced{})
 		switch {
 		case why == epochOver && result.symptom != "":

@@ -399,3 +399,5 @@ func (p *stage) Traceback() (time.Time, string) {
 	}
 	return p.begunAt.Add(p.tracebackAt), cmp.Or(p.traceback, "traceback")
 }
+
+func (p *stage) LogStacks() {}

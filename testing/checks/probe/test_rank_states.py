@@ -23,9 +23,10 @@ class Group:
 
 
 class Process:
-    """Stands for PyTorch and for the main thread, which never leaves its instruction."""
+    """Stands for PyTorch and for the main thread, which stays at its instruction unless a test moves it."""
 
     identity = MAIN
+    instruction = 1
 
     def __init__(self, native, backend="gloo", recorder="gloo"):
         self.groups = {"0": Group(), "1": Group()}
@@ -50,7 +51,10 @@ class Process:
         return json.dumps({"pg_status": self.statuses, "entries": self.entries if entries else [], "unknown": {}})
 
     def position(self):
-        return 1
+        return self.instruction
+
+    def move(self):
+        self.instruction += 1
 
     def place(self):
         return self.at
@@ -115,7 +119,8 @@ def test_rank_is_never_called_working_if_its_backend_has_no_recorder(native):
     assert Process(native, "mpi").after(9)["state"] == "moving"
 
 
-def test_rank_is_never_called_working_if_its_operations_are_not_recorded(process):
+def test_rank_is_never_called_working_if_its_operations_are_not_recorded(native):
+    process = Process(native, "nccl", "legacy")
     process.groups["0"].count = 5
     assert process.after(9)["state"] == "moving"
 
@@ -191,3 +196,23 @@ def test_costly_reading_is_not_repeated_in_a_familiar_pause_but_is_in_a_longer_o
     process.after(55, lambda: process.call("barrier"))
     assert (process.after(5)["state"], process.readings) == ("moving", 1)
     assert (process.after(5)["state"], process.readings) == ("working", 2)
+
+
+@pytest.mark.parametrize("place, state", [(Place(), "working"), (Place(waits_in="wait"), "waiting")])
+def test_rank_that_only_sends_and_receives_under_gloo_is_judged_without_entries(process, place, state):
+    process.groups["0"].count, process.at = 5, place
+    assert process.after(2)["state"] == state
+
+
+def test_rank_that_computes_with_an_open_operation_waits_only_once_its_main_thread_has_settled(process):
+    process.call("all_reduce", retired=False, timeout_ms=7)
+    assert process.after(20, process.move)["state"] == "elsewhere"
+    assert process.after(3)["state"] == "elsewhere"
+    report = process.after(2)
+    assert (report["state"], report["timeoutMilliseconds"]) == ("waiting", 7)
+
+
+def test_rank_that_polls_its_open_operation_waits(process):
+    process.call("all_reduce", retired=False)
+    process.at = Place(waits_in="wait")
+    assert process.after(20, process.move)["state"] == "waiting"

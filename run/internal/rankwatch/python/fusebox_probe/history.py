@@ -25,6 +25,7 @@ class Entry:
         self.batch = (self.source, self.sequence, fields["p2p_seq_id"])
         self.has_ended: bool = fields["retired"] or fields["state"] == "completed"
         self.nanos: int = fields["time_created_ns"]
+        self.timeout_milliseconds: int = fields.get("timeout_ms", 0)
         self.shape = str(fields.get("input_sizes", "")) if self.name == "all_reduce" else ""
         # On GPUs, threads of autograd run the backward pass for the main thread.
         self.thread = "" if "autograd" in fields.get("thread_name", "") else str(fields.get("thread_id", ""))

@@ -1,4 +1,4 @@
-"""Starts and stops the reporter. Only this module and `life` run in the program's own threads."""
+"""Starts and stops the reporter. Only this module, `dump` and `life` run in the program's own threads."""
 
 from __future__ import annotations
 
@@ -6,10 +6,13 @@ import os
 import sys
 import time
 
+from .dump import Dump
+from .former_rank import FormerRank
 from .life import Life
 from .rank import Rank
 from .recorder import Captures, Recorder, switch_on
 from .reporter import Reporter
+from .signs import Signs
 from .stack import MainThread
 
 TYPE_CHECKING = False
@@ -22,7 +25,7 @@ if TYPE_CHECKING:
 
 def install(folder: str) -> None:
     """Waits for the import of a framework. Reports go to the Unix sockets in the folder."""
-    life, hooks = Life(folder), _Hooks(f"{folder}/reports")
+    life, hooks = Life(folder), _Hooks(folder)
     watches = not os.path.exists(f"{folder}/only-lives")
 
     def patch_torch(c10d: Any) -> None:
@@ -118,16 +121,13 @@ class _Loader:
 class _Hooks:
     """Leaves all that can fail to the reporter's thread. A catch here would swallow errors of signal handlers."""
 
-    def __init__(self, address: str) -> None:
-        self._address = address
+    def __init__(self, folder: str) -> None:
+        self._address, self._dump = f"{folder}/reports", Dump(folder)
         self._reporter: Reporter | None = None
         self._captures = Captures()
-        self._has_started = self._has_failed = False
+        self._has_started = self._has_failed = self._has_left = False
 
     def patch_process_groups(self, c10d: Any) -> None:
-        # This module takes the thread that first imports it for the main thread, so the reporter must not.
-        import threading
-
         original = getattr(c10d, "_update_default_pg", None)
         if original is None:
             self._report_during(c10d, "init_process_group", _unsupported)
@@ -135,11 +135,12 @@ class _Hooks:
 
         def update_default_group(*arguments: object, **keywords: object) -> object:
             # The thread must not keep a group alive that the program destroys.
+            if all(group is None for group in (*arguments, *keywords.values())):
+                self._leave(c10d)
+                return original(*arguments, **keywords)
             self._stop()
-            result = original(*arguments, **keywords)
-            if any(group is not None for group in (*arguments, *keywords.values())):
-                made_at, main = time.time_ns(), threading.main_thread().ident
-                self._start(lambda: Rank(Recorder(c10d, made_at, self._captures), MainThread(main)).sample)
+            result, made_at = original(*arguments, **keywords), time.time_ns()
+            self._start(lambda main: Rank(Recorder(c10d, made_at, self._captures), main).sample, self._dump.prepare())
             return result
 
         c10d._update_default_pg = update_default_group
@@ -152,7 +153,12 @@ class _Hooks:
     def patch_torchrun(self, api: Any) -> None:
         self._report_during(getattr(api, "SimpleElasticAgent", None), "_rendezvous", _joining)
 
-    def _report_during(self, owner: object, name: str, make_sampler: Callable[[], Sampler]) -> None:
+    def _leave(self, c10d: Any) -> None:
+        if self._reporter and c10d.is_initialized():
+            rank, size, now, self._has_left = c10d.get_rank(), c10d.get_world_size(), time.monotonic(), True
+            self._reporter.switch(_with_signs(lambda main: FormerRank(rank, size, now, main).sample))
+
+    def _report_during(self, owner: object, name: str, make_sampler: Callable[[MainThread], Sampler]) -> None:
         import functools
 
         original = getattr(owner, name, None)
@@ -161,8 +167,10 @@ class _Hooks:
 
         @functools.wraps(original)
         def rendezvous(*arguments: object, **keywords: object) -> object:
+            if self._has_left:
+                self._stop()
             # A second init_process_group fails, and the first group stays.
-            started = None if self._reporter else self._start(make_sampler)
+            started = None if self._reporter else self._start(make_sampler, {})
             try:
                 return original(*arguments, **keywords)
             finally:
@@ -171,7 +179,7 @@ class _Hooks:
 
         setattr(owner, name, rendezvous)
 
-    def _start(self, make_sampler: Callable[[], Sampler]) -> Reporter | None:
+    def _start(self, make_sampler: Callable[[MainThread], Sampler], fields: dict[str, object]) -> Reporter | None:
         if self._has_failed:
             return None
         if not self._has_started:
@@ -181,12 +189,12 @@ class _Hooks:
             # A thread that returns from PyTorch while the interpreter ends would abort the process.
             atexit.register(self._stop)
             os.register_at_fork(after_in_child=self._forget)
-        self._reporter = reporter = Reporter(self._address, make_sampler)
+        self._reporter = reporter = Reporter(self._address, _with_signs(make_sampler), fields)
         reporter.start()
         return reporter
 
     def _stop(self) -> None:
-        reporter, self._reporter = self._reporter, None
+        reporter, self._reporter, self._has_left = self._reporter, None, False
         if reporter:
             reporter.stop()
             self._has_failed = reporter.has_failed
@@ -198,10 +206,23 @@ class _Hooks:
             reporter.disconnect()
 
 
-def _joining() -> Sampler:
+def _with_signs(make_sampler: Callable[[MainThread], Sampler]) -> Callable[[], Sampler]:
+    # This module takes the thread that first imports it for the main thread, so the reporter must not.
+    import threading
+
+    identity = threading.main_thread().ident
+
+    def make() -> Sampler:
+        main = MainThread(identity)
+        return Signs(make_sampler(main), main).sample
+
+    return make
+
+
+def _joining(_: MainThread) -> Sampler:
     began = time.monotonic()
     return lambda now: {"state": "joining", "mainStillMilliseconds": int(1000 * (now - began))}
 
 
-def _unsupported() -> Sampler:
+def _unsupported(_: MainThread) -> Sampler:
     raise LookupError("this PyTorch has no _update_default_pg")

@@ -20,6 +20,8 @@ _MAX_GROUPS = 12
 _READING_SHARE = 0.004
 # The statuses list every member of every group, so they take longer in a large job.
 _CHEAP_SECONDS = 0.001
+# A thread in a loop can be found at one instruction for this long.
+_SETTLING_SECONDS = 5
 
 
 class _Reading:
@@ -33,6 +35,7 @@ class _Reading:
         self.skipped = history.skipped(main, counts)
         # Otherwise the recorder is off, or a side group has pushed the other entries out.
         self.is_reliable = bool(main) or not any(counts.values())
+        self.is_empty = not entries
 
 
 class Rank:
@@ -47,8 +50,9 @@ class Rank:
         self._side_groups: set[str] = set()
         self._all_pauses, self._main_pauses = Pauses(), Pauses()
         self._position: object = None
-        self._position_since = 0.0
+        self._position_since = self._earlier_position_since = 0.0
         self._reading = _Reading(float("-inf"), [], {}, set())
+        self._longest_timeout = 0
 
     def sample(self, now: float) -> dict[str, object]:
         self._note_movement(now)
@@ -88,6 +92,7 @@ class Rank:
         self._moved_at = {group: now if group in moved else self._moved_at[group] for group in counts}
         position = self._main_thread.position()
         if position is None or position != self._position:
+            self._earlier_position_since = self._position_since
             self._position, self._position_since = position, now
 
     def _may_have_new_side_group(self, now: float) -> bool:
@@ -106,6 +111,7 @@ class Rank:
         self._side_groups.discard(self._recorder.default_group)
         self._classified = {group for group, count in self._counts.items() if count}
         self._reading = _Reading(now, entries, self._counts, self._side_groups)
+        self._longest_timeout = self._recorder.longest_timeout_milliseconds()
 
     def _state(self, now: float, main_still: float) -> dict[str, object]:
         pause = next((each for each in (self._all_pauses, self._main_pauses) if self._is_unusual(each, now)), None)
@@ -117,13 +123,16 @@ class Rank:
         entry = reading.open_in_any_group if pause is self._all_pauses else reading.open
         state: dict[str, object] = {"state": "waiting", "location": place.location}
         if entry:
-            state["operation"] = self._describe(entry)
-            if place.is_elsewhere and main_still:
+            state |= {"operation": self._describe(entry), "timeoutMilliseconds": entry.timeout_milliseconds}
+            # One move is the way into a wait.
+            moves = main_still < min(self._earlier_position_since - pause.began, _SETTLING_SECONDS)
+            if (place.is_elsewhere and main_still) or (moves and not place.waits_in):
                 state["state"] = "elsewhere"
         elif place.waits_in and main_still:
-            state["operation"] = {"name": place.waits_in}
+            state |= {"operation": {"name": place.waits_in}, "timeoutMilliseconds": self._longest_timeout}
         else:
-            is_certain = reading.is_reliable and self._recorder.is_complete and not place.waits_in
+            is_reliable = reading.is_reliable or (reading.is_empty and self._recorder.omits_sends)
+            is_certain = is_reliable and self._recorder.is_complete and not place.waits_in
             return state | {"state": "working" if is_certain else "moving"}
         if reading.skipped:
             state["usual"] = {"name": reading.skipped.name, "group": reading.skipped.group}

@@ -81,6 +81,22 @@ class Recorder:
         """Whether the entries of every backend in use are read."""
         return self._has_all_backends and not self.note
 
+    @property
+    def omits_sends(self) -> bool:
+        """Whether a job that only sends and receives may have no entry at all."""
+        return "gloo" in self._dumps
+
+    def longest_timeout_milliseconds(self) -> int:
+        """Stands in for the timeout of an operation that has no entry."""
+        longest = 0.0
+        for group in self._c10d._world.pg_names.copy():
+            for device in getattr(group, "_device_types", ()):
+                try:
+                    longest = max(longest, group._get_backend(device).options._timeout.total_seconds())
+                except (AttributeError, RuntimeError, TypeError):
+                    continue
+        return int(1000 * longest)
+
     def counts(self) -> dict[str, int]:
         """Returns, by group, how many operations this rank has issued. Some backends leave out sends, or say 0."""
         counts = {}

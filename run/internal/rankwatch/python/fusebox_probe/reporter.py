@@ -6,7 +6,7 @@ import os
 import time
 
 # The module threading does not list such a thread, and a later patch by gevent does not reach these names.
-from _thread import allocate_lock, start_new_thread
+from _thread import allocate_lock, get_native_id, start_new_thread
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -26,8 +26,10 @@ _STOP_SECONDS = 5
 class Reporter:
     """One thread and its connection. fusebox-run forgets the process when the connection closes."""
 
-    def __init__(self, address: str, make_sampler: Callable[[], Sampler]) -> None:
-        self._address, self._make_sampler = address, make_sampler
+    def __init__(self, address: str, make_sampler: Callable[[], Sampler], fields: dict[str, object]) -> None:
+        """The fields are part of every report."""
+        self._address, self._make_sampler, self._fields = address, make_sampler, fields
+        self._sampling = allocate_lock()
         self._socket: Any = None
         self.has_failed = False
         self._may_run, self._running = allocate_lock(), allocate_lock()
@@ -40,6 +42,12 @@ class Reporter:
         except RuntimeError as error:
             self._running.release()
             self._log(error)
+
+    def switch(self, make_sampler: Callable[[], Sampler]) -> None:
+        """Returns when the previous sampler no longer runs. The connection stays."""
+        self._make_sampler = make_sampler
+        if self._sampling.acquire(timeout=_STOP_SECONDS):
+            self._sampling.release()
 
     def stop(self) -> None:
         """Waits for the thread's end. Call it once."""
@@ -71,10 +79,16 @@ class Reporter:
         self._socket = _socket.socket(_socket.AF_UNIX, _socket.SOCK_SEQPACKET)
         self._socket.setblocking(False)
         self._socket.connect(self._address)
-        sample, period = self._make_sampler(), _PERIOD_SECONDS
+        with self._sampling:
+            maker = self._make_sampler
+            sample, period = maker(), _PERIOD_SECONDS
         while not self._may_run.acquire(timeout=period):
             before = time.thread_time()
-            self._send(sample(time.monotonic()))
+            with self._sampling:
+                if maker is not self._make_sampler:
+                    maker = self._make_sampler
+                    sample = maker()
+                self._send({"thread": get_native_id(), **self._fields, **sample(time.monotonic())})
             period = min(max(_PERIOD_SECONDS, (time.thread_time() - before) / _SHARE_OF_CORE), _LONGEST_PERIOD_SECONDS)
 
     def _send(self, report: dict[str, object]) -> None:

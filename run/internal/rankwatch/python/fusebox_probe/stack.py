@@ -7,15 +7,19 @@ import sys
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Callable, Iterator
     from types import CodeType, FrameType
     from typing import Any
+
+    # The code, line and instruction of a frame.
+    Call = tuple[CodeType, int, int]
 
 _STANDARD_LIBRARY = os.path.dirname(getattr(os, "__file__", "<frozen>/os")) + "/"
 # No recorder covers the store, and some leave out sends and receives.
 _WAITING_FILES = ("/torch/distributed/distributed_c10d.py", "/torch/distributed/elastic/utils/store.py")
 _LOCAL_WAITS = tuple(_STANDARD_LIBRARY + name for name in ("threading", "queue", "selectors", "multiprocessing/"))
 _MAX_FRAMES = 200
+_WITH_OWN_TIMEOUT = ("barrier", "monitored_barrier", "init_process_group")
 
 
 class Place:
@@ -47,7 +51,7 @@ class MainThread:
         return frame and (id(frame.f_code), frame.f_lasti)
 
     def place(self) -> Place:
-        calls = self._calls()
+        calls = self.calls()
         if not calls:
             return Place()
         own, line, _ = min(calls, key=lambda call: _distance_from_program(call[0].co_filename))
@@ -64,20 +68,34 @@ class MainThread:
             return Place(location, waits_in="send/recv" if "/pipelining/" in code.co_filename else "wait")
         return Place(location, is_elsewhere=bool(names & {"sleep", "acquire"}) and "query" not in code.co_names)
 
+    def calls(self) -> list[Call]:
+        """Returns the innermost first."""
+        return [(frame.f_code, frame.f_lineno or 0, frame.f_lasti) for frame in self._frames()]
+
+    def timeout_milliseconds(self) -> int:
+        """Returns the timeout that the program has passed to the call that it waits in, or 0. No recorder has it."""
+        from datetime import timedelta
+        from functools import partial
+
+        for frame in self._frames():
+            if frame.f_code.co_name in _WITH_OWN_TIMEOUT and frame.f_code.co_filename.endswith(_WAITING_FILES):
+                timeout = _without_collection(partial(getattr, frame, "f_locals")).get("timeout")
+                return int(1000 * timeout.total_seconds()) if isinstance(timeout, timedelta) else 0
+        return 0
+
     def _frame(self) -> FrameType | None:
         frame: FrameType | None = _without_collection(sys._current_frames).get(self.identity)
         return frame
 
-    def _calls(self) -> list[tuple[CodeType, int, int]]:
-        """Returns the code, line and instruction of each frame, the innermost first."""
+    def _frames(self) -> Iterator[FrameType]:
         from functools import partial
 
-        calls: list[tuple[CodeType, int, int]] = []
         frame = self._frame()
-        while frame is not None and len(calls) < _MAX_FRAMES:
-            calls.append((frame.f_code, frame.f_lineno or 0, frame.f_lasti))
+        for _ in range(_MAX_FRAMES):
+            if frame is None:
+                return
+            yield frame
             frame = _without_collection(partial(getattr, frame, "f_back"))
-        return calls
 
 
 def _distance_from_program(file: str) -> int:

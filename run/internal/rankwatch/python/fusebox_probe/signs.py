@@ -1,0 +1,75 @@
+"""Adds to a rank's report what its main thread's stack shows in a pause: signs of life, and the stack for the log."""
+
+from __future__ import annotations
+
+from .pauses import SHORTEST_SECONDS
+
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from typing import Any
+
+    from .reporter import Sampler
+    from .stack import Call, MainThread
+
+# Not "checkpoint", which activation checkpointing has in every step.
+_SAVING_NAMES = ("save", "upload")
+_DEBUGGERS = ("/bdb.py", "/pydevd.py")
+# These poll for a file that only its holder removes. A holder that works shows its own signs of life.
+_LOCK_FILES = ("/file_baton.py", "/filelock/_api.py")
+# The default of gloo, Trainer, Lightning and DeepSpeed. That of NCCL is lower.
+_DEFAULT_TIMEOUT_MILLISECONDS = 1_800_000
+# The agent refuses a larger number.
+_LONGEST_MILLISECONDS = 1 << 40
+_LOGGED_FRAMES = 80
+_MAX_STACK_CHARACTERS = 12_000
+
+
+class Signs:
+    def __init__(self, sampler: Sampler, main_thread: MainThread) -> None:
+        self._sampler, self._main_thread = sampler, main_thread
+        self._calls: list[Call] = []
+        self._moved_at = float("-inf")
+        self._polled_at: list[Call] = []
+        self._polled_since = 0.0
+        self._facts: dict[str, object] = {}
+        self._call_timeout = 0
+
+    def sample(self, now: float) -> dict[str, object]:
+        report: dict[str, Any] = self._sampler(now)
+        quiet, timeout = report["mainStillMilliseconds"] / 1000, report.pop("timeoutMilliseconds", 0)
+        if report["state"] == "moving" and quiet < SHORTEST_SECONDS:
+            self._calls, self._polled_at = [], []
+            return report | {"quietMilliseconds": int(1000 * quiet)}
+        self._follow(self._main_thread.calls(), now)
+        if self._polled_at:
+            quiet = now - self._polled_since
+        elif report["state"] != "joining":
+            quiet = min(quiet, now - self._moved_at)
+        if (timeout := max(timeout, self._call_timeout)) > _DEFAULT_TIMEOUT_MILLISECONDS:
+            report["timeoutMilliseconds"] = min(timeout, _LONGEST_MILLISECONDS)
+        return report | self._facts | {"quietMilliseconds": int(1000 * quiet)}
+
+    def _follow(self, calls: list[Call], now: float) -> None:
+        if calls == self._calls:
+            return
+        if self._calls:
+            self._moved_at = now
+        self._calls, self._call_timeout = calls, self._main_thread.timeout_milliseconds()
+        in_lock = [index for index, (code, _, _) in enumerate(calls) if code.co_filename.endswith(_LOCK_FILES)]
+        polled_at = calls[in_lock[-1] + 1 :] if in_lock else []
+        if polled_at != self._polled_at:
+            self._polled_at, self._polled_since = polled_at, now
+        self._facts = {"excused": any(map(_excuses, calls)), "pollsLock": bool(polled_at), "stack": _text(calls)}
+
+
+def _excuses(call: Call) -> bool:
+    """Returns whether the call may stand still for any time."""
+    return call[0].co_name.lstrip("_").startswith(_SAVING_NAMES) or call[0].co_filename.endswith(_DEBUGGERS)
+
+
+def _text(calls: list[Call]) -> str:
+    """Has the format of faulthandler."""
+    lines = [f'  File "{code.co_filename}", line {line} in {code.co_name}' for code, line, _ in calls]
+    if len(lines) > _LOGGED_FRAMES:
+        lines[_LOGGED_FRAMES // 2 : -_LOGGED_FRAMES // 2] = ["  ..."]
+    return "\n".join(line.encode("unicode_escape").decode() for line in lines)[:_MAX_STACK_CHARACTERS]

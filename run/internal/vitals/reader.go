@@ -1,0 +1,128 @@
+package vitals
+
+import (
+	"os"
+	"strconv"
+	"strings"
+	"syscall"
+	"time"
+)
+
+// tick is the unit of the times in /proc/PID/stat.
+const tick = 10 * time.Millisecond
+
+// Rank is what a probe says about its process.
+type Rank struct {
+	Role Role
+	// ProbeThread does no work for the program.
+	ProbeThread int
+}
+
+// Reader takes snapshots from /proc. It is not safe for concurrent use.
+type Reader struct {
+	// Processes returns the command's pids, parents first.
+	Processes func() []int
+	// AgentPorts returns the ports at which the group's agents listen.
+	AgentPorts func() []int
+
+	network network
+	buffer  [8 << 10]byte
+	missing string
+}
+
+// Read takes the ranks by pid. The states of threads double the cost, so they are read only on request.
+func (r *Reader) Read(ranks map[int]Rank, withStates bool) Snapshot {
+	r.missing = ""
+	found := Snapshot{At: time.Now(), Processes: map[int]Process{}}
+	for _, pid := range r.Processes() {
+		folder := "/proc/" + strconv.Itoa(pid)
+		stat := afterName(r.text(folder + "/stat"))
+		if len(stat) < 15 {
+			continue
+		}
+		rank, isRank := ranks[pid]
+		if len(ranks) == 0 {
+			rank.Role = Helper
+		} else if !isRank {
+			rank.Role = min(found.Processes[int(number(stat[1]))].Role, Helper)
+		}
+		found.Processes[pid] = r.process(folder, stat, rank, withStates)
+	}
+	var known bool
+	if found.NetworkBytes, known = r.network.bytes(r.AgentPorts()); !known {
+		r.missing = devicesFile
+	}
+	if found.Missing = r.missing; len(found.Processes) == 0 {
+		found.Missing = "the command's processes"
+	}
+	return found
+}
+
+func (r *Reader) process(folder string, stat []string, rank Rank, withStates bool) Process {
+	io := r.text(folder + "/io")
+	if io == "" {
+		r.missing = "/proc/PID/io"
+	}
+	// Only read_bytes has the pages of mapped files.
+	bytes := field(io, "rchar:") + field(io, "wchar:") + field(io, "read_bytes:")
+	found := Process{Role: rank.Role, Bytes: bytes, ChildFaults: number(stat[8])}
+	if rank.Role == Waiter {
+		return found
+	}
+	if rank.Role == Worker {
+		found.Wakes = field(r.text(folder+"/status"), "\nvoluntary_ctxt_switches:")
+	}
+	found.Ran = time.Duration(number(stat[11])+number(stat[12])+number(stat[13])+number(stat[14])) * tick
+	if found.Threads = r.threads(folder+"/task/", withStates); len(found.Threads) == 0 {
+		r.missing = "/proc/PID/schedstat"
+	}
+	found.Ran -= found.Threads[rank.ProbeThread].Ran
+	delete(found.Threads, rank.ProbeThread)
+	return found
+}
+
+func (r *Reader) threads(folder string, withStates bool) map[int]Thread {
+	found := map[int]Thread{}
+	entries, _ := os.ReadDir(folder)
+	for _, entry := range entries {
+		counts := strings.Fields(r.text(folder + entry.Name() + "/schedstat"))
+		// A kernel that keeps no such counters shows zeros.
+		if len(counts) < 3 || counts[2] == "0" {
+			continue
+		}
+		thread := Thread{Ran: time.Duration(number(counts[0])), Queued: time.Duration(number(counts[1])), Turns: number(counts[2])}
+		if withStates {
+			if stat := afterName(r.text(folder + entry.Name() + "/stat")); len(stat) > 0 {
+				thread.State = stat[0][0]
+			}
+		}
+		found[int(number(entry.Name()))] = thread
+	}
+	return found
+}
+
+// text is empty after an error. It needs a third of the system calls of os.ReadFile.
+func (r *Reader) text(path string) string {
+	file, err := syscall.Open(path, syscall.O_RDONLY|syscall.O_CLOEXEC, 0)
+	if err != nil {
+		return ""
+	}
+	defer syscall.Close(file)
+	n, _ := syscall.Read(file, r.buffer[:])
+	return string(r.buffer[:max(0, n)])
+}
+
+func afterName(stat string) []string {
+	return strings.Fields(stat[strings.LastIndexByte(stat, ')')+1:])
+}
+
+func field(text, label string) int64 {
+	_, rest, _ := strings.Cut(text, label)
+	value, _, _ := strings.Cut(rest, "\n")
+	return number(strings.TrimSpace(value))
+}
+
+func number(text string) int64 {
+	value, _ := strconv.ParseInt(text, 10, 64)
+	return value
+}

@@ -1,0 +1,62 @@
+"""The signs of life that the probe reads from the main thread's stack, in virtual time."""
+
+import threading
+from datetime import timedelta
+from itertools import cycle
+from types import SimpleNamespace
+
+import pytest
+from fusebox_probe.signs import Signs
+from fusebox_probe.stack import MainThread
+
+
+def call(name="main", file="/job/train.py", line=1):
+    return SimpleNamespace(co_name=name, co_filename=file), line, line
+
+
+def after_a_minute(*stacks, **fields):
+    """The thread is found in each of the stacks in turn."""
+    thread = SimpleNamespace(calls=cycle(stacks).__next__, timeout_milliseconds=lambda: 0)
+    signs = Signs(lambda now: {"state": "working", "mainStillMilliseconds": 1000 * now} | fields, thread)
+    return [signs.sample(now) for now in range(61)][-1]
+
+
+def test_still_stack_is_quiet_and_is_sent_for_the_log():
+    report = after_a_minute([call()])
+    assert (report["quietMilliseconds"], report["stack"]) == (60_000, '  File "/job/train.py", line 1 in main')
+
+
+@pytest.mark.parametrize("state, quiet", [("working", 0), ("joining", 60_000)])
+def test_move_of_an_outer_frame_is_life_except_in_a_rendezvous(state, quiet):
+    stacks = ([call("get"), call(line=line)] for line in (1, 2))
+    assert after_a_minute(*stacks, state=state)["quietMilliseconds"] == quiet
+
+
+@pytest.mark.parametrize(
+    "outer, excused",
+    [
+        (call("_save_checkpoint"), True),
+        (call("upload_file"), True),
+        (call("trace_dispatch", "/lib/bdb.py"), True),
+        (call("checkpoint"), False),
+        (call("_maybe_log_save_evaluate"), False),
+    ],
+)
+def test_save_or_debugger_anywhere_on_the_stack_excuses_a_pause(outer, excused):
+    assert after_a_minute([call("write"), outer, call()])["excused"] == excused
+
+
+def test_polling_for_a_lock_file_is_no_move():
+    report = after_a_minute(*([call("wait", "/torch/utils/file_baton.py", line), call()] for line in (1, 2)))
+    assert (report["quietMilliseconds"], report["pollsLock"]) == (60_000, True)
+
+
+@pytest.mark.parametrize("timeout, sent", [(600_000, None), (1_800_000, None), (7_200_000, 7_200_000), (2**62, 2**40)])
+def test_only_a_raised_timeout_is_sent(timeout, sent):
+    assert after_a_minute([call()], timeoutMilliseconds=timeout).get("timeoutMilliseconds") == sent
+
+
+def test_timeout_of_one_barrier_is_read_from_its_frame():
+    names = {"read": MainThread(threading.get_ident()).timeout_milliseconds}
+    exec(compile("def barrier(timeout): return read()", "/torch/distributed/distributed_c10d.py", "exec"), names)
+    assert [names["barrier"](each) for each in (timedelta(hours=2), None)] == [7_200_000, 0]
