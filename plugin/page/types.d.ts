@@ -46,7 +46,7 @@ interface Pod {
 /** A FailureGroup: see docs/reference/failuregroup.md. */
 interface Group {
   metadata?: { ownerReferences?: { kind: string; name: string }[] };
-  spec?: { detection?: { hang?: { burnAfterSeconds?: number } }; remediation?: { pauseRequests?: string[] } };
+  spec?: { detection?: { hang?: HangLimits }; remediation?: { pauseRequests?: string[] } };
   status?: Status;
 }
 
@@ -60,7 +60,13 @@ interface Status {
   suspects?: Suspect[];
   hang?: Hang;
   runTime?: { since?: string; seconds?: number; earlierLostSeconds?: number };
-  timeLost?: { interruptions?: number; seconds?: number; ongoing?: { since?: string } };
+  timeLost?: {
+    interruptions?: number;
+    seconds?: number;
+    measuredInterruptions?: number;
+    ongoing?: { since?: string };
+    hangs?: { count?: number; seconds?: number; recent?: { since?: string; seconds?: number }[] };
+  };
 }
 
 interface Condition {
@@ -97,7 +103,14 @@ interface Suspect {
   blockedBy?: string;
 }
 
+interface HangLimits {
+  burnAfterSeconds?: number;
+  burnWhenAllWaitAfterSeconds?: number;
+  burnWhenLifelessAfterSeconds?: number;
+}
+
 interface Hang {
+  since?: string;
   pods?: string[];
   processes?: { member: string; rank?: number; pid?: number; location?: string }[];
   errorLines?: string[] | string;

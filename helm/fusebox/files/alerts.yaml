@@ -47,8 +47,8 @@ groups:
     expr: label_replace(fusebox_group_hang_seconds > 120, "namespace", "$1", "exported_namespace", "(.+)")
     labels: {severity: warning}
     annotations:
-      summary: "Group {{ $labels.namespace }}/{{ $labels.group }} has waited for a hung member for {{ $value | humanizeDuration }}."
-      description: "Fusebox ends the hang only if burnAfterSeconds is set. See which member hangs: kubectl fusebox why {{ $labels.group }} -n {{ $labels.namespace }}"
+      summary: "Group {{ $labels.namespace }}/{{ $labels.group }} has hung for {{ $value | humanizeDuration }}."
+      description: "Fusebox ends the hang only under a limit in detection.hang. See what the job waits for: kubectl fusebox why {{ $labels.group }} -n {{ $labels.namespace }}"
   - alert: FuseboxAgentWithoutOperator
     expr: fusebox_operator_attached == 0
     for: 10m

@@ -691,8 +691,8 @@ spec:
                 - "Intact"
                 type: "string"
               hang:
-                description: "Present while the condition ApplicationProgressing is\
-                  \ False."
+                description: "Present while a hang is reported, with or without a\
+                  \ named pod."
                 properties:
                   errorLines:
                     description: "The last lines of the first pod's standard error,\
@@ -706,7 +706,7 @@ spec:
                     type: "string"
                   pods:
                     description: "Names of the pods that the others wait for. At most\
-                      \ 8."
+                      \ 8; none if no pod stands out."
                     items:
                       maxLength: 253
                       type: "string"
@@ -739,6 +739,16 @@ spec:
                       type: "object"
                     maxItems: 16
                     type: "array"
+                  seconds:
+                    description: "The time from then to the agents' latest report."
+                    maximum: 9.007199254740991E15
+                    minimum: 0.0
+                    type: "integer"
+                  since:
+                    description: "The job's last progress. Absent while the time counts\
+                      \ as an interruption."
+                    maxLength: 40
+                    type: "string"
                 type: "object"
               incidents:
                 description: "The five newest burns, newest first."
@@ -1218,8 +1228,39 @@ spec:
                 x-kubernetes-list-type: "map"
               timeLost:
                 description: "The time that failures have cost; absent before the\
-                  \ first burn."
+                  \ first burn or hang."
                 properties:
+                  hangs:
+                    description: "Reported hangs that ended without a burn. They are\
+                      \ no interruptions."
+                    properties:
+                      count:
+                        description: "Their number."
+                        maximum: 9.007199254740991E15
+                        minimum: 0.0
+                        type: "integer"
+                      recent:
+                        description: "The latest ten, newest first."
+                        items:
+                          properties:
+                            seconds:
+                              description: "Its duration."
+                              maximum: 9.007199254740991E15
+                              minimum: 0.0
+                              type: "integer"
+                            since:
+                              description: "The job's last progress before it."
+                              maxLength: 40
+                              type: "string"
+                          type: "object"
+                        maxItems: 10
+                        type: "array"
+                      seconds:
+                        description: "Their total duration."
+                        maximum: 9.007199254740991E15
+                        minimum: 0.0
+                        type: "integer"
+                    type: "object"
                   interruptions:
                     description: "Number of interruptions that have ended."
                     maximum: 9.007199254740991E15
@@ -1227,6 +1268,12 @@ spec:
                     type: "integer"
                   lastSeconds:
                     description: "Duration of the latest one."
+                    maximum: 9.007199254740991E15
+                    minimum: 0.0
+                    type: "integer"
+                  measuredInterruptions:
+                    description: "Interruptions that were measured by the job's progress.\
+                      \ If there are others, the sums are a lower limit."
                     maximum: 9.007199254740991E15
                     minimum: 0.0
                     type: "integer"
@@ -1239,9 +1286,38 @@ spec:
                   ongoing:
                     description: "The interruption that has not ended yet, if any."
                     properties:
+                      awaitsProgress:
+                        description: "True if progress of watched ranks or traffic\
+                          \ ends it. If neither is true, the next intact epoch does."
+                        type: "boolean"
                       awaitsStep:
-                        description: "True if the next step ends it; otherwise the\
-                          \ next intact epoch does."
+                        description: "True if the next step ends it."
+                        type: "boolean"
+                      epoch:
+                        description: "The epoch whose burn began it."
+                        maximum: 9.007199254740991E15
+                        minimum: 0.0
+                        type: "integer"
+                      members:
+                        description: "Number of members at that burn."
+                        maximum: 100000.0
+                        minimum: 0.0
+                        type: "integer"
+                      since:
+                        description: "When it began."
+                        maxLength: 40
+                        type: "string"
+                    type: "object"
+                  remainder:
+                    description: "The rest of an interruption that ended with the\
+                      \ last pod. It goes on if the same job gets new pods."
+                    properties:
+                      awaitsProgress:
+                        description: "True if progress of watched ranks or traffic\
+                          \ ends it. If neither is true, the next intact epoch does."
+                        type: "boolean"
+                      awaitsStep:
+                        description: "True if the next step ends it."
                         type: "boolean"
                       epoch:
                         description: "The epoch whose burn began it."

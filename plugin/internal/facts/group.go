@@ -12,7 +12,8 @@ import (
 // shownFields are all that leaves the plugin. Annotations and application checks may hold secrets.
 var shownFields = []string{
 	"metadata.namespace", "metadata.name", "metadata.ownerReferences",
-	"spec.detection.hang.burnAfterSeconds", "spec.remediation.mode", "spec.remediation.pauseRequests",
+	"spec.detection.hang.burnAfterSeconds", "spec.detection.hang.burnWhenAllWaitAfterSeconds",
+	"spec.detection.hang.burnWhenLifelessAfterSeconds", "spec.remediation.mode", "spec.remediation.pauseRequests",
 	"status",
 }
 

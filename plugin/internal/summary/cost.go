@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"fusebox.dev/plugin/internal/terminal"
@@ -20,6 +21,11 @@ type loss struct {
 	Interruptions int64 `json:"interruptions"`
 	Seconds       int64 `json:"seconds"`
 	MemberSeconds int64 `json:"memberSeconds"`
+	// Hangs and HungSeconds count the reported hangs without a burn, also one that has not ended.
+	Hangs       int64 `json:"hangs,omitempty"`
+	HungSeconds int64 `json:"hungSeconds,omitempty"`
+	// LowerLimit says that the job's progress was not seen around some interruption.
+	LowerLimit bool `json:"lowerLimit,omitempty"`
 	// Goodput is the share of the run time that was not lost, from 0 to 1. It is nil without a run time.
 	Goodput *float64 `json:"goodput,omitempty"`
 }
@@ -30,6 +36,7 @@ type costRow struct {
 	loss
 	LastSeconds      int64     `json:"lastSeconds"`
 	InterruptedSince time.Time `json:"interruptedSince,omitzero"`
+	HungSince        time.Time `json:"hungSince,omitzero"`
 }
 
 // NewCost sums the time lost. The total goodput covers the groups that have one, weighted by their run time.
@@ -40,16 +47,31 @@ func NewCost(groups []Group, view View) Cost {
 		timeLost, runTime := g.Status.TimeLost, g.Status.RunTime
 		run := float64(runTime.Seconds) + view.secondsSince(runTime.Since)
 		lost := float64(timeLost.Seconds-runTime.EarlierLostSeconds) + view.secondsSince(timeLost.Ongoing.Since)
-		lost = max(0, min(lost, run))
+		hung := float64(timeLost.Hangs.Seconds) + view.secondsSince(g.Status.Hang.Since)
+		lost = max(0, min(lost+hung, run))
 		allRun, allLost = allRun+run, allLost+lost
-		own := loss{timeLost.Interruptions, timeLost.Seconds, timeLost.MemberSeconds, goodput(run, lost)}
-		cost.Groups = append(cost.Groups, costRow{g.Namespace, g.Name, own, timeLost.LastSeconds, timeLost.Ongoing.Since})
+		own := loss{
+			Interruptions: timeLost.Interruptions, Seconds: timeLost.Seconds, MemberSeconds: timeLost.MemberSeconds,
+			Hangs: timeLost.Hangs.Count, HungSeconds: int64(hung), LowerLimit: g.hasUnmeasuredLoss(), Goodput: goodput(run, lost),
+		}
+		if !g.Status.Hang.Since.IsZero() {
+			own.Hangs++
+		}
+		row := costRow{g.Namespace, g.Name, own, timeLost.LastSeconds, timeLost.Ongoing.Since, g.Status.Hang.Since}
+		cost.Groups = append(cost.Groups, row)
+		cost.Total.Hangs += own.Hangs
+		cost.Total.HungSeconds += own.HungSeconds
+		cost.Total.LowerLimit = cost.Total.LowerLimit || own.LowerLimit
 		cost.Total.Interruptions += own.Interruptions
 		cost.Total.Seconds += own.Seconds
 		cost.Total.MemberSeconds += own.MemberSeconds
 	}
 	cost.Total.Goodput = goodput(allRun, allLost)
 	return cost
+}
+
+func (g *Group) hasUnmeasuredLoss() bool {
+	return g.Status.TimeLost.MeasuredInterruptions < g.Status.TimeLost.Interruptions
 }
 
 func (v View) secondsSince(start time.Time) float64 {
@@ -66,12 +88,12 @@ func goodput(run, lost float64) *float64 {
 	return new((run - lost) / run)
 }
 
-// Text is a table. It has the column GOODPUT if any group has a run time.
+// Text is a table. It has the column GOODPUT if any group has a run time, and HUNG if any has hung.
 func (c Cost) Text() string {
 	if len(c.Groups) == 0 {
 		return c.view.NoGroups()
 	}
-	rows := [][]string{{"GROUP", "INTERRUPTIONS", "LAST", "TOTAL", "TOTAL x MEMBERS", "GOODPUT", "INTERRUPTED SINCE"}}
+	rows := [][]string{{"GROUP", "INTERRUPTIONS", "LAST", "TOTAL", "TOTAL x MEMBERS", "HUNG", "GOODPUT", "INTERRUPTED SINCE"}}
 	for _, g := range c.Groups {
 		since := ""
 		if !g.InterruptedSince.IsZero() {
@@ -82,12 +104,39 @@ func (c Cost) Text() string {
 	if len(c.Groups) > 1 {
 		rows = append(rows, c.Total.cells("all groups", "", ""))
 	}
-	if column := slices.Index(rows[0], "GOODPUT"); c.Total.Goodput == nil {
-		for i := range rows {
-			rows[i] = slices.Delete(rows[i], column, column+1)
+	if c.Total.Goodput == nil {
+		dropColumn(rows, "GOODPUT")
+	}
+	if c.Total.Hangs == 0 {
+		dropColumn(rows, "HUNG")
+	}
+	return terminal.Table(rows) + c.notes()
+}
+
+func dropColumn(rows [][]string, title string) {
+	column := slices.Index(rows[0], title)
+	for i := range rows {
+		rows[i] = slices.Delete(rows[i], column, column+1)
+	}
+}
+
+func (c Cost) notes() string {
+	var text string
+	var unmeasured []string
+	for _, g := range c.Groups {
+		name := g.Namespace + "/" + g.Name
+		if !g.HungSince.IsZero() {
+			text += terminal.Sentence(name+" has hung since "+g.HungSince.Format(time.RFC3339)+".", c.view.Width)
+		}
+		if g.LowerLimit {
+			unmeasured = append(unmeasured, name)
 		}
 	}
-	return terminal.Table(rows)
+	if len(unmeasured) > 0 {
+		text += terminal.Sentence("The time lost is a lower limit where Fusebox did not see the job's progress: "+
+			strings.Join(unmeasured, ", ")+".", c.view.Width)
+	}
+	return text
 }
 
 func (l loss) cells(name, last, since string) []string {
@@ -96,7 +145,7 @@ func (l loss) cells(name, last, since string) []string {
 		// The figure is rounded down, so that 100% means no loss.
 		share = fmt.Sprintf("%.1f%%", math.Floor(*l.Goodput*1000)/10)
 	}
-	return []string{name, fmt.Sprint(l.Interruptions), last, clock(l.Seconds), clock(l.MemberSeconds), share, since}
+	return []string{name, fmt.Sprint(l.Interruptions), last, clock(l.Seconds), clock(l.MemberSeconds), clock(l.HungSeconds), share, since}
 }
 
 func clock(seconds int64) string {

@@ -2,6 +2,7 @@ package summary
 
 import (
 	"encoding/json"
+	"strings"
 	"testing"
 	"time"
 )
@@ -17,13 +18,35 @@ func TestGoodputIsTheShareOfTheRunTimeThatWasNotLost(t *testing.T) {
 		`"runTime": {` + began + `}, "timeLost": {"ongoing": {"since": "2026-01-01T00:01:00Z"}}`: "60.0%",
 		`"runTime": {` + began + `}, "timeLost": {"seconds": 500}`:                               "0.0%",
 		`"runTime": {"seconds": 1000000}, "timeLost": {"seconds": 1}`:                            "99.9%",
+		`"runTime": {` + began + `}, "hang": {"since": "2026-01-01T00:00:50Z"}`:                  "50.0%",
+		`"runTime": {` + began + `}, "timeLost": {"seconds": 5, "hangs": {"seconds": 20}}`:       "75.0%",
 	} {
 		var group Group
 		if err := json.Unmarshal([]byte("{"+status+"}"), &group.Status); err != nil {
 			t.Fatal(err)
 		}
-		if got := NewCost([]Group{group}, View{Now: now}).Groups[0].cells("", "", "")[5]; got != want {
+		if got := NewCost([]Group{group}, View{Now: now}).Groups[0].cells("", "", "")[6]; got != want {
 			t.Errorf("%s: got %s, want %s", status, got, want)
+		}
+	}
+}
+
+func TestCostMentionsHangsAndALowerLimitOnlyWhereTheyApply(t *testing.T) {
+	for status, want := range map[string]string{
+		`"timeLost": {"interruptions": 2, "measuredInterruptions": 2}`: "",
+		`"timeLost": {"interruptions": 2, "measuredInterruptions": 1}`: "lower limit",
+		`"timeLost": {"hangs": {"count": 1, "seconds": 62}}`:           "HUNG, 0:01:02",
+		`"hang": {"since": "1970-01-01T00:00:38Z"}`:                    "HUNG, 0:01:02, has hung since",
+	} {
+		var group Group
+		if err := json.Unmarshal([]byte("{"+status+"}"), &group.Status); err != nil {
+			t.Fatal(err)
+		}
+		text := NewCost([]Group{group}, View{Now: time.Unix(100, 0)}).Text()
+		for _, words := range []string{"lower limit", "HUNG", "0:01:02", "has hung since"} {
+			if strings.Contains(text, words) != strings.Contains(want, words) {
+				t.Errorf("%s: got %q, want only %q", status, text, want)
+			}
 		}
 	}
 }

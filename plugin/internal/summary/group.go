@@ -28,10 +28,15 @@ type Group struct {
 		Members     struct{ Selected, Healthy json.Number }
 		Conditions  []Condition
 		Incidents   []incident
-		Hang        struct{ ErrorLines, Output string }
-		TimeLost    struct {
+		Hang        struct {
+			ErrorLines, Output string
+			Since              time.Time
+		}
+		TimeLost struct {
 			Interruptions, LastSeconds, Seconds, MemberSeconds int64
 			Ongoing                                            struct{ Since time.Time }
+			MeasuredInterruptions                              int64
+			Hangs                                              struct{ Count, Seconds int64 }
 		}
 		RunTime struct {
 			Since                       time.Time
@@ -82,7 +87,7 @@ func (c Condition) isProblem() bool {
 	case "Ready", "MembersInjected":
 		return c.Status != "True"
 	case "ApplicationProgressing":
-		return c.Status == "False"
+		return c.Status == "False" || c.Reason == "NoMemberNamed"
 	case "RemediationAllowed":
 		return c.Reason == "UnattendedNotApplied"
 	default:

@@ -38,6 +38,7 @@ var timelineLabels = map[string]string{
 	"NextEpoch":       "the next epoch began to form",
 	"Intact":          "the group is intact again",
 	"CommandsStarted": "all commands run again",
+	"FirstProgress":   "first progress after the failure",
 	"FirstStep":       "first step after the failure",
 }
 

@@ -41,7 +41,7 @@ func NewWhy(group Group, events []corev1.Event, view View) Why {
 	return why
 }
 
-// Text has a section for each question.
+// Text has a section for each question. A hang goes before past incidents.
 func (w Why) Text() string {
 	var incidents, events string
 	for _, each := range w.group.Status.Incidents {
@@ -50,16 +50,11 @@ func (w Why) Text() string {
 	for _, e := range w.Events {
 		events += terminal.Sentence(e.At.Format(time.RFC3339)+"  "+e.Reason+": "+e.Message, w.view.Width)
 	}
-	sections := []string{
-		cmp.Or(incidents, "The fuse of this group has never burnt."),
-		"whether the group is ready:\n" + w.conditions("Ready", "MembersInjected", "Stalled"),
-		"whether the job makes progress:\n" + w.conditions("ApplicationProgressing"),
-	}
-	if lines := w.group.Status.Hang.ErrorLines; lines != "" {
-		sections = append(sections, "its last error lines:\n"+lines)
-	}
-	if output := w.group.Status.Hang.Output; output != "" {
-		sections = append(sections, "output of --on-hang:\n"+output)
+	past := cmp.Or(incidents, "The fuse of this group has never burnt.")
+	ready := "whether the group is ready:\n" + w.conditions("Ready", "MembersInjected", "Stalled")
+	sections := append([]string{past, ready}, w.progress()...)
+	if w.group.Condition("ApplicationProgressing").isProblem() {
+		sections = append(w.progress(), ready, "earlier incidents:\n"+past)
 	}
 	sections = append(sections,
 		"events of the last hour:\n"+events, "whether repairs are allowed now:\n"+w.conditions("RemediationAllowed"))
@@ -67,6 +62,17 @@ func (w Why) Text() string {
 		sections[i] = strings.TrimRight(sections[i], "\n") + "\n"
 	}
 	return strings.Join(sections, "\n")
+}
+
+func (w Why) progress() []string {
+	sections := []string{"whether the job makes progress:\n" + w.conditions("ApplicationProgressing")}
+	if lines := w.group.Status.Hang.ErrorLines; lines != "" {
+		sections = append(sections, "its last error lines:\n"+lines)
+	}
+	if output := w.group.Status.Hang.Output; output != "" {
+		sections = append(sections, "output of --on-hang:\n"+output)
+	}
+	return sections
 }
 
 func (w Why) conditions(types ...string) string {

@@ -24,6 +24,7 @@ const SENTENCE_OF_CAUSE = {
   "Isolated a": "a was cut off from the network.",
   "Signal a (MemberHangs: No progress for 12 s.)": "a hung.",
   "Signal (AllRanksWait: All ranks wait.)": "The job hung.",
+  "Signal (JobHangs: No sign of life.)": "The job hung.",
   "Signal a (new data)": "The fuse burnt.",
   "": "The fuse burnt.",
 };
@@ -45,6 +46,14 @@ test("a hang is said to burn the fuse only if the group is set to, and is not pa
     specs.map((spec) => hangOutlook(spec).includes("after 10 s")),
     [false, true, false],
   );
+});
+
+test("a hang without a name is said to burn only by the limits that need none", () => {
+  const outlook = hangOutlook(
+    { detection: { hang: { burnAfterSeconds: 10, burnWhenLifelessAfterSeconds: 20 } } },
+    false,
+  );
+  equal([outlook.includes("10 s"), outlook.includes("20 s")], [false, true]);
 });
 
 test("several members get the plural", () => {

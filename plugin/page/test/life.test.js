@@ -37,6 +37,22 @@ test("a hang that lasts ends the bar", () => {
   ]);
 });
 
+test("hangs are no work, and neither is the time before the oldest one that the status keeps", () => {
+  const recent = [{ since: time(30), seconds: 10 }];
+  const changes = { incidents: [freeze(50)], hang: { since: time(80) }, timeLost: { hangs: { count: 1, recent } } };
+  equal(bar(changes), ["work 10-30", "hang 30-40", "work 40-50", "gap 50-55", "work 55-80", "hang 80-110"]);
+  equal(bar({ timeLost: { hangs: { count: 11, recent } } }), ["unknown 10-30", "hang 30-40", "work 40-110"]);
+});
+
+test("goodput falls while the job hangs", () => {
+  const status = intact({ hang: { since: time(70) }, timeLost: { hangs: { seconds: 10 } } });
+  equal([goodput(status, NOW), goodput(status, NOW + 100_000)], [0.5, 0.25]);
+});
+
+test("time lost is a lower limit if an interruption was not measured", () => {
+  equal(lostText({ timeLost: { interruptions: 2, measuredInterruptions: 1, seconds: 20 } }, NOW), "at least 20 s");
+});
+
 test("goodput counts earlier runs and the ongoing interruption, but no loss from before the count began", () => {
   const timeLost = { seconds: 47, ongoing: { since: time(100) } };
   equal(goodput({ timeLost, runTime: { since: time(10), seconds: 100, earlierLostSeconds: 7 } }, NOW), 0.75);
@@ -44,7 +60,10 @@ test("goodput counts earlier runs and the ongoing interruption, but no loss from
 });
 
 test("an interruption of zero whole seconds is not called none", () => {
-  equal([lostText({}, NOW), lostText({ timeLost: { interruptions: 1 } }, NOW)], ["none", "under 1 s"]);
+  equal(
+    [lostText({}, NOW), lostText({ timeLost: { interruptions: 1, measuredInterruptions: 1 } }, NOW)],
+    ["none", "under 1 s"],
+  );
 });
 
 test("detection ends with the first notification", () => {

@@ -19,6 +19,12 @@ const CASES = [
   ["lost its pods after a failure", { incidents: recent, members: none }, "No pods: b froze."],
   ["has completed", { incidents: [freeze(990, { how: "Left" })], members: none }, "No pods: The group has no pods."],
   ["hangs after an incident", { incidents: recent, hang }, "Hanging: a hangs, and the others wait for it."],
+  ["is deadlocked", { incidents: recent, hang: { pods: [] } }, "Hanging: The job hangs, and no member stands out."],
+  [
+    "pauses after an incident",
+    { incidents: recent, ...having("ApplicationProgressing", "Unknown", "NoMemberNamed") },
+    "No progress: The job pauses for unusually long, and no member is named.",
+  ],
   ["has only a suspect", { suspects: [{ podName: "c", verdict: "Unreachable" }] }, "Member down: c stopped answering."],
   ["lacks a member", { members: short }, "Incomplete: 2 of 3 members are healthy."],
   ["forms", { fuse: "Forming" }, "Forming: The group is forming."],

@@ -81,8 +81,8 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: team, group: trainer}
       exp_annotations:
-        summary: "Group team/trainer has waited for a hung member for 3m 0s."
-        description: "Fusebox ends the hang only if burnAfterSeconds is set. See which member hangs: kubectl fusebox why trainer -n team"
+        summary: "Group team/trainer has hung for 3m 0s."
+        description: "Fusebox ends the hang only under a limit in detection.hang. See what the job waits for: kubectl fusebox why trainer -n team"
 - name: no operator runs at all
   interval: 1m
   input_series: []

@@ -35,21 +35,10 @@ STATUS = {
         {"id": "1.1", "epoch": 1, "at": TIME, "cause": "Signal"},
     ],
     "hang": {"errorLines": "a warning", "output": "a stack"},
-    "timeLost": {"interruptions": 2, "lastSeconds": 7, "seconds": 61, "memberSeconds": 183},
+    "timeLost": {"interruptions": 2, "measuredInterruptions": 2, "lastSeconds": 7, "seconds": 61, "memberSeconds": 183},
 }
 
 WHY = f"""\
-{TIME}  epoch 2: gpu failed.
-gpu failed first, with exit code 1, at step 7:
-KeyError
-
-{TIME}  epoch 1: Signal
-
-whether the group is ready:
-Reason: About Ready.
-Reason: About MembersInjected.
-Reason: About Stalled.
-
 whether the job makes progress:
 Reason: About ApplicationProgressing.
 
@@ -58,6 +47,18 @@ a warning
 
 output of --on-hang:
 a stack
+
+whether the group is ready:
+Reason: About Ready.
+Reason: About MembersInjected.
+Reason: About Stalled.
+
+earlier incidents:
+{TIME}  epoch 2: gpu failed.
+gpu failed first, with exit code 1, at step 7:
+KeyError
+
+{TIME}  epoch 1: Signal
 
 events of the last hour:
 {TIME}  FuseBurnt: The fuse burnt.
@@ -134,7 +135,7 @@ class TestTenant:
         _, row = tenant.kubectl("fusebox", "status", "ml/exists").splitlines()
         assert row.split()[0] == "exists"
 
-    def test_why_prints_incidents_readiness_hang_events_and_what_blocks_repairs(self, tenant):
+    def test_why_prints_hang_readiness_incidents_events_and_what_blocks_repairs(self, tenant):
         assert tenant.kubectl("fusebox", "why", "ml/both") == WHY
 
     def test_why_says_so_when_the_fuse_has_never_burnt(self, tenant):

@@ -93,6 +93,16 @@ def hanging(size: int = 6, per_node: int = 2) -> Json:
     return message
 
 
+def deadlocked() -> Json:
+    message = recovered()
+    status = status_of(message)
+    status["hang"] = {"pods": [], "since": ago(12)}
+    status["timeLost"]["hangs"] = {"count": 1, "seconds": 300, "recent": [{"since": ago(600), "seconds": 300}]}
+    text = "No progress for 12 s. All 6 ranks wait."
+    status["conditions"].append(condition("ApplicationProgressing", "Unknown", "NoMemberNamed", text))
+    return message
+
+
 def broken_link() -> Json:
     message = calm()
     text = "Some links are broken: trainer-0 cannot reach trainer-5. Check the network between these pods."
@@ -149,6 +159,7 @@ VIEWS = {
     "cut-off": (failed("Silent"), KEY),
     "recovered": (demo(recovered()), KEY),
     "hang": (hanging(), KEY),
+    "deadlock": (deadlocked(), KEY),
     "broken-link": (view_role(broken_link()), KEY),
     "heat-map": (failed("Frozen", 128, 8), KEY),
     "report": (recovered() | {"views": {}, "source": {"kind": "report", "group": KEY, "incident": "1-1"}}, ""),

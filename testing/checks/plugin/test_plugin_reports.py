@@ -5,7 +5,7 @@ from plugin_selectors import PODS, SELECTORS
 
 
 def test_cost_lists_each_group_and_the_sum_of_all(fake):
-    lost = {"interruptions": 3, "lastSeconds": 7, "seconds": 3725, "memberSeconds": 3725000}
+    lost = {"interruptions": 3, "measuredInterruptions": 3, "lastSeconds": 7, "seconds": 3725, "memberSeconds": 3725000}
     fake.groups()["a/first"]["status"] = {"timeLost": lost}
     fake.groups()["b/third"]["status"] = {"timeLost": lost | {"ongoing": {"since": "2026-01-01T00:00:00Z"}}}
     first = "a/first 3 0:00:07 1:02:05 1034:43:20"

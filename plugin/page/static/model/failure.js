@@ -69,7 +69,7 @@ const HOW_OF_VERDICT = {
 export function failureOf(incident) {
   const cause = incident.cause ?? "";
   const [, verdict, listed = "", detail = ""] = /^(\w+)([^(]*)(.*)/s.exec(cause) ?? [];
-  const hung = verdict === "Signal" && /^\((MemberHangs|AllRanksWait)/.test(detail);
+  const hung = verdict === "Signal" && /^\((MemberHangs|AllRanksWait|JobHangs)/.test(detail);
   // The operator may know which member failed, although not how.
   const known = incident.how === "Unclear" ? undefined : incident.how;
   const how = known ?? (hung ? "Hung" : lookUp(HOW_OF_VERDICT, verdict)) ?? "Unclear";
@@ -100,12 +100,19 @@ export function failureOfSuspect(status, suspect) {
 /**
  * What Fusebox will do about a hang.
  * @param {Group["spec"]} spec
+ * @param {boolean} [named] Whether the hang names a member.
  */
-export function hangOutlook(spec) {
-  const seconds = spec?.detection?.hang?.burnAfterSeconds;
-  if (!seconds) return "A hang burns the fuse only if the group sets detection.hang.burnAfterSeconds.";
+export function hangOutlook(spec, named = true) {
+  const field = named ? "burnAfterSeconds" : "burnWhenAllWaitAfterSeconds";
+  const { [field]: seconds, burnWhenLifelessAfterSeconds: lifeless } = spec?.detection?.hang ?? {};
+  const limits = [
+    seconds && `${duration(seconds * 1000)} ${named ? "without progress" : "in which all ranks wait"}`,
+    lifeless && `at least ${duration(lifeless * 1000)} in which watched ranks show no sign of life`,
+  ].filter(Boolean);
+  if (limits.length === 0)
+    return `A hang burns the fuse only if the group sets detection.hang.${field} or burnWhenLifelessAfterSeconds.`;
   if (spec?.remediation?.pauseRequests?.length) return "The group is paused, so this hang does not burn the fuse.";
-  return `The group is set to burn the fuse after ${duration(seconds * 1000)} without progress.`;
+  return `The group is set to burn the fuse after ${limits.join(", or after ")}.`;
 }
 
 /** @param {string} how @param {string[]} names @returns {Failure} */

@@ -1,7 +1,7 @@
 // A job's life as work and lost time.
 
 import { condition } from "./facts.js";
-import { hungMembers } from "./summary.js";
+import { isHanging } from "./summary.js";
 import { duration } from "./text.js";
 import { isInterrupted, spanOf } from "./timeline.js";
 
@@ -18,12 +18,36 @@ function since(time, now) {
 }
 
 /**
- * Includes the interruption that has not ended.
+ * The start of the hang that has not ended. Operators up to 0.3.0 say only when they reported it.
+ * @param {Status} status
+ */
+function hangStart(status) {
+  if (!isHanging(status) || status.timeLost?.ongoing) return undefined;
+  return status.hang?.since ?? condition(status, "ApplicationProgressing", "False")?.lastTransitionTime;
+}
+
+/**
+ * The reported hangs without a burn, also one that has not ended.
  * @param {Status} status
  * @param {number} now
  */
-export function lostMilliseconds({ timeLost }, now) {
-  return (timeLost?.seconds ?? 0) * 1000 + since(timeLost?.ongoing?.since, now);
+export function hungMilliseconds({ timeLost, hang }, now) {
+  return (timeLost?.hangs?.seconds ?? 0) * 1000 + since(hang?.since, now);
+}
+
+/**
+ * Interruptions and hangs, also one that has not ended.
+ * @param {Status} status
+ * @param {number} now
+ */
+export function lostMilliseconds(status, now) {
+  const { seconds = 0, ongoing } = status.timeLost ?? {};
+  return seconds * 1000 + since(ongoing?.since, now) + hungMilliseconds(status, now);
+}
+
+/** @param {number} milliseconds */
+export function wholeSeconds(milliseconds) {
+  return duration(Math.round(milliseconds / 1000) * 1000);
 }
 
 /**
@@ -33,8 +57,10 @@ export function lostMilliseconds({ timeLost }, now) {
  */
 export function lostText(status, now) {
   const lost = lostMilliseconds(status, now);
-  if (lost >= 1000) return duration(Math.round(lost / 1000) * 1000);
-  return status.timeLost?.interruptions || status.timeLost?.ongoing ? "under 1 s" : "none";
+  const { interruptions = 0, measuredInterruptions = 0, ongoing } = status.timeLost ?? {};
+  if (measuredInterruptions < interruptions) return lost >= 1000 ? `at least ${wholeSeconds(lost)}` : "unknown";
+  if (lost >= 1000) return wholeSeconds(lost);
+  return interruptions || ongoing ? "under 1 s" : "none";
 }
 
 /**
@@ -76,17 +102,37 @@ export function gapsOf(status, now) {
 }
 
 /**
+ * The hangs that the status keeps, oldest first.
+ * @param {Status} status
+ * @param {number} now
+ */
+function hangsOf(status, now) {
+  const ended = [...(status.timeLost?.hangs?.recent ?? [])].reverse();
+  return [...ended, { since: hangStart(status), seconds: Infinity }].flatMap(({ since: time = "", seconds = 0 }) => {
+    const start = Date.parse(time);
+    const end = Math.min(now, start + seconds * 1000);
+    return end > start ? [{ kind: /** @type {const} */ ("hang"), start, end }] : [];
+  });
+}
+
+/**
  * The bar from the start of the run, or from an older incident, until now. Time counts as work only within the present
- * run, and where no incident can have dropped out of the status.
+ * run, and where no incident or hang can have dropped out of the status.
  * @param {Status} status
  * @param {number} now
  */
 export function lifeOf(status, now) {
   const gaps = gapsOf(status, now);
   const runStart = Date.parse(status.runTime?.since ?? "") || Infinity;
-  const oldest = gaps[0]?.start ?? Infinity;
-  const dropped = gaps.length >= INCIDENTS_IN_STATUS && gaps[0]?.incident.epoch !== 1;
-  const knownFrom = dropped ? Math.max(runStart, oldest) : runStart;
+  const hangs = hangsOf(status, now);
+  const losses = [...gaps, ...hangs].sort((a, b) => a.start - b.start);
+  const oldest = losses[0]?.start ?? Infinity;
+  const { count = 0, recent = [] } = status.timeLost?.hangs ?? {};
+  const knownFrom = Math.max(
+    runStart,
+    (gaps.length >= INCIDENTS_IN_STATUS && gaps[0]?.incident.epoch !== 1 && gaps[0]?.start) || 0,
+    (count > recent.length && hangs[0]?.start) || 0,
+  );
   const interruptedFrom = Date.parse(status.timeLost?.ongoing?.since ?? "") || Infinity;
   /** @type {Segment[]} */
   const segments = [];
@@ -101,12 +147,11 @@ export function lifeOf(status, now) {
     extend("work", Math.min(interruptedFrom, end));
     extend("unknown", end);
   };
-  for (const gap of gaps) {
-    fill(gap.start);
-    segments.push(gap);
+  for (const loss of losses) {
+    fill(loss.start);
+    if (loss.kind === "gap") segments.push(loss);
+    else extend("hang", loss.end);
   }
-  const hang = hungMembers(status).length > 0 ? condition(status, "ApplicationProgressing", "False") : undefined;
-  fill(now - since(hang?.lastTransitionTime, now));
-  extend("hang", now);
+  fill(now);
   return segments;
 }

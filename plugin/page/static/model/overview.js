@@ -59,7 +59,9 @@ export function lossesByJob(rows, now) {
   return largest(
     rows.flatMap(({ key, status, lost }) => {
       const times = (status.timeLost?.interruptions ?? 0) + (status.timeLost?.ongoing ? 1 : 0);
-      const loss = { name: key, milliseconds: lost, time: lostText(status, now), note: count(times, "interruption") };
+      const hangs = (status.timeLost?.hangs?.count ?? 0) + (status.hang?.since ? 1 : 0);
+      const note = [times && count(times, "interruption"), hangs && count(hangs, "hang")].filter(Boolean).join(", ");
+      const loss = { name: key, milliseconds: lost, time: lostText(status, now), note };
       return times || lost ? [loss] : [];
     }),
   );

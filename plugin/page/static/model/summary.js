@@ -23,6 +23,8 @@ import { currentIncident, offsetOf } from "./timeline.js";
  */
 export const TONES = ["bad", "warn", "past", "good", "idle"];
 
+const NO_PROGRESS = "No progress";
+
 /**
  * @param {Status} status
  * @param {number} now
@@ -42,12 +44,13 @@ export function findingsOf(status, now, live = []) {
 }
 
 /**
- * A recent failure goes before warnings, which are often its echo.
+ * A recent failure goes before warnings, which are often its echo. A job that stands still is no echo.
  * @param {Finding} finding
  */
 function rank(finding) {
   if (finding.tone === "bad") return 0;
-  return finding.how ? 1 : 2;
+  if (finding.state === NO_PROGRESS) return 1;
+  return finding.how ? 2 : 3;
 }
 
 /**
@@ -79,6 +82,14 @@ function pastIncident(incident) {
 }
 
 /**
+ * Whether a hang is reported now, with or without a name.
+ * @param {Status} status
+ */
+export function isHanging(status) {
+  return status.fuse === "Intact" && Boolean(status.hang);
+}
+
+/**
  * The members that the job waits for now.
  * @param {Status} status
  */
@@ -97,14 +108,14 @@ export function isWhole(status) {
 
 /** @param {Status} status @returns {Finding | undefined} */
 function hang(status) {
+  if (!isHanging(status)) return undefined;
   const names = hungMembers(status);
-  if (names.length === 0) return undefined;
   const predicate = names.length > 1 ? "hang, and the others wait for them" : "hangs, and the others wait for it";
+  const sentence = names.length > 0 ? `${nameList(names)} ${predicate}.` : "The job hangs, and no member stands out.";
   const detail =
-    condition(status, "ApplicationProgressing", "False")?.message ??
-    "The member answers, but its program makes no progress.";
-  const outcome = "The fuse has not burnt, so goodput and time lost leave this hang out.";
-  return { tone: "bad", state: "Hanging", outcome, how: "Hung", sentence: `${nameList(names)} ${predicate}.`, detail };
+    status.conditions?.find(({ reason }) => reason === "MemberHangs" || reason === "NoMemberNamed")?.message ??
+    "The members answer, but the program makes no progress.";
+  return { tone: "bad", state: "Hanging", outcome: "The fuse has not burnt.", how: "Hung", sentence, detail };
 }
 
 /** @param {Status} status @param {Incident} incident @returns {Finding | undefined} */
@@ -131,7 +142,7 @@ function aftermath(status, incident) {
       ...past,
       tone: "warn",
       state: "Restarting",
-      outcome: "The group is intact again, and has reported no new step yet.",
+      outcome: "The group is intact again, and its job has shown no progress yet.",
     };
   }
   return { ...past, state: "Recovered", outcome: past.outcome || "The group is intact again." };
@@ -190,7 +201,7 @@ function notReady(status) {
  */
 const WARNINGS = [
   ["ManyFailures", "Storm", "Many members have failed at once."],
-  ["NoMemberNamed", "No progress", "The job pauses for unusually long, and no member is named."],
+  ["NoMemberNamed", NO_PROGRESS, "The job pauses for unusually long, and no member is named."],
   ["LinksDegraded", "Broken links", "Some members cannot reach each other."],
   ["AgentMissing", "No agent", "Some pods have no agent."],
   ["MemberStraggles", "Straggler", "The job often waits for one member."],
@@ -200,7 +211,8 @@ const WARNINGS = [
 function warnings(status) {
   return WARNINGS.flatMap(([reason, state, sentence]) => {
     const found = status.conditions?.find((candidate) => candidate.reason === reason);
-    return found ? [{ tone: "warn", state, sentence, detail: found.message }] : [];
+    const isHeadline = state === NO_PROGRESS && isHanging(status);
+    return found && !isHeadline ? [{ tone: "warn", state, sentence, detail: found.message }] : [];
   });
 }
 

@@ -20,6 +20,7 @@ const LABELS = {
   NextEpoch: "Next epoch began",
   Intact: "Group intact again",
   CommandsStarted: "All commands running",
+  FirstProgress: "First new progress",
   FirstStep: "First new step",
 };
 

@@ -1,7 +1,7 @@
 // An incident with its timeline and first error, and a hang that lasts.
 
 import { failureOf, hangOutlook } from "../model/failure.js";
-import { hungMembers } from "../model/summary.js";
+import { isHanging } from "../model/summary.js";
 import { duration, nameList, number, shorten, timestamp } from "../model/text.js";
 import { offsetOf, repeatedSteps, spanOf, waterfall } from "../model/timeline.js";
 import { h } from "./dom.js";
@@ -17,7 +17,7 @@ import { card, output, row, table } from "./parts.js";
  */
 export function incidentCard(facts, key, incident, wanted) {
   const status = facts.groups.get(key)?.status;
-  const hangs = status && hungMembers(status).length > 0;
+  const hangs = status && isHanging(status);
   if (!incident) {
     return (
       !hangs &&
@@ -130,15 +130,20 @@ export function hangCard(facts, key, { hang, fuse }) {
       h("code", {}, shorten(location ?? "unknown", 200)),
     ),
   );
+  const names = nameList(hang.pods ?? []);
   const [errors, diagnosis] = [output(hang.errorLines), output(hang.output)];
   return card(
     { id: "hang" },
     "Hang",
     saveButton(facts, key, ""),
-    h("p", {}, h("strong", {}, `The job waits for ${nameList(hang.pods ?? []) || "a member"}.`)),
+    h(
+      "p",
+      {},
+      h("strong", {}, names ? `The job waits for ${names}.` : "A deadlock, or a stuck GPU or link, looks like this."),
+    ),
     ranks.length > 0 && table(["Rank", "Member", "Process", "Where it is"], ranks),
     errors && [h("h3", {}, "Last lines of its standard error"), errors],
     diagnosis && [h("h3", {}, "Output of --on-hang"), diagnosis],
-    h("p.note", {}, hangOutlook(facts.groups.get(key)?.spec)),
+    h("p.note", {}, hangOutlook(facts.groups.get(key)?.spec, Boolean(names))),
   );
 }

@@ -30,6 +30,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /** Metrics and probes of the operator's process. */
 final class OperatorMetrics implements AutoCloseable {
@@ -182,23 +183,26 @@ final class OperatorMetrics implements AutoCloseable {
                 gauge -> hub.all().forEach(group -> incidentEpoch(gauge, group)));
         gauge(
                 "fusebox_group_hang_seconds",
-                "Time since the group's last progress while a member hangs; otherwise 0.",
+                "Time since the group's last progress while it hangs, with or without a named member; otherwise 0.",
                 List.of("namespace", "group"),
                 gauge -> hub.all()
                         .forEach(group -> gauge.call(
-                                group.progress().getHungMembersCount() == 0
-                                        ? 0
-                                        : group.progress().getHangMilliseconds() / 1e3,
-                                namespace(group),
-                                name(group))));
-        CounterWithCallback.builder()
-                .name("fusebox_failuregroup_lost_member_seconds_total")
-                .help("Duration of the group's interruptions, each multiplied by its members. Rises when one ends.")
-                .labelNames("namespace", "group")
-                .callback(counter -> hub.all()
-                        .forEach(
-                                group -> counter.call(group.timeLost().memberSeconds(), namespace(group), name(group))))
-                .register(registry);
+                                group.progress().getHangMilliseconds() / 1e3, namespace(group), name(group))));
+        groupCounter(
+                "fusebox_failuregroup_lost_member_seconds_total",
+                "Duration of the group's interruptions, each multiplied by its members. Rises when one ends.",
+                hub,
+                group -> group.timeLost().memberSeconds());
+        groupCounter(
+                "fusebox_failuregroup_hung_seconds_total",
+                "Duration of the group's reported hangs that ended without a burn. Rises when one ends.",
+                hub,
+                group -> group.timeLost().hangs().seconds());
+        groupCounter(
+                "fusebox_failuregroup_lifeless_pauses_total",
+                "Pauses without a sign of life that outlasted burnWhenLifelessAfterSeconds, or else 120 s, and ended by themselves.",
+                hub,
+                group -> hub.lifelessPauses(group.key()));
         gauge(
                 "fusebox_breaker_state",
                 "2 while so many nodes fail at once that no group gets a repair, otherwise 0.",
@@ -222,6 +226,16 @@ final class OperatorMetrics implements AutoCloseable {
                 "Time since the operator's loop last ran. At 10 s, the liveness probe fails.",
                 List.of(),
                 gauge -> gauge.call(loop.lagNanos() * 1e-9));
+    }
+
+    private void groupCounter(String name, String help, Hub hub, ToLongFunction<GroupState> figure) {
+        CounterWithCallback.builder()
+                .name(name)
+                .help(help)
+                .labelNames("namespace", "group")
+                .callback(counter -> hub.all()
+                        .forEach(group -> counter.call(figure.applyAsLong(group), namespace(group), name(group))))
+                .register(registry);
     }
 
     private void gauge(String name, String help, List<String> labels, Consumer<GaugeWithCallback.Callback> callback) {

@@ -48,10 +48,10 @@ public final class FailureGroupStatus {
     @JsonPropertyDescription("The lowest step that the members' applications report. Updated every 30 s.")
     public Long step;
 
-    @JsonPropertyDescription("Present while the condition ApplicationProgressing is False.")
+    @JsonPropertyDescription("Present while a hang is reported, with or without a named pod.")
     public HangStatus hang;
 
-    @JsonPropertyDescription("The time that failures have cost; absent before the first burn.")
+    @JsonPropertyDescription("The time that failures have cost; absent before the first burn or hang.")
     public TimeLostStatus timeLost;
 
     @JsonPropertyDescription("How long the job has run, interruptions included. With timeLost, it gives the goodput.")

@@ -12,8 +12,17 @@ import java.util.List;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class HangStatus {
     @Size(max = 8)
-    @JsonPropertyDescription("Names of the pods that the others wait for. At most 8.")
+    @JsonPropertyDescription("Names of the pods that the others wait for. At most 8; none if no pod stands out.")
     public List<@Size(max = 253) String> pods = new ArrayList<>();
+
+    @Size(max = 40)
+    @JsonPropertyDescription("The job's last progress. Absent while the time counts as an interruption.")
+    public String since;
+
+    @Min(0)
+    @Max(9_007_199_254_740_991L)
+    @JsonPropertyDescription("The time from then to the agents' latest report.")
+    public Long seconds;
 
     @Size(max = 16)
     @JsonPropertyDescription(

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -36,6 +37,17 @@ public final class TimeLostStatus {
 
     @JsonPropertyDescription("The interruption that has not ended yet, if any.")
     public Ongoing ongoing;
+
+    @Min(0)
+    @Max(9_007_199_254_740_991L)
+    @JsonPropertyDescription("Interruptions that were measured by the job's progress. If there are others, the sums are a lower limit.")
+    public Long measuredInterruptions;
+
+    @JsonPropertyDescription("The rest of an interruption that ended with the last pod. It goes on if the same job gets new pods.")
+    public Ongoing remainder;
+
+    @JsonPropertyDescription("Reported hangs that ended without a burn. They are no interruptions.")
+    public Hangs hangs;
 
     /** Fields of a later release, which are written back as they were read. */
     @JsonIgnore
@@ -69,7 +81,41 @@ public final class TimeLostStatus {
         @JsonPropertyDescription("Number of members at that burn.")
         public Integer members;
 
-        @JsonPropertyDescription("True if the next step ends it; otherwise the next intact epoch does.")
+        @JsonPropertyDescription("True if the next step ends it.")
         public Boolean awaitsStep;
+
+        @JsonPropertyDescription("True if progress of watched ranks or traffic ends it. If neither is true, the next intact epoch does.")
+        public Boolean awaitsProgress;
+    }
+
+    /** The reported hangs that ended without a burn. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public static final class Hangs {
+        @Min(0)
+        @Max(9_007_199_254_740_991L)
+        @JsonPropertyDescription("Their number.")
+        public Long count;
+
+        @Min(0)
+        @Max(9_007_199_254_740_991L)
+        @JsonPropertyDescription("Their total duration.")
+        public Long seconds;
+
+        @Size(max = 10)
+        @JsonPropertyDescription("The latest ten, newest first.")
+        public List<Span> recent;
+    }
+
+    /** One hang. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public static final class Span {
+        @Size(max = 40)
+        @JsonPropertyDescription("The job's last progress before it.")
+        public String since;
+
+        @Min(0)
+        @Max(9_007_199_254_740_991L)
+        @JsonPropertyDescription("Its duration.")
+        public Long seconds;
     }
 }

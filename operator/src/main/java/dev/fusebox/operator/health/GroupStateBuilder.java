@@ -120,7 +120,7 @@ final class GroupStateBuilder {
         int size = epoch.size(now.pods().isIdle() ? unreplaced : now.pods().selected());
         LongPredicate noFailure =
                 burnt -> incidents.causedByCompletion(burnt, now.byUid()) || incidents.isWithdrawn(burnt);
-        return incidents.timeLost().update(epoch.life(), size, noFailure, now.wall());
+        return incidents.timeLost().update(epoch.life(), size, noFailure, now);
     }
 
     private int countAttached(List<PodFact> pods) {

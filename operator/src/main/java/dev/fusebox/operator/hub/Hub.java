@@ -161,6 +161,11 @@ public final class Hub {
         return groups.all().stream().flatMap(g -> g.published().stream()).toList();
     }
 
+    /** Returns how many lifeless pauses of the group have ended by themselves. */
+    public long lifelessPauses(String key) {
+        return groups.get(key).map(ManagedGroup::lifelessPauses).orElse(0L);
+    }
+
     /** Returns whether the pod's agent cannot get a certificate and so must use plain text. */
     public boolean isWithoutCertificate(String uid) {
         return agentPods.isWithoutCertificate(uid);

@@ -22,7 +22,7 @@ import java.util.Set;
 
 /**
  * All state of one FailureGroup object. Dropping the instance forgets the group; a new object of the same name gets a
- * new instance. Not thread-safe, except for {@link #published}.
+ * new instance. Not thread-safe, except for {@link #published} and {@link #lifelessPauses}.
  */
 final class ManagedGroup {
     /** The short timers of an epoch have all run out after this time without a change. */
@@ -96,6 +96,10 @@ final class ManagedGroup {
         return progress.record(podUid, report, nowNanos);
     }
 
+    long lifelessPauses() {
+        return progress.lifelessPauses();
+    }
+
     /** Forgets a deleted pod. */
     void podGone(String uid) {
         pods.remove(uid);
@@ -134,7 +138,7 @@ final class ManagedGroup {
 
     /** Passes the result of an evaluation to the debounce. Returns whether the status must be written now. */
     boolean publishIfDue(GroupState state, long nowNanos) {
-        StatusDebounce.Outcome outcome = debounce.update(state.with(progress.of(state.life(), nowNanos)), nowNanos);
+        StatusDebounce.Outcome outcome = debounce.update(state.with(progress.shown(state.life(), nowNanos)), nowNanos);
         evaluatedSinceJudged = true;
         if (outcome != StatusDebounce.Outcome.UNCHANGED) {
             changedNanos = nowNanos;

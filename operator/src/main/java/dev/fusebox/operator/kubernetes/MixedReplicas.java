@@ -19,13 +19,17 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps the {@link NewerFields} from replicas up to release 0.2.0, which can exit on a field that they do not know, and
  * from the CustomResourceDefinition of such a release, under which the API server refuses the whole status. A status gets
- * its first such field only while all replicas are known to run one image. Thread-safe.
+ * its first such field only while all replicas are known to run one image. The same holds for the {@link
+ * LatestFields} and the definition of release 0.3.0. Thread-safe.
  */
 final class MixedReplicas {
     private static final Logger LOG = LoggerFactory.getLogger(MixedReplicas.class);
     private static final long VALID_NANOS = 10_000_000_000L;
     /** Matches the version of an older release, and an image with it as the tag. */
     private static final Pattern OLDER_VERSION = Pattern.compile("(^|:)0\\.[12]\\.[^/]*$");
+    /** Matches the path of a field that came with release 0.3.0. */
+    private static final Pattern NEWER_PATH =
+            Pattern.compile("\\.(runTime|processes|how|members|timeline|lastStep|resumedStep)\\b");
 
     private final Lock asking = new ReentrantLock();
     private volatile Optional<Answer> latest = Optional.empty();
@@ -35,6 +39,8 @@ final class MixedReplicas {
         ALIKE,
         /** A replica or the definition is of an older release. */
         OLDER,
+        /** The definition lacks only the latest fields. */
+        PREVIOUS_DEFINITION,
         /** The images differ, as during an upgrade to a later release. */
         DIFFERENT,
         /** The replicas cannot be listed. */
@@ -46,17 +52,28 @@ final class MixedReplicas {
     /** Returns the status without what may not be written. Asks the API server only if the status has such a field. */
     FailureGroupStatus protect(
             FailureGroupStatus status, Optional<FailureGroupStatus> stored, KubernetesClient client, long nowNanos) {
-        if (!NewerFields.areIn(status) || cannotWait(status, stored)) {
+        if (!NewerFields.areIn(status)) {
             return status;
         }
-        boolean writable =
-                switch (readers(client, nowNanos)) {
-                    case ALIKE -> true;
-                    case OLDER -> false;
-                    // Every replica reads these fields already, and to remove them would erase the group's history.
-                    case DIFFERENT, UNKNOWN -> stored.filter(NewerFields::areIn).isPresent();
-                };
-        return writable ? status : NewerFields.without(status);
+        Readers readers = cannotWait(status, stored)
+                ? latest.map(Answer::readers).orElse(Readers.ALIKE)
+                : readers(client, nowNanos);
+        return switch (readers) {
+            case ALIKE -> status;
+            case OLDER -> NewerFields.without(status);
+            case PREVIOUS_DEFINITION -> LatestFields.without(status);
+            case DIFFERENT, UNKNOWN -> likeStored(status, stored);
+        };
+    }
+
+    /** Every replica reads the stored fields already, and to remove them would erase the group's history. */
+    private static FailureGroupStatus likeStored(FailureGroupStatus status, Optional<FailureGroupStatus> stored) {
+        if (stored.filter(NewerFields::areIn).isEmpty()) {
+            return NewerFields.without(status);
+        }
+        boolean first =
+                LatestFields.areIn(status) && stored.filter(LatestFields::areIn).isEmpty();
+        return first ? LatestFields.without(status) : status;
     }
 
     /** A restart waits for the write of its epoch, which gets no further request if the fields are stored already. */
@@ -68,11 +85,18 @@ final class MixedReplicas {
 
     /** Learns from a refused write that the definition was rolled back, so that the next attempt stores the epoch. */
     void writeFailed(Exception fault, long nowNanos) {
-        if (Stream.<Throwable>iterate(fault, Objects::nonNull, Throwable::getCause)
-                .anyMatch(cause -> String.valueOf(cause.getMessage()).contains("field not declared in schema"))) {
-            definitionIsOlder = true;
-            latest = Optional.of(new Answer(Readers.OLDER, nowNanos));
-        }
+        Stream.<Throwable>iterate(fault, Objects::nonNull, Throwable::getCause)
+                .map(cause -> String.valueOf(cause.getMessage()))
+                .filter(refusal -> refusal.contains("field not declared in schema"))
+                .findFirst()
+                .ifPresent(refusal -> {
+                    definitionIsOlder = true;
+                    latest = Optional.of(new Answer(definitionWithout(refusal), nowNanos));
+                });
+    }
+
+    private static Readers definitionWithout(String paths) {
+        return NEWER_PATH.matcher(paths).find() ? Readers.OLDER : Readers.PREVIOUS_DEFINITION;
     }
 
     /** The groups that burn together share one request. */
@@ -90,8 +114,9 @@ final class MixedReplicas {
 
     private Readers ask(KubernetesClient client) {
         try {
-            if (definitionIsOlder && !DefinitionCheck.missing(client).isEmpty()) {
-                return Readers.OLDER;
+            List<String> missing = definitionIsOlder ? DefinitionCheck.missing(client) : List.of();
+            if (!missing.isEmpty()) {
+                return definitionWithout(String.join(" ", missing));
             }
             definitionIsOlder = false;
             return compare(live(client));

@@ -2,7 +2,6 @@ package dev.fusebox.operator.kubernetes;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.api.v1alpha1.IncidentStatus;
-import dev.fusebox.operator.status.StatusComposer;
 import io.fabric8.kubernetes.client.utils.Serialization;
 
 /** The fields of a status that release 0.2.0 does not know. Pure. */
@@ -11,16 +10,16 @@ final class NewerFields {
 
     static boolean areIn(FailureGroupStatus status) {
         return status.runTime != null
+                || LatestFields.areIn(status)
                 || (status.hang != null && status.hang.processes != null)
                 || status.incidents.stream().anyMatch(incident -> incident.timeline != null);
     }
 
     /** Returns a copy without them. The original may share parts with a cached group, so it is not changed. */
     static FailureGroupStatus without(FailureGroupStatus original) {
-        FailureGroupStatus status = StatusComposer.summary(original);
+        FailureGroupStatus status = LatestFields.without(original);
         status.runTime = null;
         if (status.hang != null) {
-            status.hang = Serialization.clone(status.hang);
             status.hang.processes = null;
         }
         status.incidents = status.incidents.stream().map(NewerFields::without).toList();

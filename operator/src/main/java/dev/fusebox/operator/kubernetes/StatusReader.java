@@ -4,7 +4,6 @@ import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.api.v1alpha1.FirstErrorStatus;
 import dev.fusebox.api.v1alpha1.IncidentStatus;
 import dev.fusebox.api.v1alpha1.SuspectStatus;
-import dev.fusebox.api.v1alpha1.TimeLostStatus;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.IncidentDetails;
@@ -36,7 +35,7 @@ final class StatusReader {
                 life(status),
                 incidents(status),
                 cases(status, nowNanos),
-                status.map(s -> s.timeLost).map(StatusReader::timeLost).orElse(TimeLost.NONE),
+                status.map(TimeLostReader::timeLost).orElse(TimeLost.NONE),
                 status.map(s -> s.step).isPresent());
     }
 
@@ -132,31 +131,15 @@ final class StatusReader {
                 .build();
     }
 
-    /** Restores the time lost. An interruption without a readable start is dropped. */
-    private static TimeLost timeLost(TimeLostStatus stored) {
-        return new TimeLost(
-                number(stored.interruptions),
-                number(stored.seconds),
-                number(stored.memberSeconds),
-                number(stored.lastSeconds),
-                Optional.ofNullable(stored.ongoing)
-                        .map(o -> new TimeLost.Interruption(
-                                instant(text(o.since)),
-                                number(o.epoch),
-                                number(o.members),
-                                Boolean.TRUE.equals(o.awaitsStep)))
-                        .filter(ongoing -> ongoing.since().isAfter(Instant.EPOCH)));
-    }
-
     private static String text(@Nullable String value) {
         return value == null ? "" : value;
     }
 
-    private static int number(@Nullable Integer value) {
+    static int number(@Nullable Integer value) {
         return value == null ? 0 : value;
     }
 
-    private static long number(@Nullable Long value) {
+    static long number(@Nullable Long value) {
         return value == null ? 0 : value;
     }
 

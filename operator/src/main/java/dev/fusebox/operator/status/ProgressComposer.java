@@ -2,6 +2,8 @@ package dev.fusebox.operator.status;
 
 import dev.fusebox.api.v1alpha1.HangStatus;
 import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.incident.Hangs;
+import dev.fusebox.operator.health.input.ProgressTracker;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.HungProcess;
 import dev.fusebox.proto.v1.ProgressReport;
@@ -77,10 +79,15 @@ final class ProgressComposer {
 
     static Optional<HangStatus> hang(GroupState state) {
         ProgressReport report = state.progress();
-        if (report.getState() != ProgressReport.State.MEMBER_HANGS) {
+        Optional<Hangs.Span> counted = state.timeLost().hangs().ongoing();
+        if (!ProgressTracker.showsHang(report) && counted.isEmpty()) {
             return Optional.empty();
         }
         HangStatus hang = new HangStatus();
+        counted.ifPresent(span -> {
+            hang.since = span.since().toString();
+            hang.seconds = span.seconds();
+        });
         hang.pods = report.getHungMembersList().stream()
                 .flatMap(uid -> name(state, uid).stream())
                 .toList();

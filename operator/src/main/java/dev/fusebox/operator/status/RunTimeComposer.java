@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /**
  * Composes {@code status.runTime}. A run lasts from an intact epoch until the group has neither a fuse nor an ongoing
- * interruption. It begins and ends only in a status that is written anyway. Pure.
+ * interruption, and goes on if that interruption does. It begins and ends only in a status that is written anyway. Pure.
  */
 final class RunTimeComposer {
     private RunTimeComposer() {}
@@ -20,7 +20,9 @@ final class RunTimeComposer {
     static Optional<RunTimeStatus> runTime(FailureGroupStatus next, FailureGroupStatus before, Instant now) {
         Optional<RunTimeStatus> stored = Optional.ofNullable(before.runTime);
         if (next.timeLost != null && next.timeLost.ongoing != null) {
-            return stored;
+            String since = next.timeLost.ongoing.since;
+            boolean podsReturned = next.timeLost.remainder != null;
+            return stored.map(run -> run.since == null && podsReturned ? continued(run, since) : run);
         }
         if (stored.filter(run -> run.since != null).isPresent()) {
             return next.fuse == null ? stored.map(run -> ended(run, now)) : stored;
@@ -40,6 +42,14 @@ final class RunTimeComposer {
             run.earlierLostSeconds = next.timeLost.seconds;
         }
         return Optional.of(run);
+    }
+
+    private static RunTimeStatus continued(RunTimeStatus ended, String since) {
+        RunTimeStatus run = new RunTimeStatus();
+        run.since = since;
+        run.seconds = ended.seconds;
+        run.earlierLostSeconds = ended.earlierLostSeconds;
+        return run;
     }
 
     private static RunTimeStatus ended(RunTimeStatus run, Instant now) {

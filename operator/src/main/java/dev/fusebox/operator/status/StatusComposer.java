@@ -2,9 +2,7 @@ package dev.fusebox.operator.status;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.api.v1alpha1.IncidentStatus;
-import dev.fusebox.api.v1alpha1.TimeLostStatus;
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.model.RemediationView;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -47,7 +45,7 @@ public final class StatusComposer {
         status.members.healthy = state.healthy();
         status.step = state.progress().hasStep() ? state.progress().getStep() : null;
         status.hang = ProgressComposer.hang(state).orElse(null);
-        status.timeLost = state.timeLost().equals(TimeLost.NONE) ? null : timeLost(state.timeLost());
+        status.timeLost = TimeLostComposer.timeLost(state.timeLost()).orElse(null);
         status.runTime = RunTimeComposer.runTime(status, before.orElseGet(FailureGroupStatus::new), now)
                 .orElse(null);
         status.suspects = SuspectComposer.suspects(state);
@@ -108,22 +106,6 @@ public final class StatusComposer {
         summary.unknownFields.putAll(stored.unknownFields);
         summary.unknownFields.keySet().removeAll(NOT_KEPT);
         return summary;
-    }
-
-    private static TimeLostStatus timeLost(TimeLost lost) {
-        TimeLostStatus status = new TimeLostStatus();
-        status.interruptions = lost.interruptions();
-        status.seconds = lost.seconds();
-        status.memberSeconds = lost.memberSeconds();
-        status.lastSeconds = lost.lastSeconds();
-        lost.ongoing().ifPresent(ongoing -> {
-            status.ongoing = new TimeLostStatus.Ongoing();
-            status.ongoing.since = ongoing.since().toString();
-            status.ongoing.epoch = ongoing.epoch();
-            status.ongoing.members = ongoing.members();
-            status.ongoing.awaitsStep = ongoing.awaitsStep();
-        });
-        return status;
     }
 
     private static FailureGroupStatus.LastAction lastAction(RemediationView.Done done) {

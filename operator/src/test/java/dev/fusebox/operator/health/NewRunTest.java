@@ -56,7 +56,8 @@ class NewRunTest {
         assertThat(roster.hasFirstError()).isEqualTo(sameRun);
         assertThat(roster.hasBlame()).isEqualTo(sameRun);
         assertThat(cluster.state().incidents().getFirst().firstError()).isPresent();
-        assertThat(cluster.state().timeLost().seconds()).isEqualTo(5);
+        assertThat(cluster.state().timeLost().seconds()).isEqualTo(sameRun ? 65 : 5);
+        assertThat(cluster.state().timeLost().interruptions()).isEqualTo(1);
 
         failAndDelete(3, 0);
         assertThat(cluster.state()

@@ -38,7 +38,9 @@ class StuckJobTest extends SupervisedGroupFixture {
         assertThat(stuck.timeLost().ongoing()).isPresent();
 
         cluster.pods.clear();
-        assertThat(cluster.run(FIVE_MINUTES).timeLost()).isEqualTo(new TimeLost(1, 600, 1_800, 600, Optional.empty()));
+        assertThat(cluster.run(FIVE_MINUTES).timeLost())
+                .extracting(TimeLost::interruptions, TimeLost::seconds, TimeLost::memberSeconds, TimeLost::ongoing)
+                .containsExactly(1L, 600L, 1_800L, Optional.empty());
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.fusebox.operator.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.health.incident.Hangs;
 import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.roster.TestingPod;
@@ -27,7 +28,7 @@ class TimeLostTest {
 
         cluster.run(60_000);
         burn();
-        assertThat(reformAfter(1_400)).isEqualTo(new TimeLost(2, 4, 18, 1, Optional.empty()));
+        assertThat(reformAfter(1_400)).isEqualTo(sums(2, 4, 18, 1, 0));
     }
 
     @Test
@@ -52,7 +53,7 @@ class TimeLostTest {
         assertThat(reformAfter(2_000).interruptions()).isZero();
         assertThat(report(progress()).interruptions()).as("traffic is no step").isZero();
 
-        assertThat(stepAfter(5_000, 150)).isEqualTo(once(7, 28));
+        assertThat(stepAfter(5_000, 150)).isEqualTo(measured(7, 28));
     }
 
     @Test
@@ -63,7 +64,7 @@ class TimeLostTest {
         burn();
         reformAfter(2_000);
 
-        assertThat(stepAfter(3_000, 100)).isEqualTo(once(25, 100));
+        assertThat(stepAfter(3_000, 100)).isEqualTo(measured(25, 100));
     }
 
     @Test
@@ -74,7 +75,7 @@ class TimeLostTest {
         burn();
         reformAfter(2_000);
 
-        assertThat(stepAfter(0, 100)).isEqualTo(once(2, 8));
+        assertThat(stepAfter(0, 100)).isEqualTo(measured(2, 8));
     }
 
     @Test
@@ -94,18 +95,18 @@ class TimeLostTest {
         report(progress());
         burn();
 
-        assertThat(reformAfter(2_000)).isEqualTo(once(2, 8));
+        assertThat(reformAfter(2_000).with(Hangs.NONE)).isEqualTo(once(2, 8));
     }
 
     @Test
-    void waitOfAllRanksCountsOnlyIfABurnEndsIt() {
+    void waitOfAllRanksIsAnInterruptionOnlyIfABurnEndsIt() {
         report(hang(90_000).setState(ProgressReport.State.NO_MEMBER_NAMED));
         report(progress());
-        assertThat(cluster.run(0).timeLost()).isEqualTo(TimeLost.NONE);
+        assertThat(cluster.run(40_000).timeLost().with(Hangs.NONE)).isEqualTo(TimeLost.NONE);
 
         report(hang(30_000).setState(ProgressReport.State.NO_MEMBER_NAMED));
         burn();
-        assertThat(reformAfter(2_000)).isEqualTo(once(32, 128));
+        assertThat(reformAfter(2_000).with(Hangs.NONE)).isEqualTo(once(32, 128));
     }
 
     @Test
@@ -124,7 +125,7 @@ class TimeLostTest {
         burn();
         reformAfter(3_000);
 
-        assertThat(stepAfter(1_000, 90)).isEqualTo(once(6, 24));
+        assertThat(stepAfter(1_000, 90)).isEqualTo(measured(6, 24));
     }
 
     @Test
@@ -144,8 +145,9 @@ class TimeLostTest {
     void interruptionEndsWhenTheGroupHasNoPodsLeft() {
         burn();
         cluster.pods.clear();
-        assertThat(cluster.run(5_000).timeLost()).isEqualTo(once(5, 20));
-        assertThat(cluster.run(60_000).timeLost()).isEqualTo(once(5, 20));
+        TimeLost ended = cluster.run(5_000).timeLost();
+        assertThat(ended).usingRecursiveComparison().ignoringFields("remainder").isEqualTo(once(5, 20));
+        assertThat(cluster.run(60_000).timeLost()).isEqualTo(ended);
     }
 
     @Test
@@ -170,7 +172,7 @@ class TimeLostTest {
         changeLeader(cluster.state().timeLost(), false);
         reformAfter(9_500);
 
-        assertThat(stepAfter(5_000, 90)).isEqualTo(new TimeLost(2, 17, 68, 15, Optional.empty()));
+        assertThat(stepAfter(5_000, 90)).isEqualTo(sums(2, 17, 68, 15, 1));
     }
 
     @Test
@@ -179,7 +181,7 @@ class TimeLostTest {
         burn();
         reformAfter(2_000);
 
-        assertThat(stepAfter(5_000, 90)).isEqualTo(once(7, 28));
+        assertThat(stepAfter(5_000, 90)).isEqualTo(measured(7, 28));
     }
 
     @Test
@@ -192,7 +194,16 @@ class TimeLostTest {
     }
 
     private static TimeLost once(long seconds, long memberSeconds) {
-        return new TimeLost(1, seconds, memberSeconds, seconds, Optional.empty());
+        return sums(1, seconds, memberSeconds, seconds, 0);
+    }
+
+    private static TimeLost measured(long seconds, long memberSeconds) {
+        return sums(1, seconds, memberSeconds, seconds, 1);
+    }
+
+    private static TimeLost sums(long count, long seconds, long memberSeconds, long last, long measured) {
+        return new TimeLost(
+                count, seconds, memberSeconds, last, Optional.empty(), measured, Optional.empty(), Hangs.NONE);
     }
 
     private void changeLeader(TimeLost lost, boolean hasStep) {

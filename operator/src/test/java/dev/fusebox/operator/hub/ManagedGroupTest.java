@@ -95,8 +95,8 @@ class ManagedGroupTest {
     @Test
     void stepReportEndsAnInterruptionOnlyIfItComesFromAMember() {
         there(pod("a"));
-        TimeLost.Interruption ongoing = new TimeLost.Interruption(Instant.EPOCH, 1, 4, true);
-        TimeLost lost = new TimeLost(0, 0, 0, 0, Optional.of(ongoing));
+        TimeLost.Interruption ongoing = new TimeLost.Interruption(Instant.EPOCH, 1, 4, TimeLost.End.STEP);
+        TimeLost lost = TimeLost.NONE.with(Optional.of(ongoing));
         RestoredStatus stored = new RestoredStatus(new EpochState(2, Fuse.INTACT), List.of(), List.of(), lost, false);
         ManagedGroup group = new ManagedGroup(CART, stored, facts.podsIn(CART.namespace()), new AgentStates(), 0);
         ProgressReport step = ProgressReport.newBuilder()

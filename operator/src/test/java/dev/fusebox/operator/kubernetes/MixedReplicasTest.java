@@ -75,6 +75,34 @@ class MixedReplicasTest {
     }
 
     @Test
+    void latestFieldsWaitForTheLastReplicaOfThePreviousRelease() throws IOException {
+        replica("a", "operator:0.4.0", "Running", "0.4.0");
+        replica("b", "operator:0.3.0", "Running");
+
+        assertThatOnlyTheLatestFieldsAreLeftOut();
+    }
+
+    @Test
+    void definitionOfThePreviousReleaseCostsNoHistory() {
+        replicas.writeFailed(new IOException(".status.timeLost.hangs: field not declared in schema"), 0);
+
+        assertThatOnlyTheLatestFieldsAreLeftOut();
+    }
+
+    private void assertThatOnlyTheLatestFieldsAreLeftOut() {
+        FailureGroupStatus status = Serialization.unmarshal("""
+                {"runTime": {"seconds": 1}, "hang": {"since": "noon", "seconds": 2},
+                 "timeLost": {"seconds": 3, "measuredInterruptions": 1, "remainder": {}, "hangs": {},
+                              "ongoing": {"awaitsProgress": true}}}
+                """, FailureGroupStatus.class);
+
+        FailureGroupStatus written = replicas.protect(status, Optional.of(withHistory()), client, 0);
+
+        assertThat(Serialization.asJson(List.of(written.runTime, written.hang, written.timeLost)))
+                .isEqualTo("[{'seconds':1},{'pods':[]},{'seconds':3,'ongoing':{}}]".replace('\'', '"'));
+    }
+
+    @Test
     void failedListKeepsStoredHistory() {
         api.close();
         FailureGroupStatus status = withHistory();

@@ -8,6 +8,7 @@ import dev.fusebox.api.v1alpha1.SuspectStatus;
 import dev.fusebox.api.v1alpha1.TimeLostStatus;
 import dev.fusebox.operator.health.GroupController;
 import dev.fusebox.operator.health.RestoredStatus;
+import dev.fusebox.operator.health.incident.Hangs;
 import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.model.EpochState;
@@ -64,6 +65,22 @@ class StatusReaderTest {
 
         assertThat(Serialization.asJson(StatusComposer.summary(written).timeLost))
                 .isEqualTo(json);
+    }
+
+    @Test
+    void hangsAndAContinuedInterruptionAreRestored() {
+        FailureGroupStatus status = Serialization.unmarshal("""
+                {"hang": {"since": "1970-01-01T00:00:50Z", "seconds": 9},
+                 "timeLost": {"measuredInterruptions": 2,
+                   "ongoing": {"since": "1970-01-01T00:00:30Z", "epoch": 7, "members": 4, "awaitsProgress": true},
+                   "remainder": {"since": "1970-01-01T00:00:30Z", "epoch": 7, "members": 4, "awaitsProgress": true},
+                   "hangs": {"count": 3, "seconds": 20, "recent": [{"since": "1970-01-01T00:00:10Z", "seconds": 5}, {}]}}}
+                """, FailureGroupStatus.class);
+        var rest = Optional.of(new TimeLost.Interruption(Instant.ofEpochSecond(30), 7, 4, TimeLost.End.PROGRESS));
+        Hangs.Span ended = new Hangs.Span(Instant.ofEpochSecond(10), 5);
+        Hangs hangs = new Hangs(3, 20, List.of(ended), Optional.of(new Hangs.Span(Instant.ofEpochSecond(50), 9)));
+
+        assertThat(TimeLostReader.timeLost(status)).isEqualTo(new TimeLost(0, 0, 0, 0, rest, 2, rest, hangs));
     }
 
     @Test

@@ -78,13 +78,13 @@ class ProgressComposerTest {
     }
 
     @Test
-    void conditionSaysThatAllRanksWait() {
+    void waitOfAllRanksIsAHangWithoutPods() {
         GroupState state = state(ProgressReport.newBuilder()
                 .setState(ProgressReport.State.NO_MEMBER_NAMED)
                 .setHangMilliseconds(12_000)
                 .setBecause("All 4 ranks wait."));
 
         assertThat(ProgressComposer.condition(state).message()).isEqualTo("No progress for 12 s. All 4 ranks wait.");
-        assertThat(ProgressComposer.hang(state)).isEmpty();
+        assertThat(ProgressComposer.hang(state).orElseThrow().pods).isEmpty();
     }
 }

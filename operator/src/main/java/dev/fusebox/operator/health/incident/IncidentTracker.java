@@ -5,6 +5,7 @@ import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.health.input.ReceivedBurn;
+import dev.fusebox.operator.health.input.ReportedValues;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.health.model.RemediationView;
@@ -16,6 +17,7 @@ import dev.fusebox.proto.v1.FirstError;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.ProgressReport;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +83,7 @@ public final class IncidentTracker {
         }
         List<GroupReport> burns = burns(epoch.number(), reporters);
         if (!burns.isEmpty() && epoch.fuse() != Fuse.BURNT) {
-            timeLost.burnt(epoch.number(), epoch.size(now.candidates()), now.nowNanos(), now.wall());
+            timeLost.burnt(epoch.number(), epoch.size(now.candidates()), now);
             open(epoch.number(), burns, now);
         }
         // A member that was cut off reports when it is back, possibly in a later epoch.
@@ -106,11 +108,16 @@ public final class IncidentTracker {
         run = Optional.of(IncidentRun.of(now.pods().all()));
         runIsOver = false;
         addBurns(incident, now);
+        timeLost.awaitsProgressSince()
+                .map(since -> Duration.between(since, now.wall()).toMillis())
+                .filter(ageMillis -> ageMillis > 0)
+                .flatMap(ageMillis -> ReportedValues.before(now.nowNanos(), ageMillis))
+                .ifPresent(nanos -> incident.timeline.set(TimelineEvent.LAST_PROGRESS, nanos));
         Map<TimelineEvent, Long> times =
                 Explanation.of(incident.burn, incident.evidence).times();
         Stream.of(TimelineEvent.LAST_PROGRESS, TimelineEvent.LAST_HEARD)
                 .flatMap(event -> Stream.ofNullable(times.get(event)))
-                .forEach(nanos -> timeLost.beganBy(number, now.wall().plusNanos(nanos - now.nowNanos())));
+                .forEach(nanos -> timeLost.beganBy(number, nanos, now));
     }
 
     private void addBurns(OpenIncident incident, Evaluation now) {
@@ -139,11 +146,17 @@ public final class IncidentTracker {
         newest.ifPresent(incident -> addBurns(incident, now));
         newest.filter(incident -> incident.evidence.changed).ifPresent(incident -> {
             incident.explain();
+            Optional.ofNullable(incident.explanation.times().get(TimelineEvent.COMMAND_FAILED))
+                    .filter(nanos -> !incident.isRestored() && timeLost.hasStoodStillSince(nanos))
+                    .ifPresent(nanos -> timeLost.beganBy(incident.epoch, nanos, now));
             incident.explanation
                     .finding()
                     .ifPresent(found -> incident.firstError = errors.update(incident.epoch, found));
         });
         newest.ifPresent(incident -> addContainerEnds(incident, now.nowNanos()));
+        if (runIsOver || workload == WorkloadState.SUSPENDED) {
+            timeLost.runEnded();
+        }
         // The whole job was stopped. Under reform Manual the group waits for a person, who needs the incident.
         if (epoch.spec().reformsAutomatically() && now.nowNanos() - epoch.burntNanos() <= STOP_NANOS) {
             of(epoch.number())

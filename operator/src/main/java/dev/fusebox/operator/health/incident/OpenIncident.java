@@ -100,6 +100,10 @@ final class OpenIncident {
                         : !timeline.has(TimelineEvent.NEXT_EPOCH));
     }
 
+    boolean isRestored() {
+        return stored.isPresent();
+    }
+
     void explain() {
         evidence.changed = false;
         explanation = Explanation.of(burn, evidence);

@@ -27,9 +27,9 @@ public record RecoveryRecorder(
                 .filter(open -> open.epoch < epoch.number() && open.resumedStep.isEmpty() && step.isPresent());
         ended.ifPresent(incident -> {
             incident.resumedStep = step;
-            ReportedValues.before(nowNanos, first.getStep().getAgeMilliseconds())
-                    .ifPresent(nanos -> incident.timeline.set(TimelineEvent.FIRST_STEP, nanos));
-            incidents.timeLost().stepped(epoch.number(), step.orElseThrow(), nowNanos);
+            Optional<Long> at = ReportedValues.before(nowNanos, first.getStep().getAgeMilliseconds());
+            at.ifPresent(nanos -> incident.timeline.set(TimelineEvent.FIRST_STEP, nanos));
+            incidents.timeLost().work(epoch.number()).stepped(at.orElse(nowNanos));
         });
         return ended.isPresent();
     }
@@ -39,6 +39,17 @@ public record RecoveryRecorder(
         if (epoch.phase() != GroupPhase.TAKING_OVER) {
             incidents.ofThisRun().ifPresent(incident -> observe(incident.timeline, incident.epoch, now, remediation));
         }
+        incidents.ofThisRun().filter(open -> open.epoch < epoch.number()).ifPresent(this::addFirstProgress);
+    }
+
+    private void addFirstProgress(OpenIncident incident) {
+        TimeLostTracker timeLost = incidents.timeLost();
+        timeLost.awaitsProgressSince()
+                .flatMap(unused -> timeLost.work(epoch.number()).firstProgressNanos())
+                .ifPresent(nanos -> incident.timeline.set(TimelineEvent.FIRST_PROGRESS, nanos));
+        // The operator may hear of these stages after the work that follows them.
+        incident.timeline.noLaterThan(TimelineEvent.INTACT, TimelineEvent.FIRST_PROGRESS);
+        incident.timeline.noLaterThan(TimelineEvent.COMMANDS_STARTED, TimelineEvent.FIRST_PROGRESS);
     }
 
     private void observe(Timeline timeline, long newestEpoch, Evaluation now, RemediationView remediation) {

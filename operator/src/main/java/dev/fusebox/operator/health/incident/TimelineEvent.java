@@ -17,6 +17,7 @@ enum TimelineEvent {
     NEXT_EPOCH,
     INTACT,
     COMMANDS_STARTED,
+    FIRST_PROGRESS,
     FIRST_STEP;
 
     private final String word = Reason.camelCase(name());

@@ -3,20 +3,24 @@ package dev.fusebox.operator.health.input;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.proto.v1.ProgressReport;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Keeps the agents' latest report about a group's progress. Not thread-safe; time is an argument. */
 public final class ProgressTracker {
     /** Agents repeat a report every 10 s. */
-    private static final long EXPIRY_NANOS = 25_000_000_000L;
+    public static final long EXPIRY_NANOS = 25_000_000_000L;
     /** A new step alone is taken from every third report, to limit status writes. */
     private static final long STEP_NANOS = 29_000_000_000L;
 
     private ProgressReport latest = ProgressReport.getDefaultInstance();
+    private ProgressReport shown = latest;
     private String reporter = "";
     private long heardNanos;
     private long changedNanos;
+    private int pausesOfEpoch;
+    private final AtomicLong lifelessPauses = new AtomicLong();
 
-    /** Stores a report, unless a current one of another agent takes precedence. Returns whether the status changes. */
+    /** Stores a report, unless a current one of another agent takes precedence. Returns whether the status may change. */
     public boolean record(String uid, ProgressReport report, long nowNanos) {
         boolean current = nowNanos - heardNanos < EXPIRY_NANOS
                 && report.getGroupEpoch().getEpoch() <= latest.getGroupEpoch().getEpoch();
@@ -30,28 +34,69 @@ public final class ProgressTracker {
         }
         reporter = uid;
         heardNanos = nowNanos;
-        boolean onlyStep = report.hasStep()
-                && report.toBuilder().setStep(latest.getStep()).build().equals(latest);
-        boolean changes = !current || (!report.equals(latest) && (!onlyStep || nowNanos - changedNanos >= STEP_NANOS));
+        countPauses(report);
+        boolean workBegins = report.hasSinceFirstProgressMilliseconds() && !latest.hasSinceFirstProgressMilliseconds();
+        latest = report;
+        ProgressReport next = forStatus(report);
+        boolean onlyStep = next.hasStep()
+                && next.toBuilder().setStep(shown.getStep()).build().equals(shown);
+        boolean changes = !current || (!next.equals(shown) && (!onlyStep || nowNanos - changedNanos >= STEP_NANOS));
         if (changes) {
-            latest = report;
+            shown = next;
             changedNanos = nowNanos;
         }
-        return changes;
+        return changes || workBegins;
     }
 
-    /** Returns the report about the epoch if its fuse is intact and the report is current; otherwise an empty report. */
+    /** Returns the newest report if it is current, and about this epoch with an intact fuse; otherwise an empty one. */
     public ProgressReport of(EpochState life, long nowNanos) {
-        boolean current = life.fuse() == Fuse.INTACT
+        return isCurrent(life, nowNanos) ? latest : ProgressReport.getDefaultInstance();
+    }
+
+    /** Returns the same for the status: with a step that may be older, and without the figures that it does not show. */
+    public ProgressReport shown(EpochState life, long nowNanos) {
+        return isCurrent(life, nowNanos) ? shown : ProgressReport.getDefaultInstance();
+    }
+
+    /** Returns the lifeless pauses that ended by themselves, in the epochs that this leader has seen. Thread-safe. */
+    public long lifelessPauses() {
+        return lifelessPauses.get();
+    }
+
+    /** Returns whether the report is of a hang, with or without a name. */
+    public static boolean showsHang(ProgressReport report) {
+        return report.getState() == ProgressReport.State.MEMBER_HANGS || report.getHangMilliseconds() > 0;
+    }
+
+    private boolean isCurrent(EpochState life, long nowNanos) {
+        return life.fuse() == Fuse.INTACT
                 && life.epoch() == latest.getGroupEpoch().getEpoch()
                 && nowNanos - heardNanos < EXPIRY_NANOS;
-        return current ? latest : ProgressReport.getDefaultInstance();
+    }
+
+    private void countPauses(ProgressReport report) {
+        int counted = report.getGroupEpoch().equals(latest.getGroupEpoch()) ? pausesOfEpoch : 0;
+        pausesOfEpoch = Math.max(counted, report.getLifelessPauses());
+        lifelessPauses.addAndGet(pausesOfEpoch - counted);
+    }
+
+    private static ProgressReport forStatus(ProgressReport report) {
+        return report.toBuilder()
+                .clearIdleMilliseconds()
+                .clearSinceFirstProgressMilliseconds()
+                .clearRanksWatched()
+                .clearLifelessStartMilliseconds()
+                .clearLifelessLimitSeconds()
+                .clearLearntLifelessSeconds()
+                .clearLifelessPauses()
+                .clearLongestLifelessPauseMilliseconds()
+                .build();
     }
 
     private static boolean isFinding(ProgressReport report) {
         return switch (report.getState()) {
             case LEARNING, PROGRESSING, MEMBER_HANGS, NO_MEMBER_NAMED -> true;
-            default -> report.hasStep();
+            default -> report.hasStep() || report.hasIdleMilliseconds() || report.getRanksWatched() || report.getLifelessStartMilliseconds() > 0;
         };
     }
 }

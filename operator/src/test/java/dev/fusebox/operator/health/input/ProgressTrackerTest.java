@@ -49,6 +49,33 @@ class ProgressTrackerTest {
     }
 
     @Test
+    void runningClocksChangeTheNewestReportButNotTheStatus() {
+        ProgressReport.Builder report = report(ProgressReport.State.PROGRESSING);
+        ProgressReport plain = report.build();
+        tracker.record("a", plain, 0);
+        for (int at = 10; at < 100; at += 10) {
+            report.setIdleMilliseconds(at).setSinceFirstProgressMilliseconds(at).setLifelessStartMilliseconds(at);
+
+            assertThat(tracker.record("a", report.build(), at * SECOND))
+                    .as("only the first progress needs an evaluation")
+                    .isEqualTo(at == 10);
+            assertThat(tracker.of(INTACT, at * SECOND)).isEqualTo(report.build());
+            assertThat(tracker.shown(INTACT, at * SECOND)).isEqualTo(plain);
+        }
+    }
+
+    @Test
+    void lifelessPausesCountOnceAndAddUpOverEpochs() {
+        ProgressReport.Builder report = report(ProgressReport.State.PROGRESSING);
+        IntStream.of(1, 1, 0, 2)
+                .forEach(count -> tracker.record("a", report.setLifelessPauses(count).build(), 0));
+        report.getGroupEpochBuilder().setEpoch(3);
+        tracker.record("a", report.setLifelessPauses(1).build(), 0);
+
+        assertThat(tracker.lifelessPauses()).isEqualTo(3);
+    }
+
+    @Test
     void agentsReportingDifferentSensorProblemsDoNotMakeTheStatusFlap() {
         assertThat(tracker.record("a", report(ProgressReport.State.SERVICE_MESH).build(), 0))
                 .isTrue();
