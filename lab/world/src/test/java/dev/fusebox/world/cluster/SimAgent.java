@@ -1,5 +1,8 @@
 package dev.fusebox.world.cluster;
 
+import dev.fusebox.core.hang.RankSample;
+import dev.fusebox.core.hang.Sample;
+import java.util.function.LongFunction;
 import dev.fusebox.agent.PodAgentInfo;
 import dev.fusebox.agent.PodLifecycle;
 import dev.fusebox.agent.application.Caller;
@@ -134,7 +137,11 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
         return stream;
     }
 
-    Runnable openLifeline() {
+    void sample(LongFunction<RankSample> ranks) {
+process.after(0, () -> receive(new Input.ApplicationSampled(new Sample(process.nowNanos(), List.of(), Optional.empty(), Optional.empty(), ranks.apply(process.nowNanos())))));
+}
+
+Runnable openLifeline() {
         return lifecycle.application().lifelineOpened(new Caller("", false));
     }
 

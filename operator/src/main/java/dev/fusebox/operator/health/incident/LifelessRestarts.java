@@ -26,12 +26,17 @@ public final class LifelessRestarts {
     private final CurrentEpoch epoch;
     private final IncidentTracker incidents;
     private Optional<IncidentRun> run = Optional.empty();
-    private LearntLimit learnt = new LearntLimit();
+    private LimitMemory learnt = new LimitMemory();
     private Past past;
     private ProgressReport latest = ProgressReport.getDefaultInstance();
     private long heardNanos;
     private Set<String> members = Set.of();
     private boolean inPlace;
+private long workedEpoch;
+
+/** When an epoch first burnt as lifeless before its work had begun. Agents take a long set-up for a few steps. */
+private Optional<Long> burntInSetUpNanos = Optional.empty();
+
     private Optional<Renewal> renewal = Optional.empty();
 
     private enum Past {
@@ -62,7 +67,7 @@ public final class LifelessRestarts {
         heardNanos = nowNanos;
         learnt.raiseTo(report.getLearntLifelessSeconds());
         if (report.hasSinceFirstProgressMilliseconds()) {
-            past = report.getRanksWatched() ? Past.WORKED : past;
+            past = report.getRanksWatched() ? Past.WORKED : past; workedEpoch = epoch.number(); burntInSetUpNanos = Optional.empty();
             renewal = Optional.empty();
         }
     }
@@ -71,28 +76,37 @@ public final class LifelessRestarts {
     public void update(Evaluation now) {
         List<PodFact> selected = now.pods().selected();
         if (run.filter(known -> known.isSucceededBy(selected)).isPresent()) {
-            learnt = new LearntLimit();
+            learnt = new LimitMemory();
             past = Past.NEVER_WORKED;
             renewal = Optional.empty();
         }
         run = selected.isEmpty() ? run : Optional.of(IncidentRun.of(selected));
-        Set<String> live = PodUids.uids(selected);
-        if (epoch.phase().hasEpoch()
-                && !Collections.disjoint(live, epoch.members().uids())) {
+        if (epoch.phase().hasEpoch() && !Collections.disjoint(PodUids.uids(selected), epoch.members().uids())) {
             members = Set.copyOf(epoch.members().uids());
             learnt.add(epoch.members().detection());
         }
-        if (renewal.filter(due -> !live.containsAll(due.uids())).isPresent()) {
+        if (burntInSetUpNanos.isEmpty() && hasBurntInSetUp()) { burntInSetUpNanos = Optional.of(now.nowNanos()); }
+decide(selected, now);
+}
+
+private boolean hasBurntInSetUp() {
+return renewal.isEmpty() && workedEpoch < epoch.number() && incidents.ofThisRun().filter(last -> last.epoch == epoch.number() && last.burn.getLifelessLimitSeconds() > 0).isPresent();
+}
+
+private void decide(List<PodFact> selected, Evaluation now) {
+Set<String> live = PodUids.uids(selected);
+if (renewal.filter(due -> !live.containsAll(due.uids())).isPresent()) {
             // The first eviction ends the epoch, and the other pods follow it.
+ burntInSetUpNanos = Optional.empty();
             past = Past.MAY_BE_RENEWED;
             renewal = renewal.filter(due -> !Collections.disjoint(live, due.uids()));
-        } else if (epoch.fuse() != Fuse.BURNT) {
+        } else if (epoch.fuse() != Fuse.BURNT || burntInSetUpNanos.isPresent()) {
             // A controller may recreate all pods after one eviction, so one opt-out keeps them all.
             boolean due = past == Past.WORKED
                     && inPlace
                     && selected.stream().noneMatch(PodFact::excluded)
-                    && isLifelessFor(0, now.nowNanos());
-            renewal = due ? Optional.of(new Renewal(epoch.number(), members)) : Optional.empty();
+                    && (burntInSetUpNanos.isPresent() || isLifelessFor(0, now.nowNanos()));
+            renewal = due ? renewal.or(() -> Optional.of(new Renewal(epoch.number(), members))) : Optional.empty();
         }
         renewal = renewal.filter(
                 due -> limitSeconds() > 0 && epoch.spec().remediation().replace());
@@ -123,13 +137,14 @@ public final class LifelessRestarts {
 
     /** Returns the stall of a job that gets no new pods, or that they have not helped. */
     public Optional<Stall> stall(long nowNanos) {
-        if (past == Past.NEVER_WORKED || !isLifelessFor(STALL_SECONDS, nowNanos)) {
+        boolean lasts = isLifelessFor(STALL_SECONDS, nowNanos) || burntInSetUpNanos.filter(since -> epoch.fuse() != Fuse.NONE && nowNanos - since >= TimeUnit.SECONDS.toNanos(STALL_SECONDS)).isPresent();
+if (past == Past.NEVER_WORKED || !lasts) {
             return Optional.empty();
         }
         return Optional.of(
                 new Stall(
                         Stall.Kind.LIFELESS_RESTART,
-                        "The job made progress before its restart, but has now shown no sign of life for ten minutes. Fusebox leaves it running."
+                        "The job made progress before its restart, but has been lifeless since, and has not got going for ten minutes. Fusebox leaves it running."
                                 + " It may wait for a lock file of its last start: delete its pods, and look for such files on its volumes."));
     }
 }

@@ -6,7 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 
 /** What agents have learnt about a job's lifeless pauses. New pods get it with their roster. Not thread-safe. */
-final class LearntLimit {
+final class LimitMemory {
     /** Agents refuse a roster beyond these bounds. */
     private static final int MAX_SECONDS = 86_400;
 
