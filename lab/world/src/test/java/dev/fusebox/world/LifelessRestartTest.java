@@ -47,7 +47,7 @@ class LifelessRestartTest extends UnattendedScenario {
     }
 
     @ParameterizedTest
-    @CsvSource(quoteCharacter = '"', value = {"0, 'replace':true", "30, 'replace':false", "30, 'mode':'DryRun'", "30, 'pauseRequests':['me']"})
+    @CsvSource(quoteCharacter = '"', value = {"0, 'replace':true", "30, 'mode':'Observe'", "30, 'mode':'DryRun'", "30, 'pauseRequests':['me']"})
     @Tag("long")
     void jobWithoutTheFieldOrTheRightKeepsItsPodsAndStallsAfterTenMinutes(int limit, String remediation) {
         WatchedRanks ranks = startWatched(SimOwner.JOB_SET, limit);
@@ -88,7 +88,8 @@ class LifelessRestartTest extends UnattendedScenario {
     private void expectBurnAfter(WatchedRanks ranks, int seconds) {
         double from = world.now();
         ranks.hang();
-        await(() -> !job.works(), seconds + 5);
+        long epoch = job.job.referee.latestEpoch();
+await(() -> !job.works() || job.job.referee.latestEpoch() > epoch, seconds + 5);
         assertThat(world.now() - from).as(world::timeline).isGreaterThanOrEqualTo(seconds);
         await(job::works, 60);
         world.run(20);

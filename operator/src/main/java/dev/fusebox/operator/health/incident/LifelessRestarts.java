@@ -53,11 +53,11 @@ private Optional<Long> burntInSetUpNanos = Optional.empty();
     public LifelessRestarts(CurrentEpoch epoch, IncidentTracker incidents) {
         this.epoch = epoch;
         this.incidents = incidents;
-        this.past = incidents
+        boolean hasWorked = incidents.timeLost().awaitsProgressSince().isPresent() || incidents
                         .ofThisRun()
                         .filter(last -> last.timeline.has(TimelineEvent.LAST_PROGRESS))
                         .isPresent()
-                ? Past.MAY_BE_RENEWED
+                ; this.past = hasWorked ? Past.MAY_BE_RENEWED
                 : Past.NEVER_WORKED;
     }
 
