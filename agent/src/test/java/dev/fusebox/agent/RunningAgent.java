@@ -48,6 +48,11 @@ final class RunningAgent {
         }
     }
 
+    /** Posts a body of ASCII characters, which the line ends of the request pad. */
+    String post(String path, String body) throws IOException {
+        return ask("POST " + path, "Content-Length: " + (body.length() + 4), "", body);
+    }
+
     Response open(String request, String... headers) throws IOException {
         return new Response(localPort, request, headers);
     }

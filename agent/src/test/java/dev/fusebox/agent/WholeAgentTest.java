@@ -24,6 +24,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -52,6 +53,17 @@ class WholeAgentTest {
         }
         try (Response view = new Response(agent.healthPort, "GET /v1/view")) {
             assertThat(view.await("{")).contains("\"fuse\":\"Burnt\"", "\"how\":\"Crashed\"");
+        }
+    }
+
+    @Test
+    void markForSilentWorkNeedsSecondsFromZeroAndAShortId() throws Exception {
+        RunningAgent agent = fromFile();
+        for (String seconds : List.of("0", "0.5", "3600", "1e300")) {
+            assertThat(agent.post("/v1/busy", "{\"seconds\":" + seconds + "}")).startsWith("HTTP/1.1 204");
+        }
+        for (String seconds : List.of("", "null", "-1", "\"NaN\"", "[1]", "1,\"id\":\"" + "x".repeat(65) + "\"")) {
+            assertThat(agent.post("/v1/busy", "{\"seconds\":" + seconds + "}")).startsWith("HTTP/1.1 400");
         }
     }
 

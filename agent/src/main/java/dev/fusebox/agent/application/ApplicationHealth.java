@@ -202,6 +202,7 @@ public final class ApplicationHealth implements NoticeListener {
     /** Begins a new life on the supervisor's open lifeline. */
     public void restarted(Caller supervisor) {
         lifelines.restarted(supervisor);
+        ranks = RankSample.NONE;
         marks.endAll(environment.nowNanos());
         beginLife(supervisor, true);
     }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What fusebox-run and its agent tell each other about ranks. */
@@ -56,6 +57,27 @@ class RankJsonTest {
         assertThatThrownBy(() -> RankReportReader.read(body.replace('\'', '"'), 0))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("must be");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"processes": [{}]}                                              | -1
+            {"processes": [], LIFELESS: 9}                                   | 9
+            {"processes": [{LIFELESS: 8}, {LIFELESS: 7}]}                    | 7
+            {"processes": [{LIFELESS: 8}], LIFELESS: 3}                      | 3
+            {"processes": [{LIFELESS: 8}, {"state": "joining"}], LIFELESS: 9} | 0
+            """)
+    void memberIsAsAliveAsItsLiveliestOrUnknownProcess(String body, long millis) {
+        RankSample sample = RankReportReader.read(body.replace("LIFELESS", "\"lifelessMilliseconds\""), 0);
+
+        assertThat(sample.lifelessMillis().orElse(-1)).isEqualTo(millis);
+    }
+
+    @Test
+    void timeoutOfCenturiesIsCutInsteadOfRefused() {
+        String body = "{\"processes\": [{\"timeoutMilliseconds\": 86399999913600000}, {}]}";
+
+        assertThat(RankReportReader.read(body, 0).timeoutMillis()).isEqualTo(1L << 40);
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.fusebox.core.fuse.AdvertisedEpoch;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.hang.Activity;
+import dev.fusebox.core.hang.ClockReading;
 import dev.fusebox.core.hang.Diagnosis;
 import dev.fusebox.core.hang.Hang;
 import dev.fusebox.core.hang.PauseHistory;
@@ -78,6 +79,7 @@ class PeerCodecTest {
                 new Message.Reliable(1, 1, new Message.Burn(G, cause)),
                 new Message.Reliable(
                         2, 2, new Message.Burn(G, BurnCause.of(BurnCause.Kind.SIGNAL, List.of(), A, "NaN in step 14"))),
+new Message.Reliable(2, 2, new Message.Burn(G, BurnCause.hang(List.of(B), A, "why", Optional.of(new BurnCause.Lifeless("a.py:1", 40, 20))))),
                 new Message.Reliable(3, 0, new Message.Leave(List.of(G), "scale-down")),
                 new Message.Reliable(4, 0, new Message.Return(List.of(G))),
                 new Message.ProbeQuery(A, B, -1, OptionalLong.empty(), List.of(G)),
@@ -110,7 +112,7 @@ class PeerCodecTest {
                                 Progress.State.NO_MEMBER_NAMED,
                                 OptionalLong.empty(),
                                 Optional.of(new Hang(42, List.of(), "All wait.", Diagnosis.NONE)),
-                                Optional.empty()),
+                                Optional.empty(), new ClockReading(Optional.of(new ClockReading.Work(9, 0)), true, 1, 2, 3, 4, 5)),
                         PauseHistory.Pause.NONE,
                         List.of()),
                 new Message.ActivityReports(

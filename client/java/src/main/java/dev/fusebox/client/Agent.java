@@ -141,6 +141,20 @@ public final class Agent {
     }
 
     /**
+     * Marks work that shows no sign of life, such as a wait for another service. The job is not restarted as lifeless
+     * until the mark is closed, or that time is over. Marks may overlap. Never waits for the agent, or fails because of it.
+     *
+     * @param longest cut to one day
+     * @throws IllegalArgumentException if the time is negative
+     */
+    public Busy busy(Duration longest) {
+        if (longest.isNegative()) {
+            throw new IllegalArgumentException("the time of a mark must be at least 0, not " + longest);
+        }
+        return BusySender.to(endpoint).begin(longest);
+    }
+
+    /**
      * Announces a planned exit: the lifelines that this process holds now may close without a failure. The other
      * processes of the pod may then end normally without a leave of their own. Their crash is a failure.
      */

@@ -82,7 +82,8 @@ final class OwnRanks {
 
     /** Returns the time without a sign of life that the latest report proves. */
     long lifelessMillis() {
-        return ageMillis <= FRESH_MILLIS ? sample.lifelessMillis().orElse(0) : 0;
+        long millis = ageMillis <= FRESH_MILLIS ? sample.lifelessMillis().orElse(0) : 0;
+        return sample.entries().isEmpty() ? millis : Math.min(millis, reportedStillMillis);
     }
 
     long raisedTimeoutMillis() {

@@ -35,7 +35,7 @@ final class PauseNamer {
 
     private Naming byRanks(JobReports job, JobPause pause) {
         HangComposer composer = new HangComposer(job.roster());
-        Phase phase = job.phaseByRanks();
+        Phase phase = isBypassed(pause) && job.phaseByTraffic() == Phase.TRAINED ? Phase.TRAINED : job.phaseByRanks();
         if (finding.kind() == Kind.ALL_WAIT) {
             return new Naming(Naming.Kind.ALL_WAIT, pause, phase, Blockers.NONE, 0, foundMillis, () -> composer.allWait(pause));
         }
@@ -65,13 +65,17 @@ final class PauseNamer {
         return new Naming(Naming.Kind.NAMELESS, pause, phase, Blockers.NONE, 0, 0, description);
     }
 
-    /** Returns whether the probes cannot explain the pause, or the job's work bypasses them. */
+    /** Returns whether the probes cannot explain the pause. */
     private boolean isBlind(JobPause pause) {
-        long pauseMillis = pause.millis();
         return finding.kind() == Kind.UNKNOWN
-                ? pauseMillis - foundMillis > LOOK_MILLIS
-                : finding.kind() == Kind.NONE_WAITS
-                        && pause.processes().stream().allMatch(p -> p.stillMillis() > pauseMillis + LOOK_MILLIS);
+                ? pause.millis() - foundMillis > LOOK_MILLIS
+                : finding.kind() == Kind.NONE_WAITS && isBypassed(pause);
+    }
+
+    /** Returns whether the job's work went on well after its process groups had last moved. */
+    private static boolean isBypassed(JobPause pause) {
+        long pauseMillis = pause.millis();
+        return pause.processes().stream().allMatch(p -> p.stillMillis() > pauseMillis + LOOK_MILLIS);
     }
 
     private static RankFinding find(JobPause pause) {

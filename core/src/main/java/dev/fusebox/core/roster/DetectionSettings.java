@@ -1,5 +1,7 @@
 package dev.fusebox.core.roster;
 
+import static dev.fusebox.core.roster.SettingRanges.inRange;
+
 import dev.fusebox.core.time.Nanos;
 
 /**
@@ -195,11 +197,5 @@ public record DetectionSettings(
     /** Returns the level at which a subject is suspected. */
     public double phiThreshold() {
         return phiThresholdMilli / 1_000.0;
-    }
-
-    static void inRange(String name, int value, int min, int max) {
-        if (value < min || value > max) {
-            throw new IllegalArgumentException(name + " must be " + min + " to " + max + ", not " + value);
-        }
     }
 }

@@ -16,10 +16,10 @@ public record HangSettings(int reportAfterSeconds, int burnAfterSeconds, int bur
     public static final int MAX_SECONDS = 86_400;
 
     public HangSettings {
-        DetectionSettings.inRange("hang.reportAfterSeconds", reportAfterSeconds, 1, MAX_SECONDS);
-        DetectionSettings.inRange("hang.burnAfterSeconds", burnAfterSeconds, 0, MAX_SECONDS);
-        DetectionSettings.inRange("hang.burnWhenAllWaitAfterSeconds", burnWhenAllWaitAfterSeconds, 0, MAX_SECONDS);
-        DetectionSettings.inRange("hang.burnWhenLifelessAfterSeconds", burnWhenLifelessAfterSeconds, 0, MAX_SECONDS);
+        SettingRanges.inRange("hang.reportAfterSeconds", reportAfterSeconds, 1, MAX_SECONDS);
+        SettingRanges.inRange("hang.burnAfterSeconds", burnAfterSeconds, 0, MAX_SECONDS);
+        SettingRanges.inRange("hang.burnWhenAllWaitAfterSeconds", burnWhenAllWaitAfterSeconds, 0, MAX_SECONDS);
+        SettingRanges.inRange("hang.burnWhenLifelessAfterSeconds", burnWhenLifelessAfterSeconds, 0, MAX_SECONDS);
     }
 
     /** Creates settings without a limit for lifeless jobs. */

@@ -15,7 +15,7 @@ public record LearntLimit(int seconds, List<String> places) {
     public static final int MAX_PLACES = 8;
 
     public LearntLimit {
-        DetectionSettings.inRange("the learnt lifeless limit", seconds, 0, HangSettings.MAX_SECONDS);
+        SettingRanges.inRange("the learnt lifeless limit", seconds, 0, HangSettings.MAX_SECONDS);
         List<String> latestFirst = places.reversed().stream().distinct().limit(MAX_PLACES).toList();
         places = List.copyOf(latestFirst.reversed());
     }
