@@ -143,7 +143,7 @@ class TimeWithoutProgressTest {
     void hangWithoutABurnHasASumOfItsOwn() {
         String since = wall().toString();
         after(5, hungFor(5));
-        after(10, hungFor(15));
+        after(10, hungFor(15).setHangMilliseconds(5_000));
         assertThat(status.hang).extracting("since", "seconds").containsExactly(since, 15L);
         after(7, workedFor(HOUR));
 
@@ -163,6 +163,14 @@ class TimeWithoutProgressTest {
 
         assertInterruptedOnceFor(200, true);
         assertThat(status.timeLost.hangs).isNull();
+    }
+
+    @Test
+    void ordinaryPauseAfterAHangEndsThatHang() {
+        after(3, hungFor(3));
+        after(5, workedFor(HOUR).setIdleMilliseconds(4_000));
+
+        assertThat(status.hang).isNull();
     }
 
     @Test

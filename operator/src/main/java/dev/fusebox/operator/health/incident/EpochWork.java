@@ -13,6 +13,9 @@ final class EpochWork {
     /** Limits what one wrong report can add to the sum. */
     private static final long MAX_HANG_MILLIS = 30 * 86_400_000L;
 
+    /** The agents sample once a second, and then tell their coordinator. */
+    static final long SAMPLE_LAG_NANOS = 2_000_000_000L;
+
     final long epoch;
     private boolean hasSteps;
     private Optional<Long> step = Optional.empty();
@@ -40,8 +43,10 @@ final class EpochWork {
         }
         boolean works = progresses || report.getState() == ProgressReport.State.LEARNING || report.hasStep();
         // A hang loses its evidence when its ranks time out, but only progress ends it.
-        boolean sameHang = ProgressTracker.showsHang(latest)
-                && report.getIdleMilliseconds() > latest.getHangMilliseconds() / 2;
+        boolean sameHang = report.getIdleMilliseconds() > 0
+                && ReportedValues.before(nowNanos, report.getIdleMilliseconds())
+                        .flatMap(last -> hangNanos().filter(hang -> last - hang < SAMPLE_LAG_NANOS))
+                        .isPresent();
         if (!ProgressTracker.showsHang(report) && (sameHang || !(works || report.hasIdleMilliseconds()))) {
             return false;
         }
@@ -86,7 +91,9 @@ final class EpochWork {
 
     /** Returns the last progress before the hang that the latest report shows. */
     Optional<Long> hangNanos() {
-        return ReportedValues.before(latestNanos, Math.min(latest.getHangMilliseconds(), MAX_HANG_MILLIS))
+        // The duration stands still in a report that outlasts its evidence.
+        long millis = Math.max(latest.getHangMilliseconds(), latest.getIdleMilliseconds());
+        return ReportedValues.before(latestNanos, Math.min(millis, MAX_HANG_MILLIS))
                 .filter(unused -> ProgressTracker.showsHang(latest));
     }
 

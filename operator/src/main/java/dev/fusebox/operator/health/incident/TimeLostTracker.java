@@ -28,9 +28,6 @@ public final class TimeLostTracker {
     /** A job that shows neither progress nor a wait for this long may work unseen, as a server without requests does. */
     private static final long UNSEEN_NANOS = Duration.ofMinutes(30).toNanos();
 
-    /** The agents sample once a second, and then tell their coordinator. */
-    private static final long SAMPLE_LAG_NANOS = 2_000_000_000L;
-
     private TimeLost lost;
     private EpochWork work;
 
@@ -83,7 +80,7 @@ public final class TimeLostTracker {
 
     /** Returns whether ranks or traffic were watched, and showed no progress after that time. */
     boolean hasStoodStillSince(long nanos) {
-        return work.lastProgressNanos().filter(last -> last - nanos < SAMPLE_LAG_NANOS).isPresent();
+        return work.lastProgressNanos().filter(last -> last - nanos < EpochWork.SAMPLE_LAG_NANOS).isPresent();
     }
 
     /** Begins an interruption, unless one is ongoing. It includes a hang that has lasted until now. */
