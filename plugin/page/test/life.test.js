@@ -50,7 +50,7 @@ test("goodput falls while the job hangs", () => {
 });
 
 test("time lost is a lower limit if an interruption was not measured", () => {
-  equal(lostText({ timeLost: { interruptions: 2, measuredInterruptions: 1, seconds: 20 } }, NOW), "at least 20 s");
+  equal(lostText({ timeLost: { interruptions: 2, measuredInterruptions: 1, seconds: 20 } }, NOW), "≥ 20 s");
 });
 
 test("goodput counts earlier runs and the ongoing interruption, but no loss from before the count began", () => {

@@ -45,6 +45,11 @@ export function lostMilliseconds(status, now) {
   return seconds * 1000 + since(ongoing?.since, now) + hungMilliseconds(status, now);
 }
 
+/** @param {Status} status */
+export function isLowerLimit({ timeLost }) {
+  return (timeLost?.measuredInterruptions ?? 0) < (timeLost?.interruptions ?? 0);
+}
+
 /** @param {number} milliseconds */
 export function wholeSeconds(milliseconds) {
   return duration(Math.round(milliseconds / 1000) * 1000);
@@ -57,10 +62,9 @@ export function wholeSeconds(milliseconds) {
  */
 export function lostText(status, now) {
   const lost = lostMilliseconds(status, now);
-  const { interruptions = 0, measuredInterruptions = 0, ongoing } = status.timeLost ?? {};
-  if (measuredInterruptions < interruptions) return lost >= 1000 ? `at least ${wholeSeconds(lost)}` : "unknown";
+  if (isLowerLimit(status)) return lost >= 1000 ? `≥ ${wholeSeconds(lost)}` : "unknown";
   if (lost >= 1000) return wholeSeconds(lost);
-  return interruptions || ongoing ? "under 1 s" : "none";
+  return status.timeLost?.interruptions || status.timeLost?.ongoing ? "under 1 s" : "none";
 }
 
 /**

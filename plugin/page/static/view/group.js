@@ -1,6 +1,6 @@
 // One group: its sentence, members, incident and life.
 
-import { goodput, hungMilliseconds, lostText, wholeSeconds } from "../model/life.js";
+import { goodput, lostText } from "../model/life.js";
 import { bundlesOf } from "../model/lines.js";
 import { liveFindings, membersOf, stepOf } from "../model/members.js";
 import { seenByName } from "../model/observations.js";
@@ -57,14 +57,12 @@ export function groupView(facts, { key, incident: wanted }, group, controls) {
 
 /** @param {Status} status @param {number} now @returns {[string, string | undefined][]} */
 function figures(status, now) {
-  const hung = hungMilliseconds(status, now);
   return [
     ["Fuse", status.fuse],
     ["Epoch", status.epoch ? number(status.epoch) : undefined],
     ["Members", status.members && `${status.members.healthy ?? 0}/${status.members.selected ?? 0}`],
     ["Goodput", percent(goodput(status, now))],
     ["Time lost", status.members && lostText(status, now)],
-    ["Of that, hung", hung > 0 ? wholeSeconds(hung) : undefined],
     ["Step", status.step === undefined ? undefined : number(status.step)],
   ];
 }

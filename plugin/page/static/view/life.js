@@ -2,7 +2,7 @@
 
 import { addressOf } from "../model/address.js";
 import { failureOf } from "../model/failure.js";
-import { lifeOf } from "../model/life.js";
+import { hungMilliseconds, isLowerLimit, lifeOf, wholeSeconds } from "../model/life.js";
 import { duration, nameList, timestamp } from "../model/text.js";
 import { h } from "./dom.js";
 import { icon } from "./icons.js";
@@ -32,6 +32,7 @@ export function lifeCard(facts, key, status, selected) {
   const start = segments[0]?.start;
   if (start === undefined) return undefined;
   const whole = Math.max(1, facts.now - start);
+  const hung = hungMilliseconds(status, facts.now);
   const gaps = segments.filter((segment) => segment.kind === "gap");
   const kinds = segments.flatMap(({ kind }) => (kind === "gap" ? ["detection", "restart"] : kind));
   if (gaps.some((gap) => gap.failure > gap.start)) kinds.push("unfinished");
@@ -77,6 +78,9 @@ export function lifeCard(facts, key, status, selected) {
         {},
         gaps.map((gap) => gapCaption(gap, link(gap), facts)),
       ),
+    hung > 0 && h("p.note", {}, `Hangs without a burn account for ${wholeSeconds(hung)} of the time lost.`),
+    isLowerLimit(status) &&
+      h("p.note", {}, "The time lost is a lower limit, because Fusebox did not always see the job's progress."),
   );
 }
 

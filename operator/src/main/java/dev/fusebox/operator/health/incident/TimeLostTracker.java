@@ -80,7 +80,8 @@ public final class TimeLostTracker {
 
     /** Returns whether ranks or traffic were watched, and showed no progress after that time. */
     boolean hasStoodStillSince(long nanos) {
-        return work.lastProgressNanos().filter(last -> last - nanos < EpochWork.SAMPLE_LAG_NANOS).isPresent();
+        // A report also rounds a pause of up to two samples down to none.
+        return work.lastProgressNanos().filter(last -> last - nanos < 2 * EpochWork.SAMPLE_LAG_NANOS).isPresent();
     }
 
     /** Begins an interruption, unless one is ongoing. It includes a hang that has lasted until now. */
