@@ -122,7 +122,8 @@ func (c *command) LogStacks() {
 }
 
 func (c *command) vitals() *vitals.Reader {
-	return &vitals.Reader{Processes: c.Processes, AgentPorts: func() []int {
+	census := &process.Census{Host: c.Host}
+	return &vitals.Reader{Processes: census.Processes, AgentPorts: func() []int {
 		ports, _ := c.agentPorts.Load().([]int)
 		return ports
 	}}

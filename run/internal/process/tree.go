@@ -37,7 +37,7 @@ func State(pid int) (alive, stopped bool) {
 func descendants(root int, preexisting map[int]bool) []descendant {
 	emptyScans := 0
 	for range 10 {
-		living, consistent := scanDescendants(root, preexisting)
+		living, consistent := scanDescendants(root, preexisting, readProcess)
 		if len(living) > 0 {
 			return living
 		}
@@ -52,7 +52,7 @@ func descendants(root int, preexisting map[int]bool) []descendant {
 }
 
 // scanDescendants reads /proc once. consistent is whether the parent of every process was found too.
-func scanDescendants(root int, preexisting map[int]bool) (living []descendant, consistent bool) {
+func scanDescendants(root int, preexisting map[int]bool, read func(int) (descendant, bool)) (living []descendant, consistent bool) {
 	children := map[int][]descendant{}
 	seen := map[int]bool{0: true}
 	folder, err := os.Open("/proc")
@@ -66,7 +66,7 @@ func scanDescendants(root int, preexisting map[int]bool) (living []descendant, c
 		if err != nil {
 			continue
 		}
-		process, found := readProcess(pid)
+		process, found := read(pid)
 		seen[pid] = found
 		if found && !preexisting[pid] && process.name != successorName {
 			children[process.parent] = append(children[process.parent], process)

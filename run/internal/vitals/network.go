@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"syscall"
+	"time"
 )
 
 const (
@@ -24,9 +25,12 @@ const (
 // network counts the pod's traffic, because /proc/PID/io misses that of sockets. It subtracts the agents' connections: in
 // a large job, the reports about a hang would otherwise look like work.
 type network struct {
-	// connections has the bytes of each of them, by the kernel's cookie.
+	// connections has the bytes of each of them, by the kernel's cookie. It is nil while they are not followed.
 	connections map[uint64]int64
 	agentBytes  int64
+	// total and readAt are those of the previous reading.
+	total  int64
+	readAt time.Time
 }
 
 func (n *network) bytes(agentPorts []int) (total int64, known bool) {
@@ -39,6 +43,17 @@ func (n *network) bytes(agentPorts []int) (total int64, known bool) {
 			}
 		}
 	}
+	// A list of sockets takes milliseconds, and little traffic is no sign of life anyway.
+	if float64(total-n.total) > time.Since(n.readAt).Seconds()*byteRate/2 {
+		n.followAgents(agentPorts)
+	} else {
+		n.connections = nil
+	}
+	n.total, n.readAt = total, time.Now()
+	return total - n.agentBytes, err == nil
+}
+
+func (n *network) followAgents(agentPorts []int) {
 	current := map[uint64]int64{}
 	for _, family := range []byte{syscall.AF_INET, syscall.AF_INET6} {
 		visitSockets(family, func(socket []byte) {
@@ -51,10 +66,11 @@ func (n *network) bytes(agentPorts []int) (total int64, known bool) {
 		})
 	}
 	for cookie, count := range current {
-		n.agentBytes += count - n.connections[cookie]
+		if n.connections != nil {
+			n.agentBytes += count - n.connections[cookie]
+		}
 	}
 	n.connections = current
-	return total - n.agentBytes, err == nil
 }
 
 // visitSockets passes the inet_diag_msg of each established TCP socket; of none where the kernel lacks sock_diag.

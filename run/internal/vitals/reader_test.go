@@ -38,12 +38,14 @@ func TestTrafficAtAnAgentsPortIsSubtractedOnce(t *testing.T) {
 	receiver, _ := listener.Accept()
 	defer receiver.Close()
 	var plain, withAgent network
+	ports := []int{listener.Addr().(*net.TCPAddr).Port}
+	withAgent.followAgents(ports)
 	before, _ := plain.bytes(nil)
 	go sender.Write(make([]byte, size))
 	io.CopyN(io.Discard, receiver, size)
 	after, _ := plain.bytes(nil)
 	for range 2 {
-		withAgent.bytes([]int{listener.Addr().(*net.TCPAddr).Port})
+		withAgent.followAgents(ports)
 	}
 	if after-before < size || withAgent.agentBytes < size || withAgent.agentBytes > size*1.25 {
 		t.Errorf("%d bytes in all, and %d of the agent", after-before, withAgent.agentBytes)

@@ -44,6 +44,8 @@ class MainThread:
             raise RuntimeError("a Python without the GIL cannot read another thread's stack safely")
         self.identity = identity
         self._names_on_line = functools.lru_cache(64)(_names_on_line)
+        self._last_calls: list[Call] = []
+        self._last_place = Place()
 
     def position(self) -> object:
         """Returns a value that changes when the thread is at another instruction."""
@@ -51,7 +53,11 @@ class MainThread:
         return frame and (id(frame.f_code), frame.f_lasti)
 
     def place(self) -> Place:
-        calls = self.calls()
+        if (calls := self.calls()) != self._last_calls:
+            self._last_calls, self._last_place = calls, self._place_of(calls)
+        return self._last_place
+
+    def _place_of(self, calls: list[Call]) -> Place:
         if not calls:
             return Place()
         own, line, _ = min(calls, key=lambda call: _distance_from_program(call[0].co_filename))
