@@ -48,6 +48,11 @@ func (r *Reader) Read(ranks map[int]Rank, withStates bool) Snapshot {
 		}
 		found.Processes[pid] = r.process(folder, stat, rank, withStates)
 	}
+	for pid := range ranks {
+		if _, isListed := found.Processes[pid]; !isListed {
+			r.missing = "the process of a rank"
+		}
+	}
 	var known bool
 	if found.NetworkBytes, known = r.network.bytes(r.AgentPorts()); !known {
 		r.missing = devicesFile

@@ -16,6 +16,9 @@ func TestChildTakesItsRoleFromItsRank(t *testing.T) {
 	defer child.Wait()
 	defer child.Process.Kill()
 	reader := Reader{Processes: func() []int { return []int{self, child.Process.Pid} }, AgentPorts: func() []int { return nil }}
+	if reader.Read(map[int]Rank{-1: {}}, false).Missing == "" {
+		t.Error("a rank outside the command's processes is not missed")
+	}
 	for role, wanted := range map[Role]Role{Worker: Helper, Waiter: Waiter} {
 		got := reader.Read(map[int]Rank{self: {Role: role}}, true)
 		rank := got.Processes[self]
