@@ -56,7 +56,11 @@ public final class AgentMetrics {
                 "fusebox_streams_renewed_total",
                 "Streams to other members that were replaced because they were silent.",
                 counts.of(MetricCounter.STREAMS_RENEWED));
-        rare(text, "fusebox_lifeless_pauses_total", "Pauses without a sign of life that outlasted burnWhenLifelessAfterSeconds, or 120 s without it, and ended by themselves.", counts.of(MetricCounter.LIFELESS_PAUSES));
+        rare(
+                text,
+                "fusebox_lifeless_pauses_total",
+                "Pauses without a sign of life that outlasted burnWhenLifelessAfterSeconds, or 120 s without it, and ended by themselves.",
+                counts.of(MetricCounter.LIFELESS_PAUSES));
         drops(text);
         text.single(
                 "fusebox_local_health_score",

@@ -52,7 +52,8 @@ final class ProgressReports {
         String id = fields.getOrDefault("id", "");
         Double seconds = Doubles.tryParse(fields.getOrDefault("seconds", ""));
         if (seconds == null || seconds.isNaN() || seconds < 0) {
-            responder.error(400, "the body must be a JSON object whose \"seconds\" is a number from 0; 0 ends the mark");
+            responder.error(
+                    400, "the body must be a JSON object whose \"seconds\" is a number from 0; 0 ends the mark");
         } else if (id.length() > MAX_ID_LENGTH) {
             responder.error(400, "id must have at most " + MAX_ID_LENGTH + " characters");
         } else {

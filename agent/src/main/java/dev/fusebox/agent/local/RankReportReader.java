@@ -32,7 +32,8 @@ final class RankReportReader {
         long joiningMillis = 0;
         long timeoutMillis = 0;
         for (Map<?, ?> process : objects(report, "processes")) {
-            timeoutMillis = Math.max(timeoutMillis, Math.min(number(process, "timeoutMilliseconds", Long.MAX_VALUE), MAX_NUMBER));
+            timeoutMillis = Math.max(
+                    timeoutMillis, Math.min(number(process, "timeoutMilliseconds", Long.MAX_VALUE), MAX_NUMBER));
             if (name(process, "state").equals("joining")) {
                 joiningMillis = Math.max(joiningMillis, number(process, "mainStillMilliseconds", MAX_NUMBER));
             } else {
@@ -53,7 +54,9 @@ final class RankReportReader {
             parts.add(report);
         }
         return parts.stream().anyMatch(part -> part.containsKey(LIFELESS))
-                ? parts.stream().mapToLong(part -> number(part, LIFELESS, MAX_NUMBER)).min()
+                ? parts.stream()
+                        .mapToLong(part -> number(part, LIFELESS, MAX_NUMBER))
+                        .min()
                 : OptionalLong.empty();
     }
 

@@ -118,7 +118,9 @@ final class RosterFields {
                         .number(
                                 "burnWhenAllWaitAfterSeconds",
                                 value -> numbers.put("burnWhenAllWaitAfterSeconds", value))
-.number("burnWhenLifelessAfterSeconds", value -> numbers.put("burnWhenLifelessAfterSeconds", value))
+                        .number(
+                                "burnWhenLifelessAfterSeconds",
+                                value -> numbers.put("burnWhenLifelessAfterSeconds", value))
                         .read())
                 .field(
                         "onLinkFailure",
@@ -141,7 +143,9 @@ final class RosterFields {
                                     "reportAfterSeconds", defaults.hang().reportAfterSeconds()),
                             numbers.getOrDefault(
                                     "burnAfterSeconds", defaults.hang().burnAfterSeconds()),
-                            numbers.getOrDefault("burnWhenAllWaitAfterSeconds", 0), numbers.getOrDefault("burnWhenLifelessAfterSeconds", 0), LearntLimit.NONE));
+                            numbers.getOrDefault("burnWhenAllWaitAfterSeconds", 0),
+                            numbers.getOrDefault("burnWhenLifelessAfterSeconds", 0),
+                            LearntLimit.NONE));
             detection = detection.withRefusedTimeout(
                     numbers.getOrDefault("refusedTimeoutMilliseconds", detection.refusedTimeoutMilliseconds()));
         } catch (IllegalArgumentException outOfRange) {

@@ -19,7 +19,8 @@ final class ClockCodec {
     private ClockCodec() {}
 
     static void encode(ClockReading clock, ProgressReport.Builder wire) {
-        clock.work().ifPresent(work -> wire.setSinceFirstProgressMilliseconds(work.sinceFirstMillis()).setIdleMilliseconds(work.idleMillis()));
+        clock.work().ifPresent(work -> wire.setSinceFirstProgressMilliseconds(work.sinceFirstMillis())
+                .setIdleMilliseconds(work.idleMillis()));
         wire.setRanksWatched(clock.ranksWatched())
                 .setLifelessStartMilliseconds(clock.lifelessStartMillis())
                 .setLifelessLimitSeconds(clock.limitSeconds())
@@ -61,7 +62,10 @@ final class ClockCodec {
     static LearntLimit learnt(Detection wire) {
         return new LearntLimit(
                 seconds(wire.getHangLearntLifelessSeconds()),
-                wire.getHangLifelessPlacesList().stream().filter(place -> !place.isEmpty()).map(ClockCodec::place).toList());
+                wire.getHangLifelessPlacesList().stream()
+                        .filter(place -> !place.isEmpty())
+                        .map(ClockCodec::place)
+                        .toList());
     }
 
     private static int seconds(int value) {

@@ -43,8 +43,7 @@ public final class GroupCodec {
         cause.lifeless().ifPresent(lifeless -> wire.setLifelessPlace(lifeless.place())
                 .setLifelessLimitSeconds(lifeless.limitSeconds())
                 .setLearntLifelessSeconds(lifeless.learntSeconds()));
-        return wire
-                .setKind(encode(cause.kind()))
+        return wire.setKind(encode(cause.kind()))
                 .setVerdict(cause.verdict()
                         .map(GroupCodec::encode)
                         .orElse(dev.fusebox.proto.v1.VerdictKind.VERDICT_UNSPECIFIED))

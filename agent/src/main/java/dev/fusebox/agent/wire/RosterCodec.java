@@ -138,7 +138,9 @@ public final class RosterCodec {
                 new HangSettings(
                         or(wire.getHangReportAfterSeconds(), defaults.hang().reportAfterSeconds()),
                         wire.getHangBurnAfterSeconds(),
-                        wire.getHangBurnWhenAllWaitAfterSeconds(), wire.getHangBurnWhenLifelessAfterSeconds(), ClockCodec.learnt(wire)),
+                        wire.getHangBurnWhenAllWaitAfterSeconds(),
+                        wire.getHangBurnWhenLifelessAfterSeconds(),
+                        ClockCodec.learnt(wire)),
                 wire.hasRefusedTimeoutMilliseconds()
                         ? wire.getRefusedTimeoutMilliseconds()
                         : DetectionSettings.defaultRefusedTimeout(suspicionTimeout));

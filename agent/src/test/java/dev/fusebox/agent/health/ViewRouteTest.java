@@ -77,7 +77,8 @@ class ViewRouteTest {
                 DIAGNOSIS,
                 0,
                 false,
-                RankActivity.NONE, Vitals.UNKNOWN);
+                RankActivity.NONE,
+                Vitals.UNKNOWN);
         views = List.of(view(2, FuseState.INTACT, progress, Optional.of(activity)));
 
         assertThat(get())

@@ -79,7 +79,13 @@ class PeerCodecTest {
                 new Message.Reliable(1, 1, new Message.Burn(G, cause)),
                 new Message.Reliable(
                         2, 2, new Message.Burn(G, BurnCause.of(BurnCause.Kind.SIGNAL, List.of(), A, "NaN in step 14"))),
-new Message.Reliable(2, 2, new Message.Burn(G, BurnCause.hang(List.of(B), A, "why", Optional.of(new BurnCause.Lifeless("a.py:1", 40, 20))))),
+                new Message.Reliable(
+                        2,
+                        2,
+                        new Message.Burn(
+                                G,
+                                BurnCause.hang(
+                                        List.of(B), A, "why", Optional.of(new BurnCause.Lifeless("a.py:1", 40, 20))))),
                 new Message.Reliable(3, 0, new Message.Leave(List.of(G), "scale-down")),
                 new Message.Reliable(4, 0, new Message.Return(List.of(G))),
                 new Message.ProbeQuery(A, B, -1, OptionalLong.empty(), List.of(G)),
@@ -112,7 +118,8 @@ new Message.Reliable(2, 2, new Message.Burn(G, BurnCause.hang(List.of(B), A, "wh
                                 Progress.State.NO_MEMBER_NAMED,
                                 OptionalLong.empty(),
                                 Optional.of(new Hang(42, List.of(), "All wait.", Diagnosis.NONE)),
-                                Optional.empty(), new ClockReading(Optional.of(new ClockReading.Work(9, 0)), true, 1, 2, 3, 4, 5)),
+                                Optional.empty(),
+                                new ClockReading(Optional.of(new ClockReading.Work(9, 0)), true, 1, 2, 3, 4, 5)),
                         PauseHistory.Pause.NONE,
                         List.of()),
                 new Message.ActivityReports(
@@ -131,7 +138,8 @@ new Message.Reliable(2, 2, new Message.Burn(G, BurnCause.hang(List.of(B), A, "wh
                                 new Diagnosis("x", List.of(), List.of()),
                                 8,
                                 true,
-                                RankActivity.NONE, new Vitals(130_000, 7_200_000, 900_000)))),
+                                RankActivity.NONE,
+                                new Vitals(130_000, 7_200_000, 900_000)))),
                 new Message.ProbeQuery(A, B, -1, OptionalLong.empty()),
                 new Message.ProbeQuery(A, B, -1, OptionalLong.of(0)),
                 new Message.ProbeReply(-1, 3, PROOF),

@@ -50,7 +50,8 @@ class RankCodecTest {
                         Diagnosis.NONE,
                         0,
                         false,
-                        RANKS, new Vitals(130_000, 7_200_000, 900_000)));
+                        RANKS,
+                        new Vitals(130_000, 7_200_000, 900_000)));
         List<Activity> received = new ArrayList<>();
         for (Message.ActivityReports message : Message.ActivityReports.split(new GroupEpoch("team/g", 1), reports)) {
             assertThat(HangCodec.encode(message).getSerializedSize()).isLessThan(48 * 1024);

@@ -40,10 +40,12 @@ public final class TimeLostStatus {
 
     @Min(0)
     @Max(9_007_199_254_740_991L)
-    @JsonPropertyDescription("Interruptions that were measured by the job's progress. If there are others, the sums are a lower limit.")
+    @JsonPropertyDescription(
+            "Interruptions that were measured by the job's progress. If there are others, the sums are a lower limit.")
     public Long measuredInterruptions;
 
-    @JsonPropertyDescription("The rest of an interruption that ended with the last pod. It goes on if the same job gets new pods.")
+    @JsonPropertyDescription(
+            "The rest of an interruption that ended with the last pod. It goes on if the same job gets new pods.")
     public Ongoing remainder;
 
     @JsonPropertyDescription("Reported hangs that ended without a burn. They are no interruptions.")
@@ -84,7 +86,8 @@ public final class TimeLostStatus {
         @JsonPropertyDescription("True if the next step ends it.")
         public Boolean awaitsStep;
 
-        @JsonPropertyDescription("True if progress of watched ranks or traffic ends it. If neither is true, the next intact epoch does.")
+        @JsonPropertyDescription(
+                "True if progress of watched ranks or traffic ends it. If neither is true, the next intact epoch does.")
         public Boolean awaitsProgress;
     }
 

@@ -66,7 +66,14 @@ public record BurnCause(
     }
 
     /** Creates a cause other than a lifeless job. */
-    public BurnCause(Kind kind, Optional<VerdictKind> verdict, List<MemberId> subjects, MemberId origin, String detail, boolean uncorroborated, Trigger trigger) {
+    public BurnCause(
+            Kind kind,
+            Optional<VerdictKind> verdict,
+            List<MemberId> subjects,
+            MemberId origin,
+            String detail,
+            boolean uncorroborated,
+            Trigger trigger) {
         this(kind, verdict, subjects, origin, detail, uncorroborated, trigger, Optional.empty());
     }
 

@@ -70,7 +70,8 @@ public final class HangDetector {
                 .removeIf(m -> nowMillis - m.sampledMillis() > EXPIRY_MILLIS
                         || !roster.contains(m.member())
                         || hasLeft.test(m.member()));
-        long expected = roster.members().stream().filter(m -> !hasLeft.test(m.id())).count();
+        long expected =
+                roster.members().stream().filter(m -> !hasLeft.test(m.id())).count();
         JobReports job = new JobReports(List.copyOf(reports.values()), roster, expected, nowMillis);
         judgement = clock.advance(job);
         findStraggler(job.steady());

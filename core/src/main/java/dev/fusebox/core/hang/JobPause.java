@@ -53,13 +53,18 @@ record JobPause(List<TimedActivity> members) {
     }
 
     List<RankProcess> waiting() {
-        return processes().stream().filter(p -> p.state() == RankProcess.State.WAITING).toList();
+        return processes().stream()
+                .filter(p -> p.state() == RankProcess.State.WAITING)
+                .toList();
     }
 
     /** Returns the commonest line of the ranks that do not wait, or else of those that do. Never empty. */
     String place() {
-        List<RankProcess> located = processes().stream().filter(p -> !p.location().isEmpty()).toList();
-        List<RankProcess> late = located.stream().filter(p -> p.state() != RankProcess.State.WAITING).toList();
+        List<RankProcess> located =
+                processes().stream().filter(p -> !p.location().isEmpty()).toList();
+        List<RankProcess> late = located.stream()
+                .filter(p -> p.state() != RankProcess.State.WAITING)
+                .toList();
         return RankFinding.commonest(late.isEmpty() ? located : late, RankProcess::location).stream()
                 .map(RankProcess::location)
                 .findFirst()

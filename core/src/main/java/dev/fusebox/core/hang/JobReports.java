@@ -53,7 +53,9 @@ record JobReports(List<TimedActivity> all, Roster roster, long expected, long no
 
     /** Returns for how long no member has shown a sign of life. A missing or old report counts as life. */
     long lifelessMillis() {
-        return all.size() == expected && areFresh(all) ? JobPause.min(all, m -> m.vitals().lifelessMillis()) : 0;
+        return all.size() == expected && areFresh(all)
+                ? JobPause.min(all, m -> m.vitals().lifelessMillis())
+                : 0;
     }
 
     Phase phaseByRanks() {
@@ -69,7 +71,8 @@ record JobReports(List<TimedActivity> all, Roster roster, long expected, long no
         if (!isEnough(steady)) {
             return Phase.STARTING;
         }
-        long starting = steady.stream().filter(m -> m.activity().onlyStartTraffic()).count();
+        long starting =
+                steady.stream().filter(m -> m.activity().onlyStartTraffic()).count();
         return 2 * starting <= steady.size() ? Phase.TRAINED : Phase.STEADY;
     }
 

@@ -36,7 +36,8 @@ record Judgement(Progress.State state, Optional<Hang> hang, PauseHistory.Pause r
 
     /** Returns whether this has no report, or lacks the name that the other report has. */
     boolean saysLessThan(Judgement report) {
-        return burn.isEmpty() && (hang.isEmpty() || (report.state == Progress.State.MEMBER_HANGS && state != report.state));
+        return burn.isEmpty()
+                && (hang.isEmpty() || (report.state == Progress.State.MEMBER_HANGS && state != report.state));
     }
 
     /** The cause is a signal, because agents of every release know that kind, and it opens no case for a repair. */

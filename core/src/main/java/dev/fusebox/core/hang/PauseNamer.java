@@ -37,7 +37,8 @@ final class PauseNamer {
         HangComposer composer = new HangComposer(job.roster());
         Phase phase = isBypassed(pause) && job.phaseByTraffic() == Phase.TRAINED ? Phase.TRAINED : job.phaseByRanks();
         if (finding.kind() == Kind.ALL_WAIT) {
-            return new Naming(Naming.Kind.ALL_WAIT, pause, phase, Blockers.NONE, 0, foundMillis, () -> composer.allWait(pause));
+            return new Naming(
+                    Naming.Kind.ALL_WAIT, pause, phase, Blockers.NONE, 0, foundMillis, () -> composer.allWait(pause));
         }
         if (finding.named().isEmpty()) {
             return nameless(job, pause, phase);
@@ -51,7 +52,8 @@ final class PauseNamer {
     private static Naming byTraffic(JobReports job) {
         Phase phase = job.phaseByTraffic();
         JobPause pause = new JobPause(phase == Phase.STARTING ? job.working() : job.steady());
-        Blockers blockers = Blockers.among(pause.members(), job.all().size() == job.roster().size());
+        Blockers blockers =
+                Blockers.among(pause.members(), job.all().size() == job.roster().size());
         if (blockers.members().isEmpty()) {
             return nameless(job, pause, phase);
         }

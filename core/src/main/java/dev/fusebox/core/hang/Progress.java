@@ -12,7 +12,8 @@ import java.util.OptionalLong;
  *     probes show what the job waits in
  * @param straggler the member that the others waited for during much of the last minute of work
  */
-public record Progress(State state, OptionalLong step, Optional<Hang> hang, Optional<MemberId> straggler, ClockReading clock) {
+public record Progress(
+        State state, OptionalLong step, Optional<Hang> hang, Optional<MemberId> straggler, ClockReading clock) {
     /** There is nothing to judge by. */
     public static final Progress UNKNOWN = of(State.NO_TRAFFIC);
 

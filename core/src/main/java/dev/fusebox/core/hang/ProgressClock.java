@@ -96,7 +96,8 @@ final class ProgressClock {
                 || !job.where(m -> m.activity().idleMillis() < limitMillis).isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(Judgement.of(new HangComposer(job.roster()).rendezvous(joining, millis), PauseHistory.Pause.NONE));
+        return Optional.of(
+                Judgement.of(new HangComposer(job.roster()).rendezvous(joining, millis), PauseHistory.Pause.NONE));
     }
 
     private Judgement judge(JobReports job, JobPause ranks) {
@@ -112,9 +113,13 @@ final class ProgressClock {
         }
         Naming naming = namer.name(job);
         boolean waits = !ranks.waiting().isEmpty();
-        waitsFromMillis = waits ? OptionalLong.of(waitsFromMillis.orElse(PauseNamer.countsFromMillis(ranks))) : OptionalLong.empty();
+        waitsFromMillis = waits
+                ? OptionalLong.of(waitsFromMillis.orElse(PauseNamer.countsFromMillis(ranks)))
+                : OptionalLong.empty();
         place = waits && isGoing(ranks) && job.lifelessMillis() > 0 ? ranks.place() : "";
-        if (job.settings().burnsWhenLifeless() && !place.isEmpty() && job.lifelessMillis() >= limit.seconds(place) * 1_000L) {
+        if (job.settings().burnsWhenLifeless()
+                && !place.isEmpty()
+                && job.lifelessMillis() >= limit.seconds(place) * 1_000L) {
             return Judgement.of(naming.description().get(), naming.pause().asRecord(naming.blockers()))
                     .burning(naming.kind(), Optional.of(limit.burnAt(place)));
         }
@@ -153,7 +158,8 @@ final class ProgressClock {
                     ? Judgement.of(HangComposer.nameless(ranks), record)
                     : Judgement.of(Progress.State.NO_MEMBER_NAMED, record);
         }
-        int burnSeconds = named ? job.settings().burnAfterSeconds() : job.settings().burnWhenAllWaitAfterSeconds();
+        int burnSeconds =
+                named ? job.settings().burnAfterSeconds() : job.settings().burnWhenAllWaitAfterSeconds();
         boolean burnDue = burnSeconds > 0
                 && naming.phase() == Phase.TRAINED
                 && pause.confirmedMillis() - naming.foundMillis() >= burnSeconds * 1_000L;
@@ -171,7 +177,8 @@ final class ProgressClock {
 
     /** Returns the latest report instead of a judgement that says less, until the gap in its evidence is too long. */
     private Judgement held(Judgement timed, Naming naming) {
-        Optional<Judgement> recent = reported.filter(last -> naming.pause().millis() - last.hang().orElseThrow().millis() < HOLD_MILLIS);
+        Optional<Judgement> recent = reported.filter(
+                last -> naming.pause().millis() - last.hang().orElseThrow().millis() < HOLD_MILLIS);
         if (recent.isPresent() && timed.saysLessThan(recent.get())) {
             return recent.get().withoutBurn();
         }

@@ -60,10 +60,9 @@ record RankFinding(Kind kind, List<RankProcess> named) {
             return skipper(all);
         }
         List<RankProcess> rest = where(all, p -> p.state() != State.WAITING);
-        boolean fewSilent = rest.size() <= waiting.size() && in(rest, State.SILENT).size() == rest.size();
-        return rest.size() == 1 || fewSilent
-                ? inDoubt(rest, waiting, places)
-                : unnamed(Kind.UNCLEAR);
+        boolean fewSilent =
+                rest.size() <= waiting.size() && in(rest, State.SILENT).size() == rest.size();
+        return rest.size() == 1 || fewSilent ? inDoubt(rest, waiting, places) : unnamed(Kind.UNCLEAR);
     }
 
     static RankFinding unnamed(Kind kind) {

@@ -13,7 +13,13 @@ import java.util.OptionalLong;
  * @param lifelessMillis time since the last sign of life in any process; absent if signs of life are not watched
  * @param timeoutMillis the longest timeout of the processes' collectives; 0 if it is unknown
  */
-public record RankSample(long atNanos, int worldSize, long joiningMillis, List<Entry> entries, OptionalLong lifelessMillis, long timeoutMillis) {
+public record RankSample(
+        long atNanos,
+        int worldSize,
+        long joiningMillis,
+        List<Entry> entries,
+        OptionalLong lifelessMillis,
+        long timeoutMillis) {
     /** No process has a probe. */
     public static final RankSample NONE = new RankSample(0, 0, 0, List.of());
 

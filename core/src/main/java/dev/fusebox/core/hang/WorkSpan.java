@@ -47,6 +47,7 @@ final class WorkSpan {
         boolean progresses = !job.isPaused() && idleMillis < 2 * JobPause.SAMPLE_MILLIS;
         return firstMillis.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new ClockReading.Work(job.nowMillis() - firstMillis.getAsLong(), progresses ? 0 : idleMillis));
+                : Optional.of(
+                        new ClockReading.Work(job.nowMillis() - firstMillis.getAsLong(), progresses ? 0 : idleMillis));
     }
 }

@@ -9,7 +9,12 @@ package dev.fusebox.core.roster;
  * @param burnWhenLifelessAfterSeconds time without a sign of life until a job in which some rank waits burns the fuse
  * @param learnt what the operator has stored about that limit
  */
-public record HangSettings(int reportAfterSeconds, int burnAfterSeconds, int burnWhenAllWaitAfterSeconds, int burnWhenLifelessAfterSeconds, LearntLimit learnt) {
+public record HangSettings(
+        int reportAfterSeconds,
+        int burnAfterSeconds,
+        int burnWhenAllWaitAfterSeconds,
+        int burnWhenLifelessAfterSeconds,
+        LearntLimit learnt) {
     /** Hangs are only reported. */
     public static final HangSettings DEFAULTS = new HangSettings(2, 0, 0);
 

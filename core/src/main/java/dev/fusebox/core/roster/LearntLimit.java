@@ -16,7 +16,8 @@ public record LearntLimit(int seconds, List<String> places) {
 
     public LearntLimit {
         SettingRanges.inRange("the learnt lifeless limit", seconds, 0, HangSettings.MAX_SECONDS);
-        List<String> latestFirst = places.reversed().stream().distinct().limit(MAX_PLACES).toList();
+        List<String> latestFirst =
+                places.reversed().stream().distinct().limit(MAX_PLACES).toList();
         places = List.copyOf(latestFirst.reversed());
     }
 

@@ -38,7 +38,8 @@ class BlockersTest {
                                 Diagnosis.NONE,
                                 Long.parseLong(Objects.requireNonNullElse(m.group(6), "0")),
                                 false,
-                                RankActivity.NONE, Vitals.UNKNOWN),
+                                RankActivity.NONE,
+                                Vitals.UNKNOWN),
                         5_000,
                         Long.parseLong(Objects.requireNonNullElse(m.group(4), m.group(3))),
                         Long.parseLong(m.group(3)))));

@@ -65,7 +65,8 @@ class HangDetectorTest {
                             new Diagnosis("sleeping", List.of(), List.of()),
                             0,
                             onlyStartTraffic,
-                            RankActivity.NONE, Vitals.UNKNOWN),
+                            RankActivity.NONE,
+                            Vitals.UNKNOWN),
                     millis);
         }
         return detector.evaluate(ROSTER, member -> false, millis);

@@ -132,7 +132,9 @@ class ProgressClockTest {
         job.train(1);
 
         assertThat(job.burnt).isFalse();
-        assertThat(clock()).isEqualTo(new ClockReading(Optional.of(new ClockReading.Work(409_000, 0)), true, 0, 0, 260, 2, 130_000));
+        assertThat(clock())
+                .isEqualTo(
+                        new ClockReading(Optional.of(new ClockReading.Work(409_000, 0)), true, 0, 0, 260, 2, 130_000));
     }
 
     @Test
@@ -152,7 +154,8 @@ class ProgressClockTest {
         job.settings = new HangSettings(2, 0, 0, 10, new LearntLimit(floor, List.of(earlier)));
         job.train(10);
 
-        assertThat(assertBurnsAfter(limit, HUNG).lifeless()).hasValue(new BurnCause.Lifeless("data.py:88", limit, newFloor));
+        assertThat(assertBurnsAfter(limit, HUNG).lifeless())
+                .hasValue(new BurnCause.Lifeless("data.py:88", limit, newFloor));
     }
 
     @Test
@@ -169,7 +172,9 @@ class ProgressClockTest {
     @Test
     void startWithoutRanksIsLifelessOnlySinceTheEpochBegan() {
         for (job.nowMillis = 0; job.nowMillis <= 30_000; job.nowMillis += 1_000) {
-            Arrays.fill(job.posted, new RankSample(Nanos.ofMillis(job.nowMillis), 0, 0, List.of(), OptionalLong.of(500_000), 0));
+            Arrays.fill(
+                    job.posted,
+                    new RankSample(Nanos.ofMillis(job.nowMillis), 0, 0, List.of(), OptionalLong.of(500_000), 0));
             job.sample();
         }
         assertThat(clock().lifelessStartMillis()).isEqualTo(30_000);

@@ -60,7 +60,13 @@ final class TestingJob {
             List<RankSample.Entry> entries =
                     TestingRanks.parse(ranks).stream().map(this::entry).toList();
             for (int m = 0; m < postingMembers; m++) {
-                posted[m] = new RankSample(Nanos.ofMillis(nowMillis), 4, 0, entries.subList(2 * m, 2 * m + 2), lifelessMillis(m), timeoutMillis);
+                posted[m] = new RankSample(
+                        Nanos.ofMillis(nowMillis),
+                        4,
+                        0,
+                        entries.subList(2 * m, 2 * m + 2),
+                        lifelessMillis(m),
+                        timeoutMillis);
             }
             sample();
         }

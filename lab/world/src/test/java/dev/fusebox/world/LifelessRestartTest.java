@@ -1,17 +1,17 @@
 package dev.fusebox.world;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
-import dev.fusebox.world.cluster.Crash;
+
 import dev.fusebox.world.cluster.SimOwner;
 import dev.fusebox.world.cluster.SimPod;
 import dev.fusebox.world.cluster.UnattendedJob;
 import dev.fusebox.world.cluster.WatchedRanks;
 import dev.fusebox.world.cluster.WatchedRanks.Lock;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plays hangs, and restarts that do not get going, through the real agents and operator. */
 class LifelessRestartTest extends UnattendedScenario {
@@ -47,7 +47,9 @@ class LifelessRestartTest extends UnattendedScenario {
     }
 
     @ParameterizedTest
-    @CsvSource(quoteCharacter = '"', value = {"0, 'replace':true", "30, 'mode':'Observe'", "30, 'mode':'DryRun'", "30, 'pauseRequests':['me']"})
+    @CsvSource(
+            quoteCharacter = '"',
+            value = {"0, 'replace':true", "30, 'mode':'Observe'", "30, 'mode':'DryRun'", "30, 'pauseRequests':['me']"})
     @Tag("long")
     void jobWithoutTheFieldOrTheRightKeepsItsPodsAndStallsAfterTenMinutes(int limit, String remediation) {
         WatchedRanks ranks = startWatched(SimOwner.JOB_SET, limit);
@@ -89,7 +91,7 @@ class LifelessRestartTest extends UnattendedScenario {
         double from = world.now();
         ranks.hang();
         long epoch = job.job.referee.latestEpoch();
-await(() -> !job.works() || job.job.referee.latestEpoch() > epoch, seconds + 5);
+        await(() -> !job.works() || job.job.referee.latestEpoch() > epoch, seconds + 5);
         assertThat(world.now() - from).as(world::timeline).isGreaterThanOrEqualTo(seconds);
         await(job::works, 60);
         world.run(20);
@@ -103,7 +105,12 @@ await(() -> !job.works() || job.job.referee.latestEpoch() > epoch, seconds + 5);
         return ranks;
     }
 
-    private void setLimit(int seconds) { job.group.edit("'detection':{'hang':{'burnWhenLifelessAfterSeconds':" + seconds + "}}"); }
+    private void setLimit(int seconds) {
+        job.group.edit("'detection':{'hang':{'burnWhenLifelessAfterSeconds':" + seconds + "}}");
+    }
 
-    private void restart() { job.requestBurn(pod(1)); expectRecoveryWithin(20); }
+    private void restart() {
+        job.requestBurn(pod(1));
+        expectRecoveryWithin(20);
+    }
 }

@@ -201,7 +201,8 @@ class TimeWithoutProgressTest {
         after(500, hungFor(500));
         cluster.controller.workload(WorkloadState.SUSPENDED);
         new FailingEpoch(cluster)
-                .after(List.of(FailingEpoch.deleted(0), FailingEpoch.signals(0, "it was told to end, so all members save")));
+                .after(List.of(
+                        FailingEpoch.deleted(0), FailingEpoch.signals(0, "it was told to end, so all members save")));
         pass(0);
 
         assertThat(status.timeLost).extracting("interruptions", "hangs.seconds").containsExactly(0L, 500L);
@@ -287,7 +288,9 @@ class TimeWithoutProgressTest {
         Map<String, String> labels = Map.of("app", "cart", "jobset.sigs.k8s.io/restart-attempt", "1");
         for (int member : members) {
             cluster.pod(member, true, false);
-            cluster.pods.computeIfPresent(uid(member), (uid, pod) -> TestingPod.like(pod).labels(labels).fact());
+            cluster.pods.computeIfPresent(
+                    uid(member),
+                    (uid, pod) -> TestingPod.like(pod).labels(labels).fact());
             cluster.attach(member);
         }
         pass(0);

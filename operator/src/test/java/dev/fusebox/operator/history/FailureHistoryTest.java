@@ -184,7 +184,8 @@ class FailureHistoryTest {
 
     private void burn(String cause, String... subjects) {
         epoch++;
-        var ongoing = lost.ongoing().orElseGet(() -> new TimeLost.Interruption(now().wall(), epoch, 2, TimeLost.End.INTACT_EPOCH));
+        var ongoing = lost.ongoing()
+                .orElseGet(() -> new TimeLost.Interruption(now().wall(), epoch, 2, TimeLost.End.INTACT_EPOCH));
         lost = lost.with(Optional.of(ongoing));
         explain(cause, false, subjects);
     }

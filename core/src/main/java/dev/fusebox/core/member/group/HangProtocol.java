@@ -90,7 +90,11 @@ final class HangProtocol {
     /** Takes over what was learnt in the previous epoch. */
     void continueFrom(HangProtocol previous) {
         pauses = previous.pauses;
-        learnt = previous.learnt.and(previous.fuse.cause().flatMap(BurnCause::lifeless).map(BurnCause.Lifeless::lesson).orElse(LearntLimit.NONE));
+        learnt = previous.learnt.and(previous.fuse
+                .cause()
+                .flatMap(BurnCause::lifeless)
+                .map(BurnCause.Lifeless::lesson)
+                .orElse(LearntLimit.NONE));
     }
 
     /** Returns the group's progress as this member knows it. */
@@ -218,7 +222,8 @@ final class HangProtocol {
                 || isPaused(activity)
                 || reported.isEmpty()
                 || isPaused(reported.get().activity())
-                || (reported.get().activity().vitals().workingMillis() == 0 && activity.vitals().workingMillis() > 0)
+                || (reported.get().activity().vitals().workingMillis() == 0
+                        && activity.vitals().workingMillis() > 0)
                 || reported.get().activity().signal() != activity.signal()
                 || !reported.get().activity().ranks().equals(activity.ranks())
                 || nowMillis - reported.get().atMillis() >= REPEAT_MILLIS;

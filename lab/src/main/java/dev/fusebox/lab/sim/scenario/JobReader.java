@@ -66,7 +66,7 @@ record JobReader(YamlSource source, int members) {
                 map.integer("stages", 1, 1, all),
                 map.integer("queue", 1, 1, MAX_QUEUE),
                 map.duration("sideGroup", 0),
- members(map, "older").orElse(List.of()));
+                members(map, "older").orElse(List.of()));
         map.end();
         if (all % ((long) ranks.tensor() * ranks.stages()) != 0) {
             throw source.error(node, "tensor times stages must divide the " + all + " ranks");
@@ -83,7 +83,7 @@ record JobReader(YamlSource source, int members) {
                 map.duration("for", Job.Pause.FOREVER),
                 ranks.isPresent() ? map.integer("process", 0, 0, ranks.get().perMember() - 1) : 0,
                 ranks.isPresent() ? map.word("cause", CAUSES, Job.Cause.CODE) : Job.Cause.CODE,
- ranks.isPresent() && map.word("life", Map.of("Works", false, "Silent", true), false));
+                ranks.isPresent() && map.word("life", Map.of("Works", false, "Silent", true), false));
         map.end();
         return pause;
     }

@@ -190,7 +190,9 @@ public final class ScenarioFile {
         HangSettings settings = new HangSettings(
                 any(map, "reportAfterSeconds", HangSettings.DEFAULTS.reportAfterSeconds()),
                 any(map, "burnAfterSeconds", 0),
-                any(map, "burnWhenAllWaitAfterSeconds", 0), any(map, "burnWhenLifelessAfterSeconds", 0), LearntLimit.NONE);
+                any(map, "burnWhenAllWaitAfterSeconds", 0),
+                any(map, "burnWhenLifelessAfterSeconds", 0),
+                LearntLimit.NONE);
         map.end();
         return settings;
     }

@@ -70,7 +70,11 @@ final class SimRanks {
                 own.stream()
                         .map(rank -> rank.probe(layout.sideGroupNanos(), nowNanos))
                         .toList(),
-                layout.older().contains(member) ? OptionalLong.empty() : own.stream().mapToLong(rank -> rank.lifelessMillis(nowNanos)).min(),
+                layout.older().contains(member)
+                        ? OptionalLong.empty()
+                        : own.stream()
+                                .mapToLong(rank -> rank.lifelessMillis(nowNanos))
+                                .min(),
                 0);
     }
 

@@ -27,7 +27,7 @@ public final class ReplacementReferee {
     private final Spells<SimPod> suspect = new Spells<>(0);
     private final Set<SimPod> evictedAsLost = new HashSet<>();
     private final Spells<SimPod> lifeless = new Spells<>(0);
-private final Spells<SimGroup> allowed = new Spells<>(0);
+    private final Spells<SimGroup> allowed = new Spells<>(0);
     private final Map<SimNode, Integer> crashes = new HashMap<>();
 
     /** Remembers when something had last been true for a least time. */
@@ -80,9 +80,11 @@ private final Spells<SimGroup> allowed = new Spells<>(0);
         }
     }
 
-    void onLifelessStart(SimPod pod) { lifeless.sample(pod, true); }
+    void onLifelessStart(SimPod pod) {
+        lifeless.sample(pod, true);
+    }
 
-void onRemoval(SimPod pod, boolean evicted) {
+    void onRemoval(SimPod pod, boolean evicted) {
         sample();
         if (isLost(pod)) {
             evictedAsLost.add(pod);
@@ -90,8 +92,10 @@ void onRemoval(SimPod pod, boolean evicted) {
         boolean leavesBadNode = crashesOn(pod.node) > 0 && pod.node.isHeld();
         forbid(!evicted, "not evicted first", pod);
         forbid(!allowed.isRecent(group), "removed against the owner's wish", pod);
-        if (lifeless.isRecent(pod)) { return; }
-forbid(worksWithItsPeers(pod), "a pod leaves a working job", pod);
+        if (lifeless.isRecent(pod)) {
+            return;
+        }
+        forbid(worksWithItsPeers(pod), "a pod leaves a working job", pod);
         forbid(!isLost(pod) && !leavesBadNode, "removed although neither lost nor on a bad node", pod);
         forbid(
                 silent.isRecent(pod.node) && pod.node.takesPods() && !isLostOnLiveNode(pod) && !pod.node.reachesApi(),

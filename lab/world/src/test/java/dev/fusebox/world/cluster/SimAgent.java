@@ -1,8 +1,5 @@
 package dev.fusebox.world.cluster;
 
-import dev.fusebox.core.hang.RankSample;
-import dev.fusebox.core.hang.Sample;
-import java.util.function.LongFunction;
 import dev.fusebox.agent.PodAgentInfo;
 import dev.fusebox.agent.PodLifecycle;
 import dev.fusebox.agent.application.Caller;
@@ -17,6 +14,8 @@ import dev.fusebox.agent.restart.RestartStore;
 import dev.fusebox.agent.supervisor.AsideMark;
 import dev.fusebox.agent.wire.PeerCodec;
 import dev.fusebox.agent.wire.ProbeCodec;
+import dev.fusebox.core.hang.RankSample;
+import dev.fusebox.core.hang.Sample;
 import dev.fusebox.core.member.Effect;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Member;
@@ -28,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.LongFunction;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
@@ -138,10 +138,17 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
     }
 
     void sample(LongFunction<RankSample> ranks) {
-process.after(0, () -> receive(new Input.ApplicationSampled(new Sample(process.nowNanos(), List.of(), Optional.empty(), Optional.empty(), ranks.apply(process.nowNanos())))));
-}
+        process.after(
+                0,
+                () -> receive(new Input.ApplicationSampled(new Sample(
+                        process.nowNanos(),
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        ranks.apply(process.nowNanos())))));
+    }
 
-Runnable openLifeline() {
+    Runnable openLifeline() {
         return lifecycle.application().lifelineOpened(new Caller("", false));
     }
 

@@ -32,10 +32,10 @@ public final class LifelessRestarts {
     private long heardNanos;
     private Set<String> members = Set.of();
     private boolean inPlace;
-private long workedEpoch;
+    private long workedEpoch;
 
-/** When an epoch first burnt as lifeless before its work had begun. Agents take a long set-up for a few steps. */
-private Optional<Long> burntInSetUpNanos = Optional.empty();
+    /** When an epoch first burnt as lifeless before its work had begun. Agents take a long set-up for a few steps. */
+    private Optional<Long> burntInSetUpNanos = Optional.empty();
 
     private Optional<Renewal> renewal = Optional.empty();
 
@@ -53,12 +53,12 @@ private Optional<Long> burntInSetUpNanos = Optional.empty();
     public LifelessRestarts(CurrentEpoch epoch, IncidentTracker incidents) {
         this.epoch = epoch;
         this.incidents = incidents;
-        boolean hasWorked = incidents.timeLost().awaitsProgressSince().isPresent() || incidents
+        boolean hasWorked = incidents.timeLost().awaitsProgressSince().isPresent()
+                || incidents
                         .ofThisRun()
                         .filter(last -> last.timeline.has(TimelineEvent.LAST_PROGRESS))
-                        .isPresent()
-                ; this.past = hasWorked ? Past.MAY_BE_RENEWED
-                : Past.NEVER_WORKED;
+                        .isPresent();
+        this.past = hasWorked ? Past.MAY_BE_RENEWED : Past.NEVER_WORKED;
     }
 
     /** Records a member's report about the current epoch. */
@@ -67,7 +67,9 @@ private Optional<Long> burntInSetUpNanos = Optional.empty();
         heardNanos = nowNanos;
         learnt.raiseTo(report.getLearntLifelessSeconds());
         if (report.hasSinceFirstProgressMilliseconds()) {
-            past = report.getRanksWatched() ? Past.WORKED : past; workedEpoch = epoch.number(); burntInSetUpNanos = Optional.empty();
+            past = report.getRanksWatched() ? Past.WORKED : past;
+            workedEpoch = epoch.number();
+            burntInSetUpNanos = Optional.empty();
             renewal = Optional.empty();
         }
     }
@@ -81,23 +83,31 @@ private Optional<Long> burntInSetUpNanos = Optional.empty();
             renewal = Optional.empty();
         }
         run = selected.isEmpty() ? run : Optional.of(IncidentRun.of(selected));
-        if (epoch.phase().hasEpoch() && !Collections.disjoint(PodUids.uids(selected), epoch.members().uids())) {
+        if (epoch.phase().hasEpoch()
+                && !Collections.disjoint(PodUids.uids(selected), epoch.members().uids())) {
             members = Set.copyOf(epoch.members().uids());
             learnt.add(epoch.members().detection());
         }
-        if (burntInSetUpNanos.isEmpty() && hasBurntInSetUp()) { burntInSetUpNanos = Optional.of(now.nowNanos()); }
-decide(selected, now);
-}
+        if (burntInSetUpNanos.isEmpty() && hasBurntInSetUp()) {
+            burntInSetUpNanos = Optional.of(now.nowNanos());
+        }
+        decide(selected, now);
+    }
 
-private boolean hasBurntInSetUp() {
-return renewal.isEmpty() && workedEpoch < epoch.number() && incidents.ofThisRun().filter(last -> last.epoch == epoch.number() && last.burn.getLifelessLimitSeconds() > 0).isPresent();
-}
+    private boolean hasBurntInSetUp() {
+        return renewal.isEmpty()
+                && workedEpoch < epoch.number()
+                && incidents
+                        .ofThisRun()
+                        .filter(last -> last.epoch == epoch.number() && last.burn.getLifelessLimitSeconds() > 0)
+                        .isPresent();
+    }
 
-private void decide(List<PodFact> selected, Evaluation now) {
-Set<String> live = PodUids.uids(selected);
-if (renewal.filter(due -> !live.containsAll(due.uids())).isPresent()) {
+    private void decide(List<PodFact> selected, Evaluation now) {
+        Set<String> live = PodUids.uids(selected);
+        if (renewal.filter(due -> !live.containsAll(due.uids())).isPresent()) {
             // The first eviction ends the epoch, and the other pods follow it.
- burntInSetUpNanos = Optional.empty();
+            burntInSetUpNanos = Optional.empty();
             past = Past.MAY_BE_RENEWED;
             renewal = renewal.filter(due -> !Collections.disjoint(live, due.uids()));
         } else if (epoch.fuse() != Fuse.BURNT || burntInSetUpNanos.isPresent()) {
@@ -137,8 +147,12 @@ if (renewal.filter(due -> !live.containsAll(due.uids())).isPresent()) {
 
     /** Returns the stall of a job that gets no new pods, or that they have not helped. */
     public Optional<Stall> stall(long nowNanos) {
-        boolean lasts = isLifelessFor(STALL_SECONDS, nowNanos) || burntInSetUpNanos.filter(since -> epoch.fuse() != Fuse.NONE && nowNanos - since >= TimeUnit.SECONDS.toNanos(STALL_SECONDS)).isPresent();
-if (past == Past.NEVER_WORKED || !lasts) {
+        boolean lasts = isLifelessFor(STALL_SECONDS, nowNanos)
+                || burntInSetUpNanos
+                        .filter(since -> epoch.fuse() != Fuse.NONE
+                                && nowNanos - since >= TimeUnit.SECONDS.toNanos(STALL_SECONDS))
+                        .isPresent();
+        if (past == Past.NEVER_WORKED || !lasts) {
             return Optional.empty();
         }
         return Optional.of(

@@ -64,7 +64,9 @@ public final class TimeLostTracker {
     /** Records a report about the current epoch. */
     void record(ProgressReport report, long nowNanos) {
         reported |= work(report.getGroupEpoch().getEpoch()).record(report, nowNanos);
-        if (report.getRanksWatched() || report.getLifelessStartMilliseconds() > 0 || ProgressTracker.showsHang(report)) {
+        if (report.getRanksWatched()
+                || report.getLifelessStartMilliseconds() > 0
+                || ProgressTracker.showsHang(report)) {
             unseenSinceNanos = Optional.of(nowNanos);
         }
     }
@@ -81,7 +83,9 @@ public final class TimeLostTracker {
     /** Returns whether ranks or traffic were watched, and showed no progress after that time. */
     boolean hasStoodStillSince(long nanos) {
         // A report also rounds a pause of up to two samples down to none.
-        return work.lastProgressNanos().filter(last -> last - nanos < 2 * EpochWork.SAMPLE_LAG_NANOS).isPresent();
+        return work.lastProgressNanos()
+                .filter(last -> last - nanos < 2 * EpochWork.SAMPLE_LAG_NANOS)
+                .isPresent();
     }
 
     /** Begins an interruption, unless one is ongoing. It includes a hang that has lasted until now. */

@@ -96,7 +96,11 @@ public final class ProgressTracker {
     private static boolean isFinding(ProgressReport report) {
         return switch (report.getState()) {
             case LEARNING, PROGRESSING, MEMBER_HANGS, NO_MEMBER_NAMED -> true;
-            default -> report.hasStep() || report.hasIdleMilliseconds() || report.getRanksWatched() || report.getLifelessStartMilliseconds() > 0;
+            default ->
+                report.hasStep()
+                        || report.hasIdleMilliseconds()
+                        || report.getRanksWatched()
+                        || report.getLifelessStartMilliseconds() > 0;
         };
     }
 }

@@ -68,7 +68,8 @@ class ProgressTrackerTest {
     void lifelessPausesCountOnceAndAddUpOverEpochs() {
         ProgressReport.Builder report = report(ProgressReport.State.PROGRESSING);
         IntStream.of(1, 1, 0, 2)
-                .forEach(count -> tracker.record("a", report.setLifelessPauses(count).build(), 0));
+                .forEach(count ->
+                        tracker.record("a", report.setLifelessPauses(count).build(), 0));
         report.getGroupEpochBuilder().setEpoch(3);
         tracker.record("a", report.setLifelessPauses(1).build(), 0);
 
