@@ -29,11 +29,13 @@ func (t *table) Forward(ctx context.Context, read ReadVitals, send func(context.
 		case <-due:
 		}
 		now := time.Now()
-		reports, pause := t.current(now), shortestPeriod
 		due = time.After(period)
+		lifeless := clock.lifeless(t.current(now), now)
+		// A reading can take long on a busy node, and the agent takes times that are too short for progress.
+		reports, pause := t.current(time.Now()), shortestPeriod
 		if len(reports) > maxProcesses {
 			t.logOnce(fmt.Sprintf("--watch-ranks names no rank, because this pod has more than %d", maxProcesses))
-		} else if err := send(ctx, ranksOf(reports), clock.lifeless(reports, now)); agent.IsFinal(err) && len(reports) > 0 {
+		} else if err := send(ctx, ranksOf(reports), lifeless); agent.IsFinal(err) && len(reports) > 0 {
 			t.logOnce(fmt.Sprintf("--watch-ranks names no rank while the agent refuses its reports (%v); "+
 				"the command goes on; upgrade the agent if it is older than fusebox-run", err))
 			pause = refusedPeriod

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"fusebox.dev/run/internal/agent"
+	"fusebox.dev/run/internal/vitals"
 )
 
 func rank(state, location string, stillMilliseconds int64) []agent.Rank {
@@ -67,4 +68,21 @@ func TestReportsAndLogLinesInAMinuteDependOnTheProcessesAndTheAgent(t *testing.T
 			}
 		})
 	}
+}
+
+func TestTimesOfAReportIncludeASlowReading(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		table := newTable(func(int) (bool, bool) { return true, false }, nil)
+		table.put(1, report{Rank: rank("waiting", "", 5000)[0], QuietMilliseconds: 5000}, time.Now())
+		ctx, cancel := context.WithCancel(t.Context())
+		table.Forward(ctx, func(map[int]vitals.Rank, bool) vitals.Snapshot {
+			time.Sleep(time.Second)
+			return vitals.Snapshot{}
+		}, func(_ context.Context, got []agent.Rank, _ time.Duration) error {
+			if cancel(); !reflect.DeepEqual(got, rank("waiting", "", 6000)) {
+				t.Errorf("%+v", got)
+			}
+			return nil
+		})
+	})
 }
