@@ -101,8 +101,8 @@ class WatchedJob(LocalAgents):
 def named(view: Json) -> set[tuple[str, int, int]]:
     """The member, rank and process of each name in an agent's view. A member without a process has -1 for both."""
     hang = view.get("hang", {})
-    processes = {(each["member"]["name"], each["rank"], each["pid"]) for each in hang.get("processes", [])}
-    others = {member["name"] for member in hang.get("members", [])} - {member for member, _, _ in processes}
+    processes = {(each["member"]["id"], each["rank"], each["pid"]) for each in hang.get("processes", [])}
+    others = {member["id"] for member in hang.get("members", [])} - {member for member, _, _ in processes}
     return processes | {(member, -1, -1) for member in others}
 
 
