@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -34,6 +35,27 @@ class KubectlWatchIT {
 
     @Test
     void kubectlWatchShowsEachFuseTransitionOfABurnOnce(@TempDir Path folder) throws IOException {
+        List<String> transitions = transitions(watchOneBurn(folder));
+
+        long epoch = Long.parseLong(transitions.getFirst().replace("Intact ", ""));
+        assertThat(transitions)
+                .containsExactly(
+                        "Intact " + epoch, "Burnt " + epoch, "Forming " + (epoch + 1), "Intact " + (epoch + 1));
+    }
+
+    /**
+     * Needs a machine on which the replacement starts within five seconds. After that time the operator writes a changed
+     * detail, such as the reason for a missing member, and kubectl prints the same columns again.
+     */
+    @Test
+    @Tag("long")
+    @Tag("measurement")
+    void kubectlWatchRepeatsNoLineDuringAQuickRecovery(@TempDir Path folder) throws IOException {
+        assertThat(repeated(withoutAge(watchOneBurn(folder)))).isEmpty();
+    }
+
+    /** Kills a member, and returns kubectl's lines from before the fault until the next epoch is intact. */
+    private List<String> watchOneBurn(Path folder) throws IOException {
         Trial trial = group.trial();
         TrialSetup setup = trial.prepare(FaultKind.KILL, MEMBERS, 0, "");
         long epoch = setup.epoch();
@@ -55,10 +77,7 @@ class KubectlWatchIT {
 
         List<String> lines = completeLines(output);
         System.out.println(String.join("\n", lines));
-        assertThat(transitions(lines))
-                .containsExactly(
-                        "Intact " + epoch, "Burnt " + epoch, "Forming " + (epoch + 1), "Intact " + (epoch + 1));
-        assertThat(repeated(withoutAge(lines))).isEmpty();
+        return lines;
     }
 
     /** Returns the fuse and the epoch of each line, without consecutive duplicates. */
