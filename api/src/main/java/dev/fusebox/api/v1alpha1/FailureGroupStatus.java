@@ -76,6 +76,15 @@ public final class FailureGroupStatus {
 
     @Size(max = 16)
     @JsonPropertyDescription(
+            "What is wrong, most urgent first: present trouble, then gaps in the set-up. At most 16; absent if nothing is.")
+    public List<ProblemStatus> problems;
+
+    @JsonPropertyDescription(
+            "What each kind of fault would do. If it is present, problems is complete. Both are left out while an older replica of the operator may run.")
+    public ProtectionStatus protection;
+
+    @Size(max = 16)
+    @JsonPropertyDescription(
             "The group's conditions. Their reasons are listed in docs/reference/status.md of Fusebox's repository.")
     public List<Condition> conditions = new ArrayList<>();
 

@@ -1,0 +1,30 @@
+package dev.fusebox.api.v1alpha1;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Size;
+
+/** Something that is wrong with a group's job now, or with its set-up. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public final class ProblemStatus {
+    @Size(max = 63)
+    @JsonPropertyDescription("One word in CamelCase. docs/reference/status.md of Fusebox's repository lists them.")
+    public String reason;
+
+    @Size(max = 16)
+    @JsonPropertyDescription(
+            "Error: the job is in trouble now, or its labels or profile ask for something that will not happen. Warning: a guess or a weakness.")
+    public String severity;
+
+    @Size(max = 63)
+    @JsonPropertyDescription("The type of the condition that says the same, if one does.")
+    public String condition;
+
+    @Size(max = 1024)
+    @JsonPropertyDescription("What is wrong.")
+    public String message;
+
+    @Size(max = 512)
+    @JsonPropertyDescription("The one change that helps. Absent if there is none, or if the message names it.")
+    public String remedy;
+}
