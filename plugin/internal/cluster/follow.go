@@ -55,7 +55,7 @@ func (c *Client) listAndWatch(ctx context.Context, scope Scope, send func(Update
 	ctx, cancel := context.WithTimeout(ctx, watchDuration)
 	defer cancel()
 	var options metav1.ListOptions
-	if scope.Name != "" {
+	if scope.Name != "" && scope.Several == nil {
 		options.FieldSelector = "metadata.name=" + scope.Name
 	}
 	resource := c.Dynamic.Resource(GroupResource).Namespace(scope.ListNamespace())
@@ -72,6 +72,9 @@ func (c *Client) listAndWatch(ctx context.Context, scope Scope, send func(Update
 	}
 	defer watcher.Stop()
 	for groups := list.Items; ; {
+		groups = slices.DeleteFunc(groups, func(group unstructured.Unstructured) bool {
+			return scope.Several != nil && !slices.Contains(scope.Several, group.GetName())
+		})
 		send(Update{Groups: slices.SortedFunc(slices.Values(groups), byName)})
 		event := <-watcher.ResultChan()
 		changed, ok := event.Object.(*unstructured.Unstructured)

@@ -18,12 +18,30 @@ var GroupResource = schema.GroupVersionResource{Group: "fusebox.dev", Version: "
 var ErrNotInstalled = errors.New(
 	"this cluster has no FailureGroups, because Fusebox is not installed; see kubectl fusebox check")
 
+// NoGroupError means that a name stands for no group.
+type NoGroupError struct{ Workload Workload }
+
+func (e NoGroupError) Error() string {
+	const advice = "list the groups with: kubectl fusebox status"
+	if e.Workload.Kind != (Kind{}) {
+		return fmt.Sprintf("there is no FailureGroup for %s in namespace %s; %s", e.Workload, e.Workload.Namespace, advice)
+	}
+	return fmt.Sprintf("there is no FailureGroup %s in namespace %s, and no job or pod of that name has one; %s",
+		e.Workload.Name, e.Workload.Namespace, advice)
+}
+
 // Scope says which groups a command covers.
 type Scope struct {
 	// Namespace is the one that the user gave, or else the current one.
 	Namespace string
-	// Name is empty unless the user named a group.
+	// Name is empty unless the user named a group, a job or a pod. After Find, it is that of the only group.
 	Name string
+	// Workload is what the name means if there is no such group. KIND/NAME can also be read as NAMESPACE/NAME.
+	Workload Workload
+	// OnlyWorkload is true if the name cannot be that of a group.
+	OnlyWorkload bool
+	// Several has the names of the groups, if Find found more than one for a job.
+	Several []string
 	// All is true if the command covers all namespaces.
 	All bool
 }
@@ -36,22 +54,60 @@ func (s Scope) ListNamespace() string {
 	return s.Namespace
 }
 
-// Group reads the group that the scope names.
-func (c *Client) Group(ctx context.Context, scope Scope) (*unstructured.Unstructured, error) {
-	ctx, cancel := WithDeadline(ctx)
-	defer cancel()
-	group, err := c.Dynamic.Resource(GroupResource).Namespace(scope.Namespace).Get(ctx, scope.Name, metav1.GetOptions{})
-	return group, explain(err, scope)
+// Find reads the groups that the scope names, and narrows the scope to them. A group of that name goes before a job
+// or pod. The error is a NoGroupError if there is none.
+func (c *Client) Find(ctx context.Context, scope *Scope) (Match, error) {
+	if !scope.OnlyWorkload {
+		group, err := c.Get(ctx, GroupResource, scope.Namespace, scope.Name)
+		if err == nil {
+			return Match{Groups: []unstructured.Unstructured{*group}}, nil
+		}
+		// An account with rights in one namespace may not look into a namespace called job.
+		mayBeKind := apierrors.IsForbidden(err) && scope.Workload.Kind != (Kind{})
+		err = explain(err, *scope)
+		if _, missing := errors.AsType[NoGroupError](err); !missing && !mayBeKind {
+			return Match{}, err
+		}
+	}
+	found, err := c.GroupsOf(ctx, scope.Workload)
+	if err != nil {
+		return found, err
+	}
+	scope.Namespace = scope.Workload.Namespace
+	if len(found.Groups) == 1 {
+		scope.Name = found.Groups[0].GetName()
+	} else {
+		scope.Several = namesOf(found.Groups)
+	}
+	return found, nil
+}
+
+// GroupsOf reads the groups of a job or pod: those that were created for it, and those that select its pods.
+func (c *Client) GroupsOf(ctx context.Context, workload Workload) (Match, error) {
+	groups, err := c.Groups(ctx, &Scope{Namespace: workload.Namespace})
+	if err != nil {
+		return Match{}, err
+	}
+	if len(groups) == 0 {
+		return Match{}, NoGroupError{workload}
+	}
+	pods, err := c.PodsOf(ctx, workload)
+	// Without the right to list pods, a created group is still found by its owner.
+	if err != nil && !apierrors.IsForbidden(err) {
+		return Match{}, err
+	}
+	found, err := match(workload, groups, pods)
+	if err == nil && len(found.Groups) == 0 {
+		return found, NoGroupError{workload}
+	}
+	return found, err
 }
 
 // Groups reads the groups of the scope. If the account may not list all namespaces, it narrows the scope to one.
 func (c *Client) Groups(ctx context.Context, scope *Scope) ([]unstructured.Unstructured, error) {
 	if scope.Name != "" {
-		group, err := c.Group(ctx, *scope)
-		if err != nil {
-			return nil, err
-		}
-		return []unstructured.Unstructured{*group}, nil
+		found, err := c.Find(ctx, scope)
+		return found.Groups, err
 	}
 	ctx, cancel := WithDeadline(ctx)
 	defer cancel()
@@ -77,7 +133,6 @@ func explain(err error, scope Scope) error {
 	case apierrors.IsUnexpectedServerError(err) || status.ErrStatus.Details == nil || status.ErrStatus.Details.Name == "":
 		return ErrNotInstalled
 	default:
-		return fmt.Errorf("there is no FailureGroup %s in namespace %s; list the groups with: kubectl fusebox status",
-			scope.Name, scope.Namespace)
+		return NoGroupError{scope.Workload}
 	}
 }

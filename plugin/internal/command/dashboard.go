@@ -2,11 +2,15 @@ package command
 
 import (
 	"cmp"
+	"context"
+	"errors"
 	"fmt"
 	"net/url"
+	"time"
 
 	"github.com/spf13/cobra"
 
+	"fusebox.dev/plugin/internal/cluster"
 	"fusebox.dev/plugin/internal/dashboard"
 	"fusebox.dev/plugin/internal/live"
 )
@@ -42,6 +46,9 @@ func (s *session) serveDashboard(cmd *cobra.Command, args []string, port int) er
 	if err := checkAllNamespaces(cmd, scope); err != nil {
 		return err
 	}
+	if scope, err = openedScope(cmd.Context(), client, scope); err != nil {
+		return err
+	}
 	feed, err := live.New(client.Config, s.contextName(), scope)
 	if err != nil {
 		return err
@@ -51,13 +58,28 @@ func (s *session) serveDashboard(cmd *cobra.Command, args []string, port int) er
 		return err
 	}
 	address := server.URL()
-	if scope.Name != "" {
+	if scope.Name != "" && scope.Several == nil {
 		address += "#/" + url.PathEscape(scope.Namespace) + "/" + url.PathEscape(scope.Name)
 	}
 	fmt.Fprintln(s.ErrOut, "Open this address in a browser. Ctrl-C ends the dashboard.")
 	fmt.Fprintln(s.Out, address)
 	go feed.Run(cmd.Context())
 	return server.Serve(cmd.Context())
+}
+
+// openedScope turns the name of a job or pod into that of its group. Any other name stays, because the page can wait
+// for a group, and explains a cluster that does not answer.
+func openedScope(ctx context.Context, client *cluster.Client, scope cluster.Scope) (cluster.Scope, error) {
+	if scope.Name == "" {
+		return scope, nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
+	defer cancel()
+	_, err := client.Find(ctx, &scope)
+	if _, ambiguous := errors.AsType[cluster.AmbiguousError](err); ambiguous || scope.Workload.Kind != (cluster.Kind{}) {
+		return scope, err
+	}
+	return scope, nil
 }
 
 // contextName is empty without a kubeconfig, as in a pod.

@@ -41,7 +41,7 @@ func newMatrix(s *session) *cobra.Command {
 		Args:  oneGroup,
 	}
 	format := addOutputFlag(cmd)
-	return s.withGroups(cmd, func(selected selection) error {
+	return s.withOneGroup(cmd, func(selected selection) error {
 		ctx, group := cmd.Context(), &selected.groups[0]
 		selector, err := metav1.LabelSelectorAsSelector(&group.Spec.Selector)
 		if err != nil {

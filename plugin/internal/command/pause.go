@@ -74,7 +74,7 @@ func (s *session) changeGroups(cmd *cobra.Command, change func(selection, *summa
 		for _, group := range selected.groups {
 			if line, err := change(selected, &group); err == nil {
 				fmt.Fprintln(s.Out, terminal.Line(line))
-			} else if !*all || cmd.Context().Err() != nil {
+			} else if len(selected.groups) == 1 && !*all || cmd.Context().Err() != nil {
 				return fmt.Errorf("%s: %w", group.FullName(), err)
 			} else {
 				s.note("%s: %s", group.FullName(), describe(err))

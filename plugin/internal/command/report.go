@@ -63,7 +63,7 @@ func (s *session) readReportedGroup(ctx context.Context, args []string) (*cluste
 	if err != nil {
 		return nil, nil, err
 	}
-	object, err := client.Group(ctx, scope)
+	object, err := findOne(ctx, client, &scope)
 	if err != nil {
 		return nil, nil, err
 	}

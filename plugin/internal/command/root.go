@@ -55,7 +55,7 @@ func newRoot(s *session) *cobra.Command {
 		Annotations: map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl fusebox"},
 		Long: `Shows how the groups of Fusebox are, pauses their repairs, and adds the agent to manifests.
 
-GROUP is NAME or NAMESPACE/NAME.
+GROUP is NAME or NAMESPACE/NAME of a group, a job or a pod, or KIND/NAME, such as jobset/train.
 Without a GROUP, a command covers the namespace given with -n, or else all namespaces.
 If your account may not list groups in all of them, it covers the current namespace.`,
 		Version:       s.version,

@@ -1,9 +1,11 @@
 package command
 
 import (
+	"context"
 	"time"
 
 	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"fusebox.dev/plugin/internal/cluster"
 	"fusebox.dev/plugin/internal/summary"
@@ -37,6 +39,36 @@ func (s *session) withGroups(cmd *cobra.Command, run func(selection) error) *cob
 			s.note("your account may not list groups in all namespaces, so this covers only the current one")
 		}
 		groups, err := summary.Read(objects)
+		if err != nil {
+			return err
+		}
+		return run(selection{client, scope, groups})
+	}
+	return cmd
+}
+
+// findOne reads the group of a command that cannot cover several.
+func findOne(ctx context.Context, client *cluster.Client, scope *cluster.Scope) (*unstructured.Unstructured, error) {
+	found, err := client.Find(ctx, scope)
+	if err != nil {
+		return nil, err
+	}
+	return found.One(scope.Workload.String())
+}
+
+// withOneGroup is withGroups for a command that cannot cover several.
+func (s *session) withOneGroup(cmd *cobra.Command, run func(selection) error) *cobra.Command {
+	cmd.ValidArgsFunction = s.completeGroup
+	cmd.RunE = func(_ *cobra.Command, args []string) error {
+		client, scope, err := s.connect(args)
+		if err != nil {
+			return err
+		}
+		object, err := findOne(cmd.Context(), client, &scope)
+		if err != nil {
+			return err
+		}
+		groups, err := summary.Read([]unstructured.Unstructured{*object})
 		if err != nil {
 			return err
 		}

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -47,32 +48,44 @@ func (s *session) connect(args []string) (*cluster.Client, cluster.Scope, error)
 	if err != nil {
 		return nil, scope, err
 	}
-	if scope.Namespace == "" {
-		if scope.Namespace, _, err = s.flags.ToRawKubeConfigLoader().Namespace(); err != nil {
+	if scope.Workload.Namespace == "" {
+		if scope.Workload.Namespace, _, err = s.flags.ToRawKubeConfigLoader().Namespace(); err != nil {
 			return nil, scope, err
 		}
 	}
+	scope.Namespace = cmp.Or(scope.Namespace, scope.Workload.Namespace)
 	config.UserAgent = "kubectl-fusebox/" + s.version
 	config.WarningHandler = rest.NewWarningWriter(s.ErrOut, rest.WarningWriterOptions{Deduplicate: true})
 	client, err := cluster.New(config)
 	return client, scope, err
 }
 
+// parseScope leaves a namespace empty where the current one is meant.
 func parseScope(namespace string, args []string) (cluster.Scope, error) {
+	scope := cluster.Scope{Namespace: namespace, Workload: cluster.Workload{Namespace: namespace}}
 	if len(args) == 0 {
-		return cluster.Scope{Namespace: namespace, All: namespace == ""}, nil
+		scope.All = namespace == ""
+		return scope, nil
 	}
 	first, name, qualified := strings.Cut(args[0], "/")
+	kind, isKind := cluster.ParseKind(first)
 	switch {
 	case first == "" || qualified && (name == "" || strings.Contains(name, "/")):
-		return cluster.Scope{}, usagef("%q is not a group; write NAME or NAMESPACE/NAME", args[0])
+		return scope, usagef("%q is not a group or job; write NAME, NAMESPACE/NAME or KIND/NAME", args[0])
 	case !qualified:
-		return cluster.Scope{Namespace: namespace, Name: first}, nil
+		name = first
+	case isKind && namespace != "" && namespace != first:
+		scope.Workload.Kind, scope.OnlyWorkload = kind, true
+	case isKind && namespace == "":
+		scope.Workload.Kind, scope.Namespace = kind, first
 	case namespace != "" && namespace != first:
-		return cluster.Scope{}, usagef("%s is not in namespace %s; leave out -n", args[0], namespace)
+		return scope, usagef("%s is not in namespace %s, and %s is no known kind; leave out -n or %s/",
+			args[0], namespace, first, first)
 	default:
-		return cluster.Scope{Namespace: first, Name: name}, nil
+		scope.Namespace, scope.Workload.Namespace = first, first
 	}
+	scope.Name, scope.Workload.Name = name, name
+	return scope, nil
 }
 
 func optionalGroup(_ *cobra.Command, args []string) error {
@@ -84,7 +97,7 @@ func optionalGroup(_ *cobra.Command, args []string) error {
 
 func oneGroup(cmd *cobra.Command, args []string) error {
 	if len(args) == 0 {
-		return usagef("%s needs the name of a group; list them with: kubectl fusebox status", cmd.Name())
+		return usagef("%s needs the name of a group, job or pod; list the groups with: kubectl fusebox status", cmd.Name())
 	}
 	return optionalGroup(cmd, args)
 }

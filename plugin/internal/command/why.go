@@ -16,7 +16,7 @@ func newWhy(s *session) *cobra.Command {
 		Args:  oneGroup,
 	}
 	format := addOutputFlag(cmd)
-	return s.withGroups(cmd, func(selected selection) error {
+	return s.withOneGroup(cmd, func(selected selection) error {
 		ctx, cancel := cluster.WithDeadline(cmd.Context())
 		defer cancel()
 		group := selected.groups[0]
