@@ -98,9 +98,6 @@ func (c *injectCommand) print(ctx context.Context) error {
 		}
 		output.WriteString(text)
 	}
-	if outcomes.Len() == 0 {
-		c.note("the manifest has no pod template, so it is unchanged")
-	}
 	fmt.Fprint(c.ErrOut, outcomes.String())
 	_, err = io.WriteString(c.Out, output.String())
 	return err

@@ -35,25 +35,32 @@ type Injector struct {
 	FindNamespace func(name string) (manifest.Object, error)
 }
 
-// Inject changes the pod templates of one object, and returns a line about each.
+// Inject changes the pod templates of one object. It returns a line about each, or else one about the object.
 func (in *Injector) Inject(workload manifest.Object) ([]string, error) {
-	metadata := field[object](workload, "metadata")
-	name := strings.TrimSpace(field[string](workload, "kind") + " " +
-		cmp.Or(field[string](metadata, "name"), field[string](metadata, "generateName")))
-	if workload["kind"] == "TrainJob" {
+	name, templates := Name(workload), findTemplates(workload)
+	switch {
+	case workload["kind"] == "TrainJob":
 		return []string{name + ": " + aboutTrainJob(workload)}, nil
+	case len(templates) == 0 && IsWorkload(workload):
+		return []string{name + ": unchanged: found no pod template with spec.containers; check its indentation"}, nil
+	case len(templates) == 0:
+		return []string{name + ": unchanged: found no pod template"}, nil
 	}
 	var lines []string
-	for _, found := range findTemplates(workload) {
+	for _, found := range templates {
 		subject := name
 		if found.role != "" {
 			subject += " (" + found.role + ")"
 		}
-		outcome, err := in.injectTemplate(workload, found)
+		p := &pod{template: found, settings: in.Settings}
+		outcome, err := in.injectTemplate(workload, p)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", subject, err)
 		}
 		lines = append(lines, subject+": "+outcome)
+		if p.warning != "" {
+			lines = append(lines, "Warning: "+subject+": "+p.warning)
+		}
 	}
 	return lines, nil
 }
@@ -66,8 +73,8 @@ func aboutTrainJob(job object) string {
 	return "unchanged: its pod template is in its runtime"
 }
 
-func (in *Injector) injectTemplate(workload object, found template) (string, error) {
-	labels := field[object](found.value, "metadata", "labels")
+func (in *Injector) injectTemplate(workload object, p *pod) (string, error) {
+	labels := field[object](p.value, "metadata", "labels")
 	asks := labels[injectLabel] == "true" || has(labels, groupLabel)
 	kind, known := kindOf(workload)
 	namespace := cmp.Or(field[string](workload, "metadata", "namespace"), in.Namespace)
@@ -80,12 +87,12 @@ func (in *Injector) injectTemplate(workload object, found template) (string, err
 	case namespace != "" && len(watched) > 0 && !slices.Contains(watched, any(namespace)):
 		return "unchanged: the operator does not watch namespace " + namespace + "; add it to watchNamespaces", nil
 	}
-	p := &pod{template: found, kind: kind, settings: in.Settings}
-	err := p.read()
-	if err == nil {
-		p.namespace, err = in.FindNamespace(namespace)
+	p.kind = kind
+	if problem := p.read(); problem.Exists() {
+		return "", errors.New(problem.String())
 	}
-	if err != nil {
+	var err error
+	if p.namespace, err = in.FindNamespace(namespace); err != nil {
 		return "", err
 	}
 	if reason := in.whyNoGroup(workload, p); reason == "" || has(labels, groupLabel) {
@@ -93,6 +100,8 @@ func (in *Injector) injectTemplate(workload object, found template) (string, err
 		p.label(runLabel, in.Run)
 		if reason != "" {
 			p.remarks = append(p.remarks, "it may get no group: "+reason)
+		} else if size := unreadableSize(workload, kind); size.Exists() {
+			p.remarks = append(p.remarks, "its size is not checked: "+size.Why)
 		}
 	} else if asks {
 		p.remarks = append(p.remarks, "it gets no labels: "+reason)
@@ -126,27 +135,29 @@ type pod struct {
 	namespace object
 	// changes and remarks make the line for the user.
 	changes, remarks []string
+	// warning gets a line of its own.
+	warning string
 }
 
-func (p *pod) read() error {
-	if err := convert(p.value, &p.PodTemplateSpec); err != nil {
-		return err
+func (p *pod) read() Obstacle {
+	if convert(p.value, &p.PodTemplateSpec) != nil {
+		return locate(p.path, p.value, func(part any) error { return convert(part, &corev1.PodTemplateSpec{}) })
 	}
 	if len(p.Spec.Containers) == 0 || !every(p.Spec.Containers, func(c corev1.Container) bool {
 		return named(field[[]any](p.value, "spec", "containers"), c.Name) != nil
 	}) {
-		return errors.New("spec.containers must list containers with names")
+		return Obstacle{manifest.Below(p.path, "spec.containers") + " must list containers with names", "check its indentation"}
 	}
 	if len(p.OwnerReferences) > 0 {
 		p.owner = p.OwnerReferences[0].Kind
 	}
-	return nil
+	return Obstacle{}
 }
 
 func (p *pod) inject() {
 	if agent := agentOf(p.spec()); agent != nil {
 		p.keepAgent(agent)
-	} else if reason := p.skipReason(); reason != "" {
+	} else if reason := p.skipReason().String(); reason != "" {
 		p.annotations()[notInjected] = reason
 		p.remarks = append(p.remarks, "it gets no agent: "+reason)
 	} else {

@@ -26,10 +26,13 @@ func (p *pod) label(key, value string) {
 // isReserved leaves out unattended, because a FailureGroupProfile can have that name.
 func isReserved(profile string) bool { return profile == "training" || profile == "serving" }
 
+// groupedOwners are the kinds whose pods get a group from the label of a namespace.
+var groupedOwners = []string{"Job", "StatefulSet", "PyTorchJob"}
+
 // canJoin says whether the profile can give the pod a group. A FailureGroupProfile may have groupBy keys.
 func (p *pod) canJoin(profile string) bool {
 	if isReserved(profile) {
-		return p.owner == "Job" || p.owner == "StatefulSet" || p.owner == "PyTorchJob"
+		return slices.Contains(groupedOwners, p.owner)
 	}
 	return p.owner != "ReplicaSet" && p.owner != "DaemonSet"
 }

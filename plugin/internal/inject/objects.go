@@ -1,9 +1,6 @@
 package inject
 
 import (
-	"encoding/json"
-	"errors"
-	"fmt"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -54,18 +51,6 @@ func addByName(parent object, key string, items []any) {
 			add(parent, key, item)
 		}
 	}
-}
-
-// convert fills a typed value.
-func convert(from object, to any) error {
-	data, err := json.Marshal(from)
-	if err == nil {
-		err = json.Unmarshal(data, to)
-	}
-	if wrong, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
-		return fmt.Errorf("%s has a value of the wrong type (%s)", wrong.Field, wrong.Value)
-	}
-	return err
 }
 
 func every[T any](items []T, holds func(T) bool) bool {

@@ -3,6 +3,9 @@ package inject
 import (
 	"fmt"
 	"slices"
+	"strings"
+
+	"fusebox.dev/plugin/internal/manifest"
 )
 
 const (
@@ -12,13 +15,40 @@ const (
 
 // obstacle says why the operator would not put all pods of the workload into one group, or is empty.
 func obstacle(workload object, kind kind) string {
+	reason := map[int64]string{1: onePod, staged: notTogether}[countPods(workload, kind, false)]
+	if size := unreadableSize(workload, kind); reason != "" && size.Exists() {
+		return size.String()
+	}
+	return reason
+}
+
+// unreadableSize names the first number of pods that is not a number. Such a field counts as if it were absent.
+func unreadableSize(workload object, kind kind) (first Obstacle) {
+	keys := []string{"parallelism", "completions", "replicas"}
+	if kind.replicated {
+		keys = []string{"size"}
+	}
+	manifest.Walk(object{"spec": workload["spec"]}, func(path string, value object) bool {
+		for _, key := range keys {
+			if _, isNumber := value[key].(int64); !isNumber && value[key] != nil && !first.Exists() {
+				first = unreadable(manifest.Below(path, key), value[key], wholeNumber)
+			}
+		}
+		return slices.Contains(groupedOwners, kind.owner) && !has(value, "containers") && !strings.HasSuffix(path, "metadata")
+	})
+	return first
+}
+
+// countPods returns the size of the workload's group, or 0 if it is not known. With onlyLabelled, the roles of a
+// JobSet count only if they have a label.
+func countPods(workload object, kind kind, onlyLabelled bool) int64 {
 	spec, pods := field[object](workload, "spec"), int64(0)
 	switch {
 	case workload["kind"] == "JobSet":
-		pods = podsOfJobSet(spec)
+		pods = podsOfJobSet(spec, onlyLabelled)
 	case kind.jobSet:
 		// Only a TrainJob gives its runtime a size.
-		pods = min(0, podsOfJobSet(field[object](spec, "template", "spec")))
+		pods = min(0, podsOfJobSet(field[object](spec, "template", "spec"), onlyLabelled))
 	case kind.owner == "Job" && workload["kind"] == "CronJob":
 		pods = podsOfJob(field[object](spec, "jobTemplate", "spec"))
 	case kind.owner == "Job":
@@ -32,7 +62,7 @@ func obstacle(workload object, kind kind) string {
 			pods += count(field[object](spec, "pytorchReplicaSpecs", role), "replicas", 1)
 		}
 	}
-	return map[int64]string{1: onePod, staged: notTogether}[pods]
+	return pods
 }
 
 // staged stands for the number of pods that do not all run at the same time.
@@ -53,15 +83,16 @@ func podsOfJob(spec object) int64 {
 	return staged
 }
 
-func podsOfJobSet(spec object) int64 {
+func podsOfJobSet(spec object, onlyLabelled bool) int64 {
 	inOrder := field[string](spec, "startupPolicy", "startupPolicyOrder") == "InOrder"
 	var total int64
 	var firstNeeds []string
 	for _, item := range field[[]any](spec, "replicatedJobs") {
 		role, _ := item.(object)
 		job := field[object](role, "template", "spec")
-		if isInitializer(field[string](role, "name")) ||
-			field[string](job, "template", "metadata", "labels", injectLabel) == "false" {
+		labels := field[object](job, "template", "metadata", "labels")
+		if isInitializer(field[string](role, "name")) || labels[injectLabel] == "false" ||
+			onlyLabelled && !has(labels, groupLabel) && !has(labels, runLabel) {
 			continue
 		}
 		if total == 0 {

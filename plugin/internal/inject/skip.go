@@ -8,30 +8,31 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 )
 
-// skipReason says why the pod gets no agent, or is empty. The condition MembersInjected shows the text.
-func (p *pod) skipReason() string {
+// skipReason says why the pod gets no agent. The condition MembersInjected shows the text.
+func (p *pod) skipReason() Obstacle {
 	memory, limited := p.settings.container.Resources.Limits[corev1.ResourceMemory]
 	if !limited {
 		memory = resource.MustParse("128Mi")
 	}
 	switch shared := p.Spec.Resources; {
 	case p.Spec.OS != nil && p.Spec.OS.Name == corev1.Windows || p.excludesNodes(corev1.LabelOSStable, "linux"):
-		return "the agent runs only on Linux"
+		return Obstacle{Why: "the agent runs only on Linux"}
 	case p.excludesNodes(corev1.LabelArchStable, "amd64", "arm64"):
-		return "the agent runs only on amd64 and arm64"
+		return Obstacle{Why: "the agent runs only on amd64 and arm64"}
 	case has(p.Annotations, corev1.MirrorPodAnnotationKey):
-		return "a static pod cannot be changed by the API server"
+		return Obstacle{Why: "a static pod cannot be changed by the API server"}
 	case p.Spec.HostNetwork && p.Labels[injectLabel] != "true" && (p.profile() == "" || !has(p.Labels, groupLabel)):
-		return "with hostNetwork the agent takes ports of the node; to allow that, label the pod itself fusebox.dev/inject=true"
+		return Obstacle{"with hostNetwork the agent takes ports of the node",
+			"to allow that, label the pod itself fusebox.dev/inject=true"}
 	case slices.ContainsFunc(p.allContainers(), p.usesAgentPort):
-		return fmt.Sprintf("a container uses one of the ports %d, 7117 and 7118; "+
-			"add the agent with the snippet and give it other ports", p.settings.peerPort())
+		return Obstacle{fmt.Sprintf("a container uses one of the ports %d, 7117 and 7118", p.settings.peerPort()),
+			"add the agent with the snippet and give it other ports"}
 	case slices.ContainsFunc(p.Spec.Volumes, takesAgentVolume):
-		return "the volume fusebox-state or fusebox-files is not an emptyDir; rename it"
+		return Obstacle{"the volume fusebox-state or fusebox-files is not an emptyDir", "rename it"}
 	case shared != nil && has(shared.Limits, corev1.ResourceMemory) && shared.Limits.Memory().Cmp(memory) <= 0:
-		return "spec.resources.limits.memory leaves no room for the agent; raise it by " + memory.String()
+		return Obstacle{"spec.resources.limits.memory leaves no room for the agent", "raise it by " + memory.String()}
 	default:
-		return ""
+		return Obstacle{}
 	}
 }
 

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"fusebox.dev/plugin/internal/manifest"
 )
 
 // kind holds what admission would see in a pod, but only its controller puts there.
@@ -63,6 +65,8 @@ type template struct {
 	value object
 	// role tells the templates of one workload apart: the name of a replicated job, or a key such as Worker.
 	role string
+	// path leads from the workload to the template.
+	path string
 	// restartPolicy stands beside the template in Kubeflow's replica specs, and replaces the template's.
 	restartPolicy string
 }
@@ -72,28 +76,29 @@ func findTemplates(workload object) []template {
 	case "Pod":
 		return []template{{value: workload}}
 	case "PodTemplate":
-		return templatesBelow(workload, "")
+		return templatesBelow(workload, "", "")
 	default:
-		return templatesBelow(field[object](workload, "spec"), "")
+		return templatesBelow(field[object](workload, "spec"), "", "spec")
 	}
 }
 
-func templatesBelow(parent object, role string) []template {
+func templatesBelow(parent object, role, path string) []template {
 	var found []template
 	for _, key := range slices.Sorted(maps.Keys(parent)) {
-		for _, item := range field[[]any](parent, key) {
+		below := manifest.Below(path, key)
+		for i, item := range field[[]any](parent, key) {
 			item, _ := item.(object)
 			name := cmp.Or(field[string](item, "name"), field[string](item, "groupName"), role)
-			found = append(found, templatesBelow(item, name)...)
+			found = append(found, templatesBelow(item, name, manifest.Item(below, i))...)
 		}
 		value, inner := field[object](parent, key), strings.TrimSuffix(key, "Template")
 		if key == "template" || key == "spec" || key == "jobTemplate" {
 			inner = role
 		}
 		if strings.HasSuffix(strings.ToLower(key), "template") && has(field[object](value, "spec"), "containers") {
-			found = append(found, template{value, inner, field[string](parent, "restartPolicy")})
+			found = append(found, template{value, inner, below, field[string](parent, "restartPolicy")})
 		} else {
-			found = append(found, templatesBelow(value, inner)...)
+			found = append(found, templatesBelow(value, inner, below)...)
 		}
 	}
 	return found

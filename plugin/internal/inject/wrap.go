@@ -13,22 +13,16 @@ import (
 
 const (
 	runProgram      = "/var/run/fusebox/bin/fusebox-run"
+	runOptions      = "FUSEBOX_RUN_OPTIONS"
 	maxGraceSeconds = 86400
 )
 
 var namesRunProgram = regexp.MustCompile(`(^|[\s/"'])fusebox-run($|[\s"'])`)
 
-func (p *pod) isSupervised() bool {
-	return slices.ContainsFunc(p.Spec.Containers, func(c corev1.Container) bool {
-		return slices.ContainsFunc(slices.Concat(c.Command, c.Args), namesRunProgram.MatchString)
-	})
-}
+func (p *pod) isSupervised() bool { return slices.ContainsFunc(p.Spec.Containers, runsSupervisor) }
 
-// Only the application's container is wrapped: the end of a log shipper must not end the job.
-func (p *pod) application() *corev1.Container {
-	return &p.Spec.Containers[max(0, slices.IndexFunc(p.Spec.Containers, func(c corev1.Container) bool {
-		return c.Name == p.Annotations["kubectl.kubernetes.io/default-container"]
-	}))]
+func runsSupervisor(c corev1.Container) bool {
+	return slices.ContainsFunc(slices.Concat(c.Command, c.Args), namesRunProgram.MatchString)
 }
 
 // A pod with name servers or hosts of its own, or with the label inject, is trusted to find the operator.
@@ -44,7 +38,8 @@ func (p *pod) wrap() {
 		return
 	}
 	application := p.application()
-	if reason := p.notWrappedReason(application); reason != "" {
+	p.warning = p.guessWarning()
+	if reason := p.notWrappedReason(application).String(); reason != "" {
 		p.annotations()[notWrapped] = reason
 		p.remarks = append(p.remarks, "its command is not wrapped: "+reason)
 		return
@@ -59,7 +54,7 @@ func (p *pod) wrap() {
 	p.container(application.Name)["command"] = words
 	// The variable also tells fusebox-run that a label has wrapped the command.
 	options := object{"fieldRef": object{"fieldPath": "metadata.annotations['fusebox.dev/run-options']"}}
-	addByName(p.container(application.Name), "env", []any{object{"name": "FUSEBOX_RUN_OPTIONS", "valueFrom": options}})
+	addByName(p.container(application.Name), "env", []any{object{"name": runOptions, "valueFrom": options}})
 	p.changes = append(p.changes, "wrapped the command of "+application.Name)
 	if p.profile() == "" {
 		p.remarks = append(p.remarks, "the command waits for a group, so write a FailureGroup or add --group")
@@ -95,33 +90,35 @@ func (p *pod) isJob() bool {
 	}
 }
 
-func (p *pod) notWrappedReason(application *corev1.Container) string {
-	const remedy = "; remove the label fusebox.dev/run"
+func (p *pod) notWrappedReason(application *corev1.Container) Obstacle {
+	const remedy = "remove the label fusebox.dev/run"
 	role := cmp.Or(p.Labels["jobset.sigs.k8s.io/replicatedjob-name"], p.role)
 	switch {
 	case !p.settings.GroupsByLabel():
-		return "the installed chart has no groups by label; set its value groupsByLabel.enabled"
+		return Obstacle{"the installed chart has no groups by label", "set its value groupsByLabel.enabled"}
 	case !field[bool](p.settings.chart, "wraps"):
-		return "the agent is older than 0.3.0; remove agentImage.tag from the values of the chart"
+		return Obstacle{"the agent is older than 0.3.0", "remove agentImage.tag from the values of the chart"}
 	case p.Labels[runLabel] != "torchrun" && p.Labels[runLabel] != "plain":
-		return "the label fusebox.dev/run must be torchrun or plain"
+		return Obstacle{Why: "the label fusebox.dev/run must be torchrun or plain"}
 	case p.mpi || strings.HasPrefix(p.Labels["training.kubeflow.org/operator-name"], "mpi") ||
 		len(application.Command) > 0 && path.Base(application.Command[0]) == "sshd":
-		return "the launcher of an MPI job starts the ranks" + remedy
+		return Obstacle{"the launcher of an MPI job starts the ranks", remedy}
 	case p.ray || has(p.Labels, "ray.io/cluster"):
-		return "Ray restarts its own workers" + remedy
+		return Obstacle{"Ray restarts its own workers", remedy}
 	case isInitializer(role):
-		return "an initializer runs before the other pods, so it cannot wait for them" + remedy
+		return Obstacle{"an initializer runs before the other pods, so it cannot wait for them", remedy}
 	case (p.jobSet || has(p.Labels, "jobset.sigs.k8s.io/jobset-name")) && slices.ContainsFunc(p.allContainers(), restartsPod):
-		return "the in-place restart of JobSet has its own barrier" + remedy
+		return Obstacle{"the in-place restart of JobSet has its own barrier", remedy}
 	case p.lacksClusterDNS():
-		return "without the DNS of the cluster the agent cannot find the operator; set dnsPolicy to ClusterFirstWithHostNet"
+		return Obstacle{"without the DNS of the cluster the agent cannot find the operator",
+			"set dnsPolicy to ClusterFirstWithHostNet"}
 	case len(application.Command) == 0:
-		return "container " + application.Name + " has no command; copy the entry point of its image there"
+		return Obstacle{"container " + application.Name + " has no command", "copy the entry point of its image there"}
 	case !canMountFiles(application) && !slices.ContainsFunc(application.VolumeMounts, isFilesMount):
-		return "container " + application.Name + " cannot get the mount /var/run/fusebox; move the mount that is in the way"
+		return Obstacle{"container " + application.Name + " cannot get the mount /var/run/fusebox",
+			"move the mount that is in the way"}
 	default:
-		return ""
+		return Obstacle{}
 	}
 }
 

@@ -95,7 +95,7 @@ def test_list_and_further_file_are_injected_like_single_objects(program, tmp_pat
         ("# nothing\n", [], "standard input: it holds no object"),
         (JOB + "---\nkind: Job\n\tspec: 1\n", [], "not valid YAML: line 13"),
         (JOB + "---\nreplicas: 2\n", [], "line 11 has no kind"),
-        (JOB + "---\n" + JOB.replace("[work]", "work"), [], "Job train: spec.containers.command has a value of"),
+        (JOB + "---\n" + JOB.replace("[work]", "work"), [], 'spec.containers[0].command has the value "work"'),
         (JOB + "      -\n", [], "containers with names"),
         ("\0\1", [], "not text"),
         (JOB, ["-f", "absent.yaml"], "absent.yaml: no such file"),
