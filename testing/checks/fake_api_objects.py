@@ -9,6 +9,7 @@ KINDS: dict[str, Object] = {
     f"{kind.lower()}s": {"apiVersion": version, "kind": kind}
     for version, kinds in {
         "v1": ["Pod", "Node", "Event", "Namespace", "ConfigMap"],
+        "rbac.authorization.k8s.io/v1": ["ClusterRole"],
         "apps/v1": ["Deployment"],
         "fusebox.dev/v1alpha1": ["FailureGroup"],
     }.items()

@@ -89,14 +89,23 @@ func (c *injectCommand) installedSettings(ctx context.Context) (*unstructured.Un
 }
 
 // findRelease returns the cluster's only release, or the usual one if the account sees none.
+//
+// A tenant can copy the chart's ConfigMap into its namespace, but cannot create the chart's ClusterRole. So a ConfigMap
+// counts only with that role, unless the account may not list ClusterRoles.
 func findRelease(ctx context.Context, client *cluster.Client) (string, error) {
 	configMaps, err := client.List(ctx, cluster.ConfigMaps, "", cluster.ChartSelector)
 	if err != nil && !apierrors.IsForbidden(err) {
 		return "", err
 	}
+	roles, err := client.List(ctx, cluster.ClusterRoles, "", cluster.ChartSelector)
+	if err != nil && !apierrors.IsForbidden(err) {
+		return "", err
+	}
+	seesRoles := err == nil
 	var releases []string
 	for _, each := range configMaps {
-		if name, ok := strings.CutSuffix(each.GetName(), settingsSuffix); ok && inject.HoldsSettings(each.Object) {
+		name, ok := strings.CutSuffix(each.GetName(), settingsSuffix)
+		if ok && inject.HoldsSettings(each.Object) && (!seesRoles || hasRole(roles, each.GetNamespace(), name)) {
 			releases = append(releases, each.GetNamespace()+"/"+name)
 		}
 	}
@@ -104,6 +113,14 @@ func findRelease(ctx context.Context, client *cluster.Client) (string, error) {
 		return "", fmt.Errorf("the cluster has the releases %s; choose one with --release", strings.Join(releases, ", "))
 	}
 	return append(releases, usualRelease)[0], nil
+}
+
+// hasRole looks for the ClusterRole that every release has. Its name is that of fusebox.clusterwide in the chart.
+func hasRole(roles []unstructured.Unstructured, namespace, release string) bool {
+	return slices.ContainsFunc(roles, func(role unstructured.Unstructured) bool {
+		return role.GetLabels()["app.kubernetes.io/instance"] == release &&
+			role.GetName() == release+"-operator-"+namespace+"-view"
+	})
 }
 
 // namespaceFinder looks for a Namespace in the manifest, and then in the cluster. Its labels count as at admission.

@@ -41,11 +41,15 @@ def refusal(done):
 
 @pytest.fixture
 def install(program, root, helm):
-    """Puts the ConfigMap of a release for Kubernetes 1.33 into the fake cluster, and returns it."""
+    """Puts a release for Kubernetes 1.33 into the fake cluster, and returns its ConfigMap."""
 
     def install_release(*options, name="fusebox", namespace="fusebox-system"):
         command = [helm, "template", name, root / "helm/fusebox", "-n", namespace, "--kube-version=1.33.0", *options]
-        found = yaml.safe_load(subprocess.check_output([*command, "-s", "templates/sidecar.yaml"], timeout=120))
+        command += ["-s", "templates/sidecar.yaml", "-s", "templates/rbac.yaml"]
+        rendered = list(filter(None, yaml.safe_load_all(subprocess.check_output(command, timeout=120))))
+        for role in (each["metadata"] for each in rendered if each["kind"] == "ClusterRole"):
+            program.add("clusterroles", role["name"], role["labels"])
+        (found,) = (each for each in rendered if each["kind"] == "ConfigMap")
         return program.add("configmaps", f"{namespace}/{name}-sidecar", found["metadata"]["labels"], data=found["data"])
 
     return install_release
@@ -144,6 +148,29 @@ def test_one_of_two_releases_must_be_chosen(program, install):
     install(name="own", namespace="ops")
     assert "fusebox-system/fusebox, ops/own" in refusal(program.run("inject", "-f", "-", stdin=JOB))
     assert "own-operator.ops" in program.output("inject", "-f", "-", "--release=ops/own", stdin=JOB)
+
+
+def copy_as_tenant(program, config_map):
+    data = {key: text.replace("fusebox/agent", "tenant/agent") for key, text in config_map["data"].items()}
+    program.add("configmaps", "tenant/fusebox-sidecar", config_map["metadata"]["labels"], data=data)
+
+
+@pytest.mark.parametrize("namespace", ["fusebox-system", "ops"])
+def test_tenants_copy_of_the_settings_is_no_release(program, install, namespace):
+    config_map = install(namespace=namespace)
+    expected = program.output("inject", "-f", "-", stdin=JOB)
+    copy_as_tenant(program, config_map)
+    assert program.output("inject", "-f", "-", stdin=JOB) == expected
+    program.delete("configmaps", config_map)
+    assert "there is no ConfigMap" in refusal(program.run("inject", "-f", "-", stdin=JOB))
+
+
+def test_account_that_sees_no_cluster_roles_must_choose_between_a_release_and_its_copy(program, install):
+    config_map = install(namespace="ops")
+    program.state["forbidden"] = ["clusterroles"]
+    assert "fusebox-operator.ops" in program.output("inject", "-f", "-", stdin=JOB)
+    copy_as_tenant(program, config_map)
+    assert "choose one with --release" in refusal(program.run("inject", "-f", "-", stdin=JOB))
 
 
 def test_chart_without_groups_by_label_gives_the_agent_but_no_labels(program, install):
