@@ -1035,11 +1035,13 @@ spec:
                 minimum: 0.0
                 type: "integer"
               problems:
-                description: "What is wrong, most urgent first: present trouble, then gaps in the set-up. At most 16; absent if nothing is."
+                description: "What is wrong, most urgent first: present trouble, then\
+                  \ gaps in the set-up. At most 16; absent if nothing is."
                 items:
                   properties:
                     condition:
-                      description: "The type of the condition that says the same, if one does."
+                      description: "The type of the condition that says the same,\
+                        \ if one does."
                       maxLength: 63
                       type: "string"
                     message:
@@ -1047,36 +1049,45 @@ spec:
                       maxLength: 1024
                       type: "string"
                     reason:
-                      description: "One word in CamelCase. docs/reference/status.md of Fusebox's repository lists them."
+                      description: "One word in CamelCase. docs/reference/status.md\
+                        \ of Fusebox's repository lists them."
                       maxLength: 63
                       type: "string"
                     remedy:
-                      description: "The one change that helps. Absent if there is none, or if the message names it."
+                      description: "The one change that helps. Absent if there is\
+                        \ none, or if the message names it."
                       maxLength: 512
                       type: "string"
                     severity:
-                      description: "Error: the job is in trouble now, or its labels or profile ask for something that will not happen. Warning: a guess or a weakness."
+                      description: "Error: the job is in trouble now, or its labels\
+                        \ or profile ask for something that will not happen. Warning:\
+                        \ a guess or a weakness."
                       maxLength: 16
                       type: "string"
                   type: "object"
                 maxItems: 16
                 type: "array"
               protection:
-                description: "What each kind of fault would do. If it is present, problems is complete. Both are left out while an older replica of the operator may run."
+                description: "What each kind of fault would do. If it is present,\
+                  \ problems is complete. Both are left out while an older replica\
+                  \ of the operator may run."
                 properties:
                   agentVersions:
-                    description: "The agents' versions, distinct and sorted. At most 8."
+                    description: "The agents' versions, distinct and sorted. At most\
+                      \ 8."
                     items:
                       maxLength: 63
                       type: "string"
                     maxItems: 8
                     type: "array"
                   faults:
-                    description: "One entry each for Crash, Hang, FrozenPod, LostNode, BadNode and Drain, in this order."
+                    description: "One entry each for Crash, Hang, FrozenPod, LostNode,\
+                      \ BadNode and Drain, in this order."
                     items:
                       properties:
                         fault:
-                          description: "Crash, Hang, FrozenPod, LostNode, BadNode or Drain."
+                          description: "Crash, Hang, FrozenPod, LostNode, BadNode\
+                            \ or Drain."
                           maxLength: 32
                           type: "string"
                         follows:
@@ -1084,26 +1095,38 @@ spec:
                           maxLength: 256
                           type: "string"
                         improve:
-                          description: "The one change that would improve the outcome. Absent if there is none."
+                          description: "The one change that would improve the outcome.\
+                            \ Absent if there is none."
                           maxLength: 256
                           type: "string"
                         noticed:
-                          description: "When the fault is noticed, such as: at once, after 10 s, never."
+                          description: "When the fault is noticed, such as: at once,\
+                            \ after 10 s, never."
                           maxLength: 63
                           type: "string"
                         outcome:
-                          description: "Restart: all programs start again in the same pods. Replace: the pod is replaced, and the job runs again. Move: the node is tainted, and the pod moves. Wait: the programs are stopped, and the job waits for a person or for Kubernetes' own slow eviction. Notify: the members are told, and Fusebox restarts nothing. Report: only status and events show it. Unnoticed: nothing does. Unknown: the operator cannot tell, as before the group's first pod."
+                          description: "Restart: all programs start again in the same\
+                            \ pods. Replace: the pod is replaced, and the job runs\
+                            \ again. Move: the node is tainted, and the pod moves.\
+                            \ Wait: the programs are stopped, and the job waits for\
+                            \ a person or for Kubernetes' own slow eviction. Notify:\
+                            \ the members are told, and Fusebox restarts nothing.\
+                            \ Report: only status and events show it. Unnoticed: nothing\
+                            \ does. Unknown: the operator cannot tell, as before the\
+                            \ group's first pod."
                           maxLength: 32
                           type: "string"
                       type: "object"
                     maxItems: 16
                     type: "array"
                   profile:
-                    description: "The profile in force. Absent for a hand-written group."
+                    description: "The profile in force. Absent for a hand-written\
+                      \ group."
                     maxLength: 253
                     type: "string"
                   wrappedContainers:
-                    description: "Names of the containers whose command runs under fusebox-run. At most 8."
+                    description: "Names of the containers whose command runs under\
+                      \ fusebox-run. At most 8."
                     items:
                       maxLength: 63
                       type: "string"
