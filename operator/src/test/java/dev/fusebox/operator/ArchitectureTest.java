@@ -93,6 +93,7 @@ class ArchitectureTest {
                     "dev.fusebox.operator.hub..",
                     "dev.fusebox.operator.health..",
                     "dev.fusebox.operator.history..",
+                    "dev.fusebox.operator.forecast..",
                     "dev.fusebox.operator.repair..",
                     "dev.fusebox.operator.workload",
                     "dev.fusebox.operator.rules..")

@@ -5,6 +5,7 @@ import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.suspicion.MissingMember;
 import dev.fusebox.operator.health.suspicion.Suspicion;
@@ -36,6 +37,7 @@ import java.util.stream.Stream;
  * @param failedToStart matching pods that have ended because their command needs the agent
  * @param unreplaced terminating pods whose replacements the group lacks
  * @param progress whether the application makes progress; an empty report if that is unknown
+ * @param protection what each kind of fault would do
  */
 public record GroupState(
         String key,
@@ -58,10 +60,68 @@ public record GroupState(
         List<PodFact> failedToStart,
         List<PodFact> unreplaced,
         TimeLost timeLost,
-        ProgressReport progress) {
+        ProgressReport progress,
+        Protection protection) {
+
+    /** Creates the state as a controller knows it, without a forecast. */
+    public GroupState(
+            String key,
+            long generation,
+            long epoch,
+            Fuse fuse,
+            int minMembers,
+            List<PodFact> selected,
+            List<String> roster,
+            List<String> present,
+            int reporting,
+            List<MissingMember> missing,
+            List<Suspicion> suspicions,
+            Map<String, List<String>> blindLinks,
+            List<Incident> incidents,
+            List<Case> cases,
+            List<Case> replacements,
+            String waitingFor,
+            RemediationView remediation,
+            List<PodFact> failedToStart,
+            List<PodFact> unreplaced,
+            TimeLost timeLost,
+            ProgressReport progress) {
+        this(
+                key,
+                generation,
+                epoch,
+                fuse,
+                minMembers,
+                selected,
+                roster,
+                present,
+                reporting,
+                missing,
+                suspicions,
+                blindLinks,
+                incidents,
+                cases,
+                replacements,
+                waitingFor,
+                remediation,
+                failedToStart,
+                unreplaced,
+                timeLost,
+                progress,
+                Protection.UNKNOWN);
+    }
 
     /** Returns a copy with that progress. */
     public GroupState with(ProgressReport known) {
+        return with(known, protection);
+    }
+
+    /** Returns a copy with that protection. */
+    public GroupState with(Protection forecast) {
+        return with(progress, forecast);
+    }
+
+    private GroupState with(ProgressReport known, Protection forecast) {
         return new GroupState(
                 key,
                 generation,
@@ -83,7 +143,8 @@ public record GroupState(
                 failedToStart,
                 unreplaced,
                 timeLost,
-                known);
+                known,
+                forecast);
     }
 
     /** Returns all cases that may need a repair: open cases first, then replacements. */

@@ -1,12 +1,15 @@
 package dev.fusebox.operator.hub;
 
+import dev.fusebox.operator.forecast.ProtectionTracker;
 import dev.fusebox.operator.health.GroupController;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.health.model.AgentPush;
+import dev.fusebox.operator.health.model.BoundedMap;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.Moment;
+import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.suspicion.ProbeAssignments;
 import dev.fusebox.operator.history.FailureHistory;
 import dev.fusebox.operator.repair.Job;
@@ -15,6 +18,7 @@ import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.WorkloadGap;
 import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.proto.v1.AgentHello;
@@ -49,6 +53,8 @@ public final class Hub {
      */
     private static final long RETURN_NANOS = 35_000_000_000L;
 
+    private static final int MAX_GROUPS_WITH_GAPS = 10_000;
+
     private final AgentStates agentStates = new AgentStates();
     private final ClusterFacts facts = new ClusterFacts();
     private final AgentPods agentPods = new AgentPods();
@@ -63,6 +69,11 @@ public final class Hub {
     private final RepairPlanner planner;
     private final SizeLimits sizeLimits = new SizeLimits();
     private final FailureHistory history = new FailureHistory();
+    private final Grants grants;
+
+    /** By the UID of a created group. They can arrive before the group does. */
+    private final Map<String, List<WorkloadGap>> gaps = new BoundedMap<>(MAX_GROUPS_WITH_GAPS);
+
     private Moment now;
     private long termBeganNanos;
     private long epochStoredNanos;
@@ -85,6 +96,7 @@ public final class Hub {
      */
     public Hub(Grants grants, Moment start, Consumer<HubEffect> effects) {
         this.effects = effects;
+        this.grants = grants;
         this.now = start;
         this.epochStoredNanos = start.nanos();
         this.tickAtNanos = start.nanos() + TICK_NANOS;
@@ -245,12 +257,14 @@ public final class Hub {
                     send(groups.remove(key));
                     probeAssignments.remove(key);
                     history.groupDeleted(key, now);
+                    gaps.remove(uid);
                 });
             case HubInput.WorkloadRead read ->
                 groups.get(read.key(), read.uid()).ifPresent(group -> {
                     group.controller().workload(read.state());
                     groups.markDirty(group);
                 });
+            case HubInput.GapsRead read -> gapsRead(read);
             case HubInput.EpochStored stored ->
                 groups.get(stored.key(), stored.uid()).ifPresent(group -> {
                     boolean waited = !group.controller().isConfirmed();
@@ -260,6 +274,13 @@ public final class Hub {
                     }
                     groups.markDirty(group);
                 });
+        }
+    }
+
+    private void gapsRead(HubInput.GapsRead read) {
+        if (!read.gaps().equals(gaps.getOrDefault(read.uid(), List.of()))) {
+            gaps.put(read.uid(), read.gaps());
+            groups.get(read.key(), read.uid()).ifPresent(groups::markDirty);
         }
     }
 
@@ -378,10 +399,24 @@ public final class Hub {
                 controller.isConfirmed() && state.awaitsAgents() && now.nanos() - termBeganNanos < RETURN_NANOS;
         if (returning || !group.isJudged()) {
             group.postpone();
-        } else if (group.publishIfDue(state, now.nanos())) {
+        } else if (group.publishIfDue(state.with(protection(group, state)), now.nanos())) {
             effects.accept(new HubEffect.WriteStatus(state.key()));
         }
         history.evaluated(state, pods, controller.isConfirmed(), now);
+    }
+
+    private Protection protection(ManagedGroup group, GroupState state) {
+        GroupSpec spec = group.spec();
+        return group.protection()
+                .update(
+                        spec,
+                        state,
+                        new ProtectionTracker.Surroundings(
+                                facts,
+                                agentStates,
+                                grants,
+                                planner.forbidden(spec),
+                                gaps.getOrDefault(spec.uid(), List.of())));
     }
 
     /** Judges all cases, and begins the next job. */

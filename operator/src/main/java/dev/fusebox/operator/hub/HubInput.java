@@ -8,10 +8,12 @@ import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RunRules;
+import dev.fusebox.operator.roster.WorkloadGap;
 import dev.fusebox.operator.roster.WorkloadState;
 import dev.fusebox.operator.rules.RepairHistory;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.AgentMessage;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -37,6 +39,9 @@ public sealed interface HubInput {
 
     /** The workload of a created group was read, after one of its pods had begun to end. */
     record WorkloadRead(String key, String uid, WorkloadState state) implements OfGroup {}
+
+    /** The workload of the created group with that UID was read. The hub may not know the group yet. */
+    record GapsRead(String key, String uid, List<WorkloadGap> gaps) implements OfGroup {}
 
     /** This epoch and fuse are stored on the API server. */
     record EpochStored(String key, String uid, EpochState life) implements OfGroup {}

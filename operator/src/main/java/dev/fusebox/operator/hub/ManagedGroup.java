@@ -1,5 +1,6 @@
 package dev.fusebox.operator.hub;
 
+import dev.fusebox.operator.forecast.ProtectionTracker;
 import dev.fusebox.operator.health.GroupController;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.RestoredStatus;
@@ -34,6 +35,7 @@ final class ManagedGroup {
     private final GroupController controller;
     private final ProgressTracker progress = new ProgressTracker();
     private final GroupPlanner planner = new GroupPlanner();
+    private final ProtectionTracker protection = new ProtectionTracker();
     private final StatusDebounce debounce = new StatusDebounce();
     /** UIDs of the pods that the group selects or once selected, kept until the pods are deleted. */
     private final Set<String> pods = new LinkedHashSet<>();
@@ -93,6 +95,9 @@ final class ManagedGroup {
             return false;
         }
         controller.progressReported(report, nowNanos);
+        if (report.getRanksWatched()) {
+            protection.ranksWatched();
+        }
         return progress.record(podUid, report, nowNanos);
     }
 
@@ -125,6 +130,10 @@ final class ManagedGroup {
                 controller.renewal(),
                 controller.unkillable(),
                 planner));
+    }
+
+    ProtectionTracker protection() {
+        return protection;
     }
 
     GroupPlanner planner() {

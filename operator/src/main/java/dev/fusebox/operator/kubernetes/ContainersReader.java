@@ -3,6 +3,7 @@ package dev.fusebox.operator.kubernetes;
 import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.PodDiagnosis;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RunOptions;
 import dev.fusebox.operator.roster.RunRules;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerState;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 /** Reads a pod's container statuses: which containers have ended, how, and whether the kubelet restarts them. Pure. */
 final class ContainersReader {
     /** The annotation that names the application's container, as for kubectl. The default is the first container. */
-    private static final String APPLICATION = "kubectl.kubernetes.io/default-container";
+    static final String APPLICATION = "kubectl.kubernetes.io/default-container";
 
     /** The program {@code fusebox-run}, as a word of a command line or of a script. */
     private static final Pattern SUPERVISOR = Pattern.compile("(^|[\\s/\"'])fusebox-run($|[\\s\"'])");
@@ -74,11 +75,10 @@ final class ContainersReader {
 
     /** Returns the state of the container that runs the pod's command. */
     CommandFact command() {
-        Optional<String> supervised = workers.stream()
-                .filter(ContainersReader::isSupervised)
-                .map(Container::getName)
-                .findFirst();
-        Optional<ContainerStatus> container = supervised.or(this::application).flatMap(this::status);
+        Optional<Container> supervised =
+                workers.stream().filter(ContainersReader::isSupervised).findFirst();
+        Optional<ContainerStatus> container =
+                supervised.map(Container::getName).or(this::application).flatMap(this::status);
         ObjectMeta metadata = pod.getMetadata();
         long graceSeconds = Objects.requireNonNullElse(metadata.getDeletionGracePeriodSeconds(), 0L);
         return new CommandFact(
@@ -92,12 +92,12 @@ final class ContainersReader {
                 Optional.ofNullable(metadata.getDeletionTimestamp())
                         .flatMap(ContainersReader::instant)
                         .map(deadline -> new CommandFact.Deletion(deadline, graceSeconds)),
-                workers.stream()
-                        .filter(ContainersReader::isSupervised)
-                        .findFirst()
-                        .flatMap(spec -> WrappedCommandReader.read(metadata, spec, container)),
+                supervised.flatMap(spec -> WrappedCommandReader.read(metadata, spec, container)),
                 RunRules.NONE,
-                false);
+                false,
+                supervised
+                        .map(spec -> WrappedCommandReader.options(metadata, spec))
+                        .orElse(RunOptions.NONE));
     }
 
     /** Returns whether the container's command line names {@code fusebox-run}. */
@@ -114,7 +114,19 @@ final class ContainersReader {
         }
     }
 
-    private Optional<String> application() {
+    List<Container> workers() {
+        return workers;
+    }
+
+    /** Returns how the container has failed, unless it runs again. A restart in place is no failure. */
+    Optional<String> failure(Container container) {
+        return end(container)
+                .filter(end -> exitCode(end) != 0 && !"RestartingAllContainers".equals(end.getReason()))
+                .map(end -> Objects.requireNonNullElse(end.getReason(), "Error") + ", exit code " + exitCode(end));
+    }
+
+    /** Returns the name of the application's container. */
+    Optional<String> application() {
         return Optional.ofNullable(
                         LabelsAndAnnotations.annotations(pod.getMetadata()).get(APPLICATION))
                 .or(() -> workers.stream().map(Container::getName).findFirst());

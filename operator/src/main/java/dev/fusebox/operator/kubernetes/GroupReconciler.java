@@ -44,6 +44,9 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
     /** A reconciliation that falls into a gap of the leader's claim is repeated after this time. */
     private static final long GAP_SECONDS = 1;
 
+    /** A healthy group would not get the fields that were withheld during an upgrade without another reconciliation. */
+    private static final long WITHHELD_SECONDS = 60;
+
     private final AtomicLong writes = new AtomicLong();
     private final MixedReplicas replicas = new MixedReplicas();
     private final BooleanSupplier leads;
@@ -164,13 +167,16 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
                 .isPresent();
     }
 
-    /** Returns the patch, if any, and schedules the one change of a status that time alone causes. */
+    /** Returns the patch, if any, and schedules the changes of a status that no input of the group causes. */
     private UpdateControl<FailureGroup> update(FailureGroup group, FailureGroupStatus status) {
         UpdateControl<FailureGroup> update = patch(group, status).orElseGet(UpdateControl::noUpdate);
         if (update.getScheduleDelay().isEmpty()) {
             EmptyGroup.readyEndsAt(status.conditions)
                     .ifPresent(at -> update.rescheduleAfter(
                             Math.max(1, Duration.between(wall.instant(), at).toMillis() + 1)));
+        }
+        if (update.getScheduleDelay().isEmpty() && status.protection == null) {
+            update.rescheduleAfter(WITHHELD_SECONDS, TimeUnit.SECONDS);
         }
         return update;
     }

@@ -86,7 +86,7 @@ public final class GroupSync {
         Optional<FailureGroupStatus> stored = Optional.ofNullable(group.getStatus());
         Optional<FailureGroupStatus> status = published(group)
                 .filter(state -> isReadable(group, "status"))
-                .map(state -> StatusComposer.compose(state, stored, wall));
+                .map(state -> StatusComposer.compose(state, profile(group), stored, wall));
         if (contradiction.isPresent() || !group.unknownValues.isEmpty()) {
             // The hub's epochs are still written, or the job would get no next epoch after a burn.
             status.ifPresent(
@@ -158,6 +158,10 @@ public final class GroupSync {
     /** Returns the stored epoch and fuse. */
     public static EpochState life(FailureGroup group) {
         return StatusReader.life(Optional.ofNullable(group.getStatus()));
+    }
+
+    private static String profile(FailureGroup group) {
+        return LabelsAndAnnotations.labels(group.getMetadata()).getOrDefault("fusebox.dev/profile", "");
     }
 
     private Optional<GroupState> published(FailureGroup group) {

@@ -10,7 +10,9 @@ final class LatestFields {
     private LatestFields() {}
 
     static boolean areIn(FailureGroupStatus status) {
-        return (status.hang != null && status.hang.since != null)
+        return status.protection != null
+                || status.problems != null
+                || (status.hang != null && status.hang.since != null)
                 || (status.timeLost != null && areIn(status.timeLost));
     }
 
@@ -24,6 +26,8 @@ final class LatestFields {
     /** Returns a copy without them. The original may share parts with a cached group, so it is not changed. */
     static FailureGroupStatus without(FailureGroupStatus original) {
         FailureGroupStatus status = StatusComposer.summary(original);
+        status.problems = null;
+        status.protection = null;
         if (status.hang != null) {
             status.hang = Serialization.clone(status.hang);
             status.hang.since = null;

@@ -112,7 +112,9 @@ final class PodDiagnoses {
         if ("serving".equals(labels.get("fusebox.dev/group")) && agent.getReadinessProbe() == null) {
             found.add(NO_READINESS_PROBE);
         }
-        found.addAll(new ContainersReader(pod).ends());
+        ContainersReader containers = new ContainersReader(pod);
+        found.addAll(DeviceContainers.diagnoses(pod, containers));
+        found.addAll(containers.ends());
         return List.copyOf(found);
     }
 

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.kubernetes;
 
+import dev.fusebox.operator.roster.RunOptions;
 import dev.fusebox.operator.roster.WrappedCommand;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -19,6 +20,12 @@ import java.util.stream.Stream;
 final class WrappedCommandReader {
     /** Admission and the plugin add this variable together with the wrapper. */
     private static final String OPTIONS_VARIABLE = "FUSEBOX_RUN_OPTIONS";
+
+    private static final String OPTIONS_ANNOTATION = "fusebox.dev/run-options";
+
+    /** The words between {@code fusebox-run} and the command. */
+    private static final Pattern OWN_OPTIONS =
+            Pattern.compile("fusebox-run[\"']?(?=\\s)(.*?)(\\s--\\s|$)", Pattern.DOTALL);
 
     private static final int DEFAULT_PERIOD_SECONDS = 10;
     private static final Pattern NO_RESTARTS = Pattern.compile("--restarts[=\\s]+0(\\s|$)");
@@ -40,7 +47,7 @@ final class WrappedCommandReader {
         if (!variables.contains(OPTIONS_VARIABLE)) {
             return Optional.empty();
         }
-        String options = LabelsAndAnnotations.annotations(pod).getOrDefault("fusebox.dev/run-options", "");
+        String options = LabelsAndAnnotations.annotations(pod).getOrDefault(OPTIONS_ANNOTATION, "");
         String line = Stream.concat(
                         container.getCommand().stream()
                                 .dropWhile(word -> !"--".equals(word))
@@ -57,6 +64,26 @@ final class WrappedCommandReader {
                 needsRanks,
                 !NO_RESTARTS.matcher(options).find(),
                 ready ? OptionalLong.empty() : probeSeconds(container)));
+    }
+
+    /** Returns the options of any container that names {@code fusebox-run}, also one that no label has wrapped. */
+    static RunOptions options(ObjectMeta pod, Container container) {
+        String line = Stream.concat(container.getCommand().stream(), container.getArgs().stream())
+                .collect(Collectors.joining(" "));
+        String own = OWN_OPTIONS
+                .matcher(line)
+                .results()
+                .map(found -> found.group(1))
+                .findFirst()
+                .orElse("");
+        String all = container.getEnv().stream().map(EnvVar::getName).anyMatch(OPTIONS_VARIABLE::equals)
+                ? own + " " + LabelsAndAnnotations.annotations(pod).getOrDefault(OPTIONS_ANNOTATION, "")
+                : own;
+        return new RunOptions(
+                container.getName().intern(),
+                all.contains("--watch-ranks") && !all.contains("--watch-ranks=false"),
+                all.contains("--save-within"),
+                !NO_RESTARTS.matcher(all).find());
     }
 
     /** A program in the image cannot be read, so it is taken to use the variables that its label asks for. */

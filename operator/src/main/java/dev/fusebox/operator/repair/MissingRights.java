@@ -89,8 +89,7 @@ final class MissingRights {
      * @param mayActOnNodes whether the group's namespace may
      */
     boolean barsEveryAction(GroupSpec spec, boolean restartsInPlace, boolean mayActOnNodes) {
-        // Every action needs its pod and its node. A pod's own report of its failure needs no Lease.
-        if (watchesOf(spec.namespace()).anyMatch(right -> !right.contains(" leases"))) {
+        if (cannotWatch(spec)) {
             return true;
         }
         RemediationPolicy policy = spec.remediation();
@@ -100,6 +99,26 @@ final class MissingRights {
                 || !onPods.stream().allMatch(ask -> isMissing(ask, spec))
                 || (onNodes && mayActOnNodes && onNodes(spec).noneMatch(ask -> isMissing(ask, spec)));
         return policy.mode() == Mode.ENFORCE && (onNodes || !onPods.isEmpty()) && !anyLeft;
+    }
+
+    /** Returns the actions that the group's spec may call for, and for which a right is known to be missing. */
+    Set<Action.Kind> forbidden(GroupSpec spec) {
+        if (cannotWatch(spec)) {
+            return Set.of(Action.Kind.values());
+        }
+        return wanted(spec)
+                .filter(ask -> isMissing(ask, spec))
+                .flatMap(ask -> switch (ask.resource()) {
+                    case "pods/eviction" -> Stream.of(Action.Kind.EVICT);
+                    case "pods" -> Stream.of(Action.Kind.DELETE, Action.Kind.FORCE_DELETE);
+                    default -> Stream.of(Action.Kind.onNodes(spec));
+                })
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Every action needs its pod and its node. A pod's own report of its failure needs no Lease. */
+    private boolean cannotWatch(GroupSpec spec) {
+        return watchesOf(spec.namespace()).anyMatch(right -> !right.contains(" leases"));
     }
 
     private Stream<String> watchesOf(String namespace) {

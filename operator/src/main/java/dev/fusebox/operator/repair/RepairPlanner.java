@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -164,6 +165,11 @@ public final class RepairPlanner {
         RemediationView shown = group.planner().view(spec, barred, view.now().wall());
         return shown.under(
                 spec.remediation(), Stalls.of(group, shown.decisions(), view).or(() -> rights.stall(spec)));
+    }
+
+    /** Returns the actions for which the operator lacks a right in that group. */
+    public Set<Action.Kind> forbidden(GroupSpec spec) {
+        return rights.forbidden(spec);
     }
 
     /** Records the end of the running job. */

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param deletion present once the pod's deletion has begun
  * @param wrapped present if a label has wrapped the command, and it has not stepped aside
  * @param aside whether {@code fusebox-run} has replaced itself with the command, as its agent reports
+ * @param options those of {@code fusebox-run}, as far as the pod's spec shows them
  */
 public record CommandFact(
         boolean supervised,
@@ -23,7 +24,8 @@ public record CommandFact(
         Optional<Deletion> deletion,
         Optional<WrappedCommand> wrapped,
         RunRules rules,
-        boolean aside) {
+        boolean aside,
+        RunOptions options) {
     /** A running container without {@code fusebox-run}. */
     public static final CommandFact PLAIN = new CommandFact(false, true, false, Optional.empty());
 
@@ -40,8 +42,22 @@ public record CommandFact(
         this(supervised, running, terminated, 0, deletion, Optional.empty(), RunRules.NONE, false);
     }
 
+    /** Creates the fact for a command whose options are not known. */
+    public CommandFact(
+            boolean supervised,
+            boolean running,
+            boolean terminated,
+            long gracePeriodSeconds,
+            Optional<Deletion> deletion,
+            Optional<WrappedCommand> wrapped,
+            RunRules rules,
+            boolean aside) {
+        this(supervised, running, terminated, gracePeriodSeconds, deletion, wrapped, rules, aside, RunOptions.NONE);
+    }
+
     public CommandFact with(RunRules newer) {
-        return new CommandFact(supervised, running, terminated, gracePeriodSeconds, deletion, wrapped, newer, aside);
+        return new CommandFact(
+                supervised, running, terminated, gracePeriodSeconds, deletion, wrapped, newer, aside, options);
     }
 
     public CommandFact steppedAside() {

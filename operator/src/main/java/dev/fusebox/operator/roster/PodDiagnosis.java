@@ -33,6 +33,24 @@ public record PodDiagnosis(Kind kind, String text) {
         /** The pod's label asks for fusebox-run, but its command runs without it. */
         NOT_WRAPPED,
         /** The pod's label names the profile serving, but its agent has no readiness probe. */
-        NO_READINESS_PROBE
+        NO_READINESS_PROBE,
+        /** Another container is wrapped than those that hold the pod's devices. */
+        DEVICES_NOT_WRAPPED,
+        /** No container is wrapped, and the application's is not one of those that hold the devices. */
+        DEVICES_NOT_WATCHED,
+        /** The label has wrapped the first of several containers, and nothing shows that it runs the job. */
+        WRAPPED_BY_GUESS,
+        /** A container that holds devices has ended in failure, and does not run again yet. */
+        DEVICE_CONTAINER_FAILED
+    }
+
+    /** Returns the text up to its first semicolon. */
+    public String cause() {
+        return text.split("; ", 2)[0];
+    }
+
+    /** Returns the text after its first semicolon; empty if it has none. */
+    public String remedy() {
+        return text.substring(Math.min(text.length(), cause().length() + 2));
     }
 }

@@ -72,6 +72,11 @@ public record RemediationPolicy(
         pauseRequests = List.copyOf(pauseRequests);
     }
 
+    /** Returns whether agents may restart their pods in place. */
+    public boolean allowsLocalRestarts() {
+        return mode == Mode.ENFORCE && pauseRequests.isEmpty() && maxActions > 0;
+    }
+
     /** Returns whether the node has one of the {@code nodeConditions}. */
     public boolean namesFaultOf(NodeFact node) {
         return !Collections.disjoint(nodeConditions, node.conditions());

@@ -103,7 +103,7 @@ final class ConditionComposer {
                     "All pods wait to be admitted" + obstacles(state) + ".");
         }
         return switch (state.fuse()) {
-            case INTACT -> intact(state);
+            case INTACT -> failedDeviceContainer(state).orElseGet(() -> intact(state));
             case FORMING -> ConditionDraft.no(ConditionReason.READY, ConditionReason.FORMING, waiting(state));
             case BURNT ->
                 ConditionDraft.no(
@@ -112,6 +112,17 @@ final class ConditionComposer {
                         "Epoch " + state.epoch() + " is burnt. " + waiting(state));
             case NONE -> ConditionDraft.no(ConditionReason.READY, ConditionReason.TOO_FEW_MEMBERS, waiting(state));
         };
+    }
+
+    /** Such a crash burns no fuse if another container keeps the pod alive, and the agent has no lifeline from it. */
+    private static Optional<ConditionDraft> failedDeviceContainer(GroupState state) {
+        String pods = DiagnosisText.of(state.selected(), Kind.DEVICE_CONTAINER_FAILED);
+        return pods.isEmpty()
+                ? Optional.empty()
+                : Optional.of(ConditionDraft.no(
+                        ConditionReason.READY,
+                        ConditionReason.DEVICE_CONTAINER_FAILED,
+                        "The fuse is intact, but the job has lost a program" + pods + "."));
     }
 
     /** Returns Ready for a group whose pods have all ended or terminate. Its job is over, unless one is stuck. */
@@ -268,7 +279,7 @@ final class ConditionComposer {
                 "Some links are broken: " + NameList.of(links) + ". Check the network between these pods.");
     }
 
-    private static String waiting(GroupState state) {
+    static String waiting(GroupState state) {
         return "Waiting for " + (state.waitingFor().isEmpty() ? "members" : state.waitingFor()) + obstacles(state)
                 + ".";
     }

@@ -19,6 +19,7 @@ final class ConditionReason {
     static final String NO_PODS_SELECTED = "NoPodsSelected";
     static final String SCHEDULING_GATED = "SchedulingGated";
     static final String TOO_FEW_MEMBERS = "TooFewMembers";
+    static final String DEVICE_CONTAINER_FAILED = "DeviceContainerFailed";
     static final String FORMING = "Forming";
     static final String BURNT = "Burnt";
     static final String NO_EPOCH = "NoEpoch";

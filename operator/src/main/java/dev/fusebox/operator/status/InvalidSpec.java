@@ -4,6 +4,7 @@ import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -23,6 +24,8 @@ public final class InvalidSpec {
             String reason, String message, long generation, Optional<FailureGroupStatus> before, Instant now) {
         FailureGroupStatus status = before.map(StatusComposer::summary).orElseGet(FailureGroupStatus::new);
         status.observedGeneration = generation;
+        status.problems = List.of(new Problem(reason, true, ConditionReason.STALLED, message, "").status());
+        status.protection = Objects.requireNonNullElseGet(status.protection, ProtectionComposer::unknown);
         status.conditions = ConditionComposer.ofInvalid(
                 reason,
                 message,

@@ -2,6 +2,7 @@ package dev.fusebox.operator.status;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.api.v1alpha1.IncidentStatus;
+import dev.fusebox.api.v1alpha1.ProblemStatus;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.model.RemediationView;
 import java.time.Instant;
@@ -14,21 +15,29 @@ import java.util.stream.Collectors;
 
 /** Computes a FailureGroup's status from the group's state. Pure; existing timestamps come from the previous status. */
 public final class StatusComposer {
-    /** These are not written back if they cannot be read: conditions are composed anew, the rest has other writers. */
-    private static final Set<String> NOT_KEPT = Set.of("conditions", "repairs", "intent", "leaderEpoch");
+    /** These are not written back if they cannot be read: the first three are composed anew, the rest has other writers. */
+    private static final Set<String> NOT_KEPT =
+            Set.of("conditions", "problems", "protection", "repairs", "intent", "leaderEpoch");
 
     /** The reasons with which Ready is False although nothing is wrong. They must fire no alert. */
     private static final Set<String> IDLE = Set.of(ConditionReason.NO_PODS_SELECTED, ConditionReason.SCHEDULING_GATED);
 
     private StatusComposer() {}
 
+    /** Returns the status of a hand-written group. */
+    public static FailureGroupStatus compose(GroupState state, Optional<FailureGroupStatus> before, Instant now) {
+        return compose(state, "", before, now);
+    }
+
     /**
      * Returns the status for the state.
      *
+     * @param profile the name of a created group's profile, or empty
      * @param before the stored status, for its timestamps
      * @param now wall-clock time, for new timestamps
      */
-    public static FailureGroupStatus compose(GroupState state, Optional<FailureGroupStatus> before, Instant now) {
+    public static FailureGroupStatus compose(
+            GroupState state, String profile, Optional<FailureGroupStatus> before, Instant now) {
         FailureGroupStatus status = new FailureGroupStatus();
         status.observedGeneration = state.generation();
         status.epoch = state.epoch() == 0 ? null : state.epoch();
@@ -57,6 +66,9 @@ public final class StatusComposer {
                 .orElse(null);
         status.conditions = ConditionComposer.of(
                 state, before.map(b -> b.conditions).orElse(List.of()), now.truncatedTo(ChronoUnit.SECONDS));
+        List<ProblemStatus> problems = ProblemComposer.problems(state);
+        status.problems = problems.isEmpty() ? null : problems;
+        status.protection = ProtectionComposer.protection(state, profile, before);
         before.ifPresent(stored -> keepUnknownFields(stored, status));
         return status;
     }
@@ -102,6 +114,8 @@ public final class StatusComposer {
         summary.suspects = stored.suspects;
         summary.incidents = stored.incidents;
         summary.lastAction = stored.lastAction;
+        summary.problems = stored.problems;
+        summary.protection = stored.protection;
         summary.conditions = stored.conditions;
         summary.unknownFields.putAll(stored.unknownFields);
         summary.unknownFields.keySet().removeAll(NOT_KEPT);

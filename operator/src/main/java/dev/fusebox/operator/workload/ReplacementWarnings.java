@@ -1,12 +1,14 @@
 package dev.fusebox.operator.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.fusebox.operator.roster.WorkloadGap;
 import dev.fusebox.operator.roster.WrappedCommand;
 import dev.fusebox.operator.status.GroupEvent;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds what defeats a profile that asks for lost pods to be replaced. Pure. */
 record ReplacementWarnings(Workload workload, List<WorkloadPod> members, JsonNode object, WorkloadAdapter adapter) {
@@ -29,6 +31,21 @@ record ReplacementWarnings(Workload workload, List<WorkloadPod> members, JsonNod
             lowestLimit().map(WorkloadEvents::endsAtReplacement).ifPresent(warnings::add);
         }
         return warnings;
+    }
+
+    /** Returns the same settings for the group's status, whose forecast needs them under every profile. */
+    Stream<WorkloadGap> gaps() {
+        boolean pinned = object.path("spec").findParents("containers").stream().anyMatch(ReplacementWarnings::isPinned);
+        Optional<WorkloadGap> node = whySameNode()
+                .map(why -> new WorkloadGap(
+                        pinned ? WorkloadGap.Kind.PINNED_TO_NODE : WorkloadGap.Kind.TOLERATES_TAINT, why));
+        Optional<WorkloadGap> limit = lowestLimit()
+                .map(lowest -> new WorkloadGap(
+                        lowest.survived() == 0
+                                ? WorkloadGap.Kind.ENDS_AT_FIRST_REPLACEMENT
+                                : WorkloadGap.Kind.ENDS_AT_LATER_REPLACEMENT,
+                        WorkloadEvents.endsAtReplacement(lowest).message()));
+        return Stream.concat(limit.stream(), node.stream());
     }
 
     private Optional<String> whyNoNewPod() {

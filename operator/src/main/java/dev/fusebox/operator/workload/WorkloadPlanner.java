@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.fusebox.operator.kubernetes.Read;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.RunRules;
+import dev.fusebox.operator.roster.WorkloadGap;
 import dev.fusebox.operator.roster.WrappedCommand;
 import dev.fusebox.operator.status.GroupEvent;
 import java.util.Comparator;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Decides whether a workload's group is created or updated, and what its author is told. It never removes a group. */
 public final class WorkloadPlanner {
@@ -120,6 +122,23 @@ public final class WorkloadPlanner {
                 .filter(profile -> hasGroup && (!workload.key().kind().isKnown() || exists()))
                 .map(new ReplacementWarnings(workload, members, object, adapter)::under)
                 .orElse(List.of());
+    }
+
+    /** Returns the workload's own group, with the settings that defeat its protection. Empty if they are not known. */
+    public Map<ExistingGroup, List<WorkloadGap>> gaps() {
+        return workload.groups().stream()
+                .filter(group -> isOwn(group) && (!workload.key().kind().isKnown() || exists()))
+                .collect(Collectors.toMap(group -> group, this::gapsOf));
+    }
+
+    private List<WorkloadGap> gapsOf(ExistingGroup group) {
+        Optional<WorkloadGap> readiness = readinessObstacle(group.hasReadiness())
+                .filter(why -> !workload.onlyInheritsReadiness())
+                .map(why -> new WorkloadGap(
+                        WorkloadGap.Kind.READINESS_NOT_APPLIED,
+                        WorkloadEvents.readinessNotApplied(why).message()));
+        return Stream.concat(new ReplacementWarnings(workload, members, object, adapter).gaps(), readiness.stream())
+                .toList();
     }
 
     private boolean waits(WorkloadPod pod) {

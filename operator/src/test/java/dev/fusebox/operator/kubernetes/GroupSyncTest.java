@@ -10,11 +10,14 @@ import dev.fusebox.api.v1alpha1.SuspectStatus;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.hub.Hub;
 import dev.fusebox.operator.hub.HubInput;
+import dev.fusebox.operator.roster.TestingPod;
+import dev.fusebox.operator.roster.WorkloadGap;
 import dev.fusebox.operator.rules.Grants;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What is applied, seen as the API server sees it. */
@@ -85,6 +88,39 @@ class GroupSyncTest {
         written.getStatus().epoch = 8L;
         assertThat(sync.mustRead(written))
                 .as("with the status of another writer")
+                .isTrue();
+    }
+
+    @Test
+    void statusHasTheProfileAndAGapThatTheHubGotBeforeTheGroupAndThenStaysTheSame() {
+        Moment now = new Moment(0, Instant.EPOCH, true, 0);
+        Hub hub = new Hub(Grants.DEFAULT, now, effect -> {});
+        GroupSync sync = new GroupSync(hub, input -> hub.receive(input, now));
+        FailureGroup group = version("7");
+        group.getMetadata().setLabels(Map.of("fusebox.dev/profile", "serving"));
+        WorkloadGap gap = new WorkloadGap(WorkloadGap.Kind.READINESS_NOT_APPLIED, "Why.");
+        hub.receive(new HubInput.RoleChanged(true), now);
+        hub.receive(new HubInput.GapsRead("shop/g", "u", List.of(gap)), now);
+        hub.receive(
+                new HubInput.PodChanged(
+                        new TestingPod("a").labels(Map.of("app", "cart")).fact()),
+                now);
+        sync.sync(group, 0, Instant.EPOCH);
+        for (long tick = 1; tick <= 10; tick++) {
+            hub.advance(new Moment(tick * 200_000_000L, Instant.EPOCH, true, 0));
+        }
+        FailureGroupStatus status = sync.sync(group, 0, Instant.EPOCH).orElseThrow();
+        assertThat(status.protection.profile).isEqualTo("serving");
+        assertThat(status.protection.faults.getFirst().outcome).isEqualTo("Notify");
+        assertThat(status.problems)
+                .extracting(problem -> problem.reason)
+                .containsExactly("TooFewMembers", "ReadinessNotApplied");
+
+        group.setStatus(status);
+        FailureGroup stored = Serialization.unmarshal(Serialization.asJson(group), FailureGroup.class);
+        assertThat(GroupSync.hasStatus(
+                        stored,
+                        sync.sync(stored, 0, Instant.EPOCH.plusSeconds(60)).orElseThrow()))
                 .isTrue();
     }
 

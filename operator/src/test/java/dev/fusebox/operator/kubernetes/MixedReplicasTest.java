@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.api.v1alpha1.HangStatus;
+import dev.fusebox.api.v1alpha1.ProblemStatus;
+import dev.fusebox.api.v1alpha1.ProtectionStatus;
+import dev.fusebox.api.v1alpha1.RunTimeStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.NamespacedKubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -146,6 +149,24 @@ class MixedReplicasTest {
                  "incidents": [{"id": "1-1", "how": "Killed", "members": [{"name": "a"}], "lastStep": 2,
                                 "resumedStep": 1, "timeline": [{"event": "Recorded", "milliseconds": 0}]}]}
                 """, FailureGroupStatus.class);
+    }
+
+    @Test
+    void problemsAndProtectionAreWrittenOnlyOnceAllReplicasAreAlike() throws IOException {
+        FailureGroupStatus status = new FailureGroupStatus();
+        status.problems = List.of(new ProblemStatus());
+        status.protection = new ProtectionStatus();
+        FailureGroupStatus stored = new FailureGroupStatus();
+        stored.runTime = new RunTimeStatus();
+        replica("new", "operator:0.4.0", "Running", "0.4.0");
+        replica("old", "operator:0.3.0", "Running");
+        FailureGroupStatus written = replicas.protect(status, Optional.of(stored), client, 0);
+        assertThat(written.problems).isNull();
+        assertThat(written.protection).isNull();
+
+        replica("old", "operator:0.3.0", "Succeeded");
+        assertThat(replicas.protect(status, Optional.of(stored), client, 10_000_000_000L))
+                .isSameAs(status);
     }
 
     private void replica(String name, String image, String phase) throws IOException {

@@ -163,6 +163,8 @@ class PodReaderTest {
                 """.formatted(second), Pod.class);
 
         assertThat(PodReader.fact(pod).command())
+                .usingRecursiveComparison()
+                .ignoringFields("options")
                 .isEqualTo(new CommandFact(supervised, supervised, false, Optional.empty()));
     }
 

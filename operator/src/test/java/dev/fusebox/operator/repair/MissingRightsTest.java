@@ -9,6 +9,7 @@ import dev.fusebox.operator.roster.RemediationPolicy.NodeAction;
 import dev.fusebox.operator.roster.RemediationPolicy.PodAction;
 import dev.fusebox.operator.roster.TestingPolicy;
 import dev.fusebox.operator.roster.TestingSpec;
+import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.proto.v1.Fate;
@@ -45,6 +46,15 @@ class MissingRightsTest {
             due = rights.due(MissingRights.needs(spec), nowNanos);
         }
         return rights.stall(spec).map(Stall::message);
+    }
+
+    @Test
+    void actionIsForbiddenOnceItsRightIsKnownToBeMissing() {
+        GroupSpec spec = group(Mode.ENFORCE, PodAction.EVICT, NodeAction.CORDON, Fate.NOTIFY);
+        assertThat(rights.forbidden(spec)).isEmpty();
+        given.add(EVICT);
+        told(spec);
+        assertThat(rights.forbidden(spec)).containsOnly(Action.Kind.CORDON);
     }
 
     @ParameterizedTest

@@ -5,7 +5,9 @@ import static dev.fusebox.operator.status.Groups.restart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.model.HealthEvent;
+import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.rules.Reason;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
@@ -71,6 +73,19 @@ class DocumentedTest {
                 .forEach(reasons::add);
         assertThat(reasons).hasSizeGreaterThan(30);
         assertThat(words(section("Conditions"))).containsAll(reasons);
+    }
+
+    @Test
+    void statusReferenceListsEveryProblemAndOutcome() throws IOException, IllegalAccessException {
+        for (Field constant : ProblemReason.class.getDeclaredFields()) {
+            if (constant.getType() == String.class) {
+                assertThat(words(section("Problems"))).contains((String) constant.get(null));
+            }
+        }
+        assertThat(words(section("Protection")))
+                .containsAll(Arrays.stream(Protection.Outcome.values())
+                        .map(outcome -> Reason.camelCase(outcome.name()))
+                        .toList());
     }
 
     @Test

@@ -328,10 +328,7 @@ public final class EpochMembers {
     }
 
     private RestartRule restartRule(RemediationPolicy policy, boolean receiverExcluded) {
-        boolean allowed = policy.mode() == RemediationPolicy.Mode.ENFORCE
-                && policy.pauseRequests().isEmpty()
-                && policy.maxActions() > 0
-                && !receiverExcluded;
+        boolean allowed = policy.allowsLocalRestarts() && !receiverExcluded;
         return RestartRule.newBuilder()
                 .setAllowed(allowed)
                 .setDelayMilliseconds(Math.max(policy.restartDelayMilliseconds(), untilEndIsKnownMilliseconds()))

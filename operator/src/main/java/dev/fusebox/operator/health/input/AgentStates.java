@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * The latest state that each agent reported, by pod UID. Newer reports replace older ones. The state outlives the
@@ -39,6 +40,9 @@ public final class AgentStates {
 
     /** Maximum number of burn reports kept per agent; the oldest are dropped. */
     static final int MAX_BURNS = 128;
+
+    /** The status shows a version, so other text of an agent is not kept. */
+    private static final Pattern VERSION = Pattern.compile("[0-9A-Za-z.+-]{1,63}");
 
     private static final int MAX_DELETED_PODS = 1_024;
 
@@ -68,6 +72,7 @@ public final class AgentStates {
         boolean readinessAndRanks;
         boolean runAdvice;
         boolean hardLeases;
+        String version = "";
         Set<String> refusedGroups = Set.of();
         /**
          * The pod's IP on the API server when the agent attached. If it changes, it overrides the agent's own address.
@@ -158,6 +163,7 @@ public final class AgentStates {
         agent.peerTls = hello.getPeerTls();
         agent.readinessAndRanks = hello.getReadinessAndRanks();
         agent.hardLeases = hello.getHardLeases();
+        agent.version = VERSION.matcher(hello.getAgentVersion()).matches() ? hello.getAgentVersion() : "unknown";
         agent.runAdvice = hello.getRunAdvice();
         forgetArrival(hello.getMember());
         agent.groups.clear();
@@ -194,6 +200,11 @@ public final class AgentStates {
     /** Returns whether the agent is known to be of a release that is no witness for a hard lease. */
     public boolean predatesHardLeases(String uid) {
         return agent(uid).filter(agent -> !agent.hardLeases).isPresent();
+    }
+
+    /** Returns the version that the agent has named in its latest hello. */
+    public Optional<String> version(String uid) {
+        return agent(uid).map(agent -> agent.version).filter(version -> !version.isEmpty());
     }
 
     public boolean takesAdvice(String uid) {

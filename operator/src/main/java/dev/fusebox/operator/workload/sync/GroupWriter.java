@@ -3,7 +3,6 @@ package dev.fusebox.operator.workload.sync;
 import dev.fusebox.operator.kubernetes.ApiRequests.Reply;
 import dev.fusebox.operator.kubernetes.Read;
 import dev.fusebox.operator.roster.Owner;
-import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.operator.status.GroupEvent;
 import dev.fusebox.operator.workload.NamespaceView;
 import dev.fusebox.operator.workload.Workload;
@@ -11,13 +10,11 @@ import dev.fusebox.operator.workload.WorkloadEvents;
 import dev.fusebox.operator.workload.WorkloadPlan;
 import dev.fusebox.operator.workload.WorkloadPlanner;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** Reads what {@link WorkloadPlanner} needs for a workload, and carries out its plan. */
-record GroupWriter(NamespaceApi api, BiConsumer<Owner, GroupEvent> events, Consumer<Map<String, RunRules>> rules) {
+record GroupWriter(NamespaceApi api, BiConsumer<Owner, GroupEvent> events, HubFeed feed) {
     Outcome sync(
             Workload workload,
             String firstPodUid,
@@ -31,8 +28,9 @@ record GroupWriter(NamespaceApi api, BiConsumer<Owner, GroupEvent> events, Consu
                 workload.governingService().map(api::service).orElseGet(Read.Absent::new));
         WorkloadPlan plan = planner.plan(firstPodUid);
         // The rules come before the group, whose first epoch needs them.
-        rules.accept(planner.rules(
+        feed.rules(planner.rules(
                 seenNanos, plan.problem().filter(problem -> plan.write().isEmpty())));
+        planner.gaps().forEach(feed::gaps);
         Owner subject = planner.eventSubject();
         dueWarnings.apply(planner.replacementWarnings(plan)).forEach(warning -> events.accept(subject, warning));
         Outcome planned = new Outcome(plan.problem().isEmpty(), subject, plan.problem());
@@ -45,7 +43,7 @@ record GroupWriter(NamespaceApi api, BiConsumer<Owner, GroupEvent> events, Consu
                 if (!reply.good()) {
                     Outcome failed = Outcome.failed(
                             reply, subject, WorkloadEvents.notCreated(NamespaceApi.failure("create it", reply)));
-                    rules.accept(planner.rules(seenNanos, failed.problem()));
+                    feed.rules(planner.rules(seenNanos, failed.problem()));
                     yield failed;
                 }
                 events.accept(subject, WorkloadEvents.created(create.name(), create.size(), workload.profileName()));

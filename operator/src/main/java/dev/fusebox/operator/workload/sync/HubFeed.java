@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.kubernetes.Read;
 import dev.fusebox.operator.roster.RunRules;
+import dev.fusebox.operator.roster.WorkloadGap;
 import dev.fusebox.operator.roster.WorkloadState;
 import dev.fusebox.operator.workload.ExistingGroup;
 import dev.fusebox.operator.workload.Workload;
@@ -47,6 +48,10 @@ final class HubFeed {
                 .filter(uid -> !kept.contains(uid))
                 .collect(Collectors.toMap(uid -> uid, uid -> RunRules.NONE)));
         sent.keySet().retainAll(kept);
+    }
+
+    void gaps(ExistingGroup group, List<WorkloadGap> gaps) {
+        hub.accept(new HubInput.GapsRead(api.namespace() + "/" + group.name(), group.uid(), gaps));
     }
 
     /** Reads why the group's pods end. */

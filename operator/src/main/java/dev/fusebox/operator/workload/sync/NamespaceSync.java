@@ -61,7 +61,7 @@ final class NamespaceSync {
         this.namespace = namespace;
         this.environment = environment;
         this.feed = new HubFeed(api, environment.hub());
-        this.writer = new GroupWriter(api, this::report, feed::rules);
+        this.writer = new GroupWriter(api, this::report, feed);
         this.remover = new GroupRemover(api, environment.enabled());
         this.label = new CachedRead<>(api::label);
         this.profiles = new CachedRead<>(api::profiles);

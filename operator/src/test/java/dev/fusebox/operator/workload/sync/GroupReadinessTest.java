@@ -5,6 +5,7 @@ import static dev.fusebox.operator.workload.sync.TestingWorkloads.TERMINATING;
 import static dev.fusebox.operator.workload.sync.TestingWorkloads.WITHOUT_AGENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.roster.WorkloadGap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +47,7 @@ class GroupReadinessTest {
                 .start(1);
         assertThat(hasReadinessAfter(10)).isFalse();
         assertThat(ml.warning()).contains("OrderedReady");
+        assertThat(ml.gaps).extracting(WorkloadGap::kind).containsExactly(WorkloadGap.Kind.READINESS_NOT_APPLIED);
     }
 
     @Test

@@ -15,6 +15,7 @@ import dev.fusebox.operator.kubernetes.PodReader;
 import dev.fusebox.operator.kubernetes.SpecReader;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RunRules;
+import dev.fusebox.operator.roster.WorkloadGap;
 import dev.fusebox.operator.roster.WorkloadState;
 import dev.fusebox.operator.workload.ProfileGate;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -43,6 +44,7 @@ final class TestingNamespace implements ApiRequests {
 
     final List<String> events = new ArrayList<>();
     final List<WorkloadState> states = new ArrayList<>();
+    List<WorkloadGap> gaps = List.of();
     private final Map<String, RunRules> rules = new HashMap<>();
     final PodIndex index = new PodIndex();
     boolean granted;
@@ -91,6 +93,8 @@ final class TestingNamespace implements ApiRequests {
             rules.putAll(read.byPod());
         } else if (input instanceof HubInput.WorkloadRead read) {
             states.add(read.state());
+        } else if (input instanceof HubInput.GapsRead read) {
+            gaps = read.gaps();
         }
     }
 

@@ -10,7 +10,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.operator.kubernetes.SpecReader;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.Unattended;
+import dev.fusebox.operator.roster.WorkloadGap;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,6 +71,18 @@ class UnattendedProfileTest {
         assertThat(policy().unattended()).isEqualTo(Unattended.ACTIVE);
         assertThat(ml.warnings()).isEmpty();
         assertThat(ml.requests).doesNotContain("PATCH failuregroups");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, ENDS_AT_FIRST_REPLACEMENT", "6, ENDS_AT_LATER_REPLACEMENT", "25,"})
+    void hubLearnsTheLimitOfAWorkloadUnderAnyProfile(int limit, WorkloadGap.@Nullable Kind kind) {
+        workloads
+                .job("train", "parallelism: 2, backoffLimit: " + limit, TRAINING)
+                .start(2);
+        wrap();
+        ml.run(10);
+        assertThat(ml.gaps.stream().map(WorkloadGap::kind))
+                .isEqualTo(Stream.ofNullable(kind).toList());
     }
 
     @ParameterizedTest

@@ -1,0 +1,86 @@
+package dev.fusebox.operator.forecast;
+
+import dev.fusebox.operator.roster.CommandFact;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.PodDiagnosis;
+import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.rules.Reason;
+import java.util.Optional;
+
+/** The changes that a forecast recommends. Each is one line of the plugin's output. */
+final class Advice {
+    static final String ADD_AGENT = "Label each pod template fusebox.dev/group, and replace the pods.";
+    static final String NAME_CONTAINER =
+            "Name that container in the annotation kubectl.kubernetes.io/default-container.";
+    static final String NOTIFY = "Set fate to Notify.";
+    static final String REFORM = "Set reform to Automatic.";
+    static final String RESUME = "Run kubectl fusebox resume.";
+    static final String SPREAD = "Spread the pods over several nodes.";
+    static final String ADD_CONTROLLER = "Run the pods as a Job or StatefulSet.";
+    static final String ALLOW_EVICTIONS = "Let the workload ignore evicted pods, or raise its limit on failures.";
+    static final String SELECT_POOL = "Select a pool of nodes instead of one node.";
+
+    private Advice() {}
+
+    /** Returns how to get every command under fusebox-run. */
+    static String wrap(SetUp setUp) {
+        CommandFact command = setUp.weakest().command();
+        if (command.rules().watchedOnly()) {
+            return "";
+        }
+        if (command.aside()) {
+            return "Remove the cause that the event SteppedAside names, and delete all pods.";
+        }
+        return setUp.weakest().diagnosis(PodDiagnosis.Kind.NOT_WRAPPED).isPresent()
+                ? "Remove what keeps the label fusebox.dev/run from wrapping the command."
+                : "Wrap the command of each pod template with the label fusebox.dev/run.";
+    }
+
+    /** Returns how to get a setting of the profile unattended. {@code byHand} is for a group that cannot use it. */
+    static String unattended(GroupSpec spec, SetUp setUp, String byHand) {
+        return switch (spec.remediation().unattended()) {
+            case NOT_GRANTED -> "Have the namespace added to the chart's unattended.namespaces.";
+            case AWAITS_UPGRADE -> "Finish the operator's upgrade.";
+            case ACTIVE -> byHand;
+            case NOT_ASKED ->
+                spec.controllerRanks() && !spec.groupReadiness() && !setUp.isServer()
+                        ? "Label the pod template fusebox.dev/group: unattended."
+                        : byHand;
+        };
+    }
+
+    /** Returns how to get lost pods replaced and bad nodes left, given the rule that forbids it. */
+    static String replace(GroupSpec spec, SetUp setUp, Optional<Reason> obstacle) {
+        RemediationPolicy policy = spec.remediation();
+        if (!setUp.isSupervised()) {
+            return wrap(setUp);
+        }
+        if (!policy.replace()) {
+            return unattended(
+                    spec,
+                    setUp,
+                    "Set remediation: {mode: Enforce, replace: true} in "
+                            + (spec.controllerRanks() ? "a profile." : "the group."));
+        }
+        if (policy.mode() != RemediationPolicy.Mode.ENFORCE) {
+            return "Set remediation.mode to Enforce.";
+        }
+        return spec.reformsAutomatically() ? obstacle.map(Advice::against).orElse("") : REFORM;
+    }
+
+    private static String against(Reason obstacle) {
+        return switch (obstacle) {
+            case PAUSED, BUDGET_EXHAUSTED -> RESUME;
+            case BUDGET_DELAYS -> "Raise remediation.maxActions.";
+            case RIGHTS_MISSING, NODE_ACTIONS_NOT_ALLOWED ->
+                "Have the namespace added to the chart's unattended.namespaces.";
+            case POD_EXCLUDED -> "Remove " + NodeFact.EXCLUDE + " from the pods.";
+            case NODE_EXCLUDED -> "Remove " + NodeFact.EXCLUDE + " from the nodes.";
+            case NOBODY_REPLACES_IT -> ADD_CONTROLLER;
+            case NODE_UNKNOWN -> "Set the chart's nodeFacts.enabled.";
+            case CONTROL_PLANE_NODE -> "Keep the pods off the nodes of the control plane.";
+            default -> "See the rule " + obstacle.text() + " in docs/reference/judgement.md.";
+        };
+    }
+}

@@ -1,0 +1,21 @@
+package dev.fusebox.operator.forecast;
+
+import dev.fusebox.operator.health.model.Protection;
+import dev.fusebox.operator.health.model.Protection.Outcome;
+
+/**
+ * What follows a fault that has been noticed.
+ *
+ * @param follows tells a stranger whether the job runs again without a person; one line of the plugin's output
+ * @param improve the one change that would help, or empty; one line too
+ */
+record Consequence(Outcome outcome, String follows, String improve) {
+
+    Consequence(Outcome outcome, String follows) {
+        this(outcome, follows, "");
+    }
+
+    Protection.Forecast of(Protection.Fault fault, String noticed) {
+        return new Protection.Forecast(fault, outcome, noticed, follows, improve);
+    }
+}

@@ -1,0 +1,339 @@
+package dev.fusebox.operator.forecast;
+
+import dev.fusebox.api.v1alpha1.HangSpec;
+import dev.fusebox.operator.forecast.SetUp.Spare;
+import dev.fusebox.operator.forecast.SetUp.Wrapping;
+import dev.fusebox.operator.health.model.Protection.Fault;
+import dev.fusebox.operator.health.model.Protection.Forecast;
+import dev.fusebox.operator.health.model.Protection.Outcome;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.roster.RemediationPolicy.Mode;
+import dev.fusebox.operator.roster.WorkloadGap;
+import dev.fusebox.operator.rules.Reason;
+import dev.fusebox.operator.rules.Rehearsal;
+import dev.fusebox.operator.rules.Rehearsal.Scene;
+import dev.fusebox.proto.v1.Detection;
+import dev.fusebox.proto.v1.Fate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Says what each fault would do to a job, if it were the only one. Whether the operator would repair is answered by
+ * its real {@linkplain Rehearsal rules}. Pure.
+ *
+ * @param watchesRanks whether the PyTorch ranks have probes
+ */
+record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, boolean watchesRanks) {
+    private static final String AT_ONCE = "at once";
+    private static final String SOON = "within seconds";
+    private static final String NEVER = "never";
+
+    private static final Consequence NO_AGENT =
+            new Consequence(Outcome.UNNOTICED, "No pod has an agent, so Fusebox does nothing.", Advice.ADD_AGENT);
+    private static final Consequence NO_BURN = new Consequence(
+            Outcome.REPORT, "Only the status shows it. The members are not told, and nothing restarts.", Advice.NOTIFY);
+    private static final Consequence AWAITS_RESUME = new Consequence(
+            Outcome.WAIT, "All programs stop. The job does not run again until a person resumes it.", Advice.REFORM);
+    private static final Consequence ENDS_THE_JOB = new Consequence(
+            Outcome.WAIT,
+            "The pod is evicted, which ends the job. A person must start it again.",
+            Advice.ALLOW_EVICTIONS);
+
+    /** Returns one forecast for each fault, in their order. */
+    List<Forecast> all() {
+        return Stream.of(Fault.values()).map(this::of).toList();
+    }
+
+    private Forecast of(Fault fault) {
+        if (setUp.wrapping() == Wrapping.NO_AGENT) {
+            return NO_AGENT.of(fault, NEVER);
+        }
+        return switch (fault) {
+            case CRASH -> crash();
+            case HANG -> hang();
+            case FROZEN_POD ->
+                silence(Scene.FROZEN_POD)
+                        .of(
+                                fault,
+                                after(Math.max(
+                                        verdictMillis(), spec.detection().getUnresponsiveTimeoutMilliseconds())));
+            case LOST_NODE ->
+                silence(Scene.LOST_NODE).of(fault, setUp.nodes() == 1 ? "by Kubernetes" : after(verdictMillis()));
+            case BAD_NODE -> badNode();
+            case DRAIN -> drain().of(fault, AT_ONCE);
+        };
+    }
+
+    private Forecast crash() {
+        if (setUp.devicesUnwatched()) {
+            return new Consequence(
+                            Outcome.REPORT,
+                            "If the container with the devices crashes, Fusebox restarts nothing.",
+                            Advice.NAME_CONTAINER)
+                    .of(Fault.CRASH, SOON);
+        }
+        Consequence follows =
+                setUp.wrapping() == Wrapping.ALL && !setUp.options().restarts()
+                        ? new Consequence(
+                                Outcome.NOTIFY,
+                                "All programs exit, and their controller decides whether the job runs again.",
+                                "Remove --restarts=0, if the program can resume.")
+                        : burn();
+        return follows.of(Fault.CRASH, setUp.isSupervised() ? AT_ONCE : SOON);
+    }
+
+    /** Returns what follows a burn after which all pods still answer. */
+    private Consequence burn() {
+        if (spec.fate() == Fate.NONE) {
+            return NO_BURN;
+        }
+        if (setUp.isSupervised() && !spec.reformsAutomatically()) {
+            return AWAITS_RESUME;
+        }
+        if (spec.fate() == Fate.RESTART_PODS && acts(rules.againstPodAction(Scene.SURVIVOR))) {
+            return replaced("The other pods are replaced, and the job runs again by itself.");
+        }
+        if (setUp.wrapping() == Wrapping.ALL || restartsContainers()) {
+            return new Consequence(Outcome.RESTART, "All programs start again in their pods, by themselves.");
+        }
+        return new Consequence(
+                Outcome.NOTIFY,
+                setUp.wrapping() == Wrapping.SOME
+                        ? "Only the wrapped programs start again, so the job may stay stuck."
+                        : told() + "Fusebox does not restart the job.",
+                Advice.wrap(setUp));
+    }
+
+    /** The agents restart their own pods, under the conditions that the roster gives them. */
+    private boolean restartsContainers() {
+        PodFact pod = setUp.weakest();
+        return spec.fate() == Fate.RESTART_CONTAINERS
+                && spec.remediation().allowsLocalRestarts()
+                && pod.restartsInPlace()
+                && !pod.excluded()
+                && !pod.owner().restartsItsOwnGroup();
+    }
+
+    private String told() {
+        return spec.groupReadiness() ? "The pods leave their Service. " : "The other members are told. ";
+    }
+
+    private Forecast hang() {
+        Detection limits = spec.withHangSettings(spec.detection());
+        Stream<Long> seconds = Stream.of(
+                        watchesRanks && !setUp.oldAgents() ? limits.getHangBurnWhenLifelessAfterSeconds() : 0,
+                        limits.getHangBurnAfterSeconds(),
+                        watchesRanks ? limits.getHangBurnWhenAllWaitAfterSeconds() : 0)
+                .map(limit -> 1_000L * limit);
+        Stream<Long> checks = spec.application().stream()
+                .map(check -> (long) check.getPeriodMilliseconds() * check.getFailureThreshold());
+        return Stream.concat(seconds, checks)
+                .filter(millis -> millis > 0)
+                .min(Comparator.naturalOrder())
+                .map(millis -> burn().of(Fault.HANG, after(millis)))
+                .orElseGet(() -> new Consequence(
+                                Outcome.REPORT,
+                                watchesRanks
+                                        ? "A hung PyTorch rank is named, but nothing restarts. The job stays stuck."
+                                        : "It is reported if traffic or steps show it. Nothing restarts the job.",
+                                againstHangs())
+                        .of(Fault.HANG, after(1_000L * reportSeconds(limits))));
+    }
+
+    private static int reportSeconds(Detection limits) {
+        return limits.getHangReportAfterSeconds() > 0
+                ? limits.getHangReportAfterSeconds()
+                : new HangSpec().reportAfterSeconds;
+    }
+
+    private String againstHangs() {
+        if (!spec.withHangSettings(spec.detection()).equals(spec.detection())) {
+            return Advice.RESUME;
+        }
+        if (!setUp.isSupervised()) {
+            return Advice.wrap(setUp);
+        }
+        if (setUp.isServer() && spec.groupReadiness()) {
+            return "Add a check of the server in a profile's detection.application.";
+        }
+        if (!watchesRanks) {
+            return "Use fusebox.dev/run: torchrun, or set detection.hang.burnAfterSeconds.";
+        }
+        return setUp.oldAgents()
+                ? "Replace the pods, so that they get the current agent."
+                : Advice.unattended(spec, setUp, "Set detection.hang.burnWhenLifelessAfterSeconds.");
+    }
+
+    /** Returns what follows when a pod stops answering for good. */
+    private Consequence silence(Scene scene) {
+        boolean lostNode = scene == Scene.LOST_NODE;
+        if (lostNode && setUp.nodes() == 1) {
+            return new Consequence(
+                    setUp.isSupervised() ? Outcome.WAIT : Outcome.REPORT,
+                    "All pods share that node. The job waits for a person, or for Kubernetes.",
+                    Advice.SPREAD);
+        }
+        if (setUp.isSupervised() && spec.fate() != Fate.NONE && !spec.reformsAutomatically()) {
+            return AWAITS_RESUME;
+        }
+        Optional<Reason> obstacle = rules.againstReplacing(scene);
+        if ((setUp.isSupervised() && spec.fate() != Fate.NONE && acts(obstacle)) || removesPod(scene)) {
+            return lostNode && setUp.has(WorkloadGap.Kind.PINNED_TO_NODE)
+                    ? new Consequence(
+                            Outcome.WAIT,
+                            "The new pod needs the lost node, so the job waits for it.",
+                            Advice.SELECT_POOL)
+                    : replaced(
+                            setUp.wrapping() == Wrapping.ALL
+                                    ? "Fusebox replaces the pod, and the job runs again by itself."
+                                    : "Fusebox replaces the pod. The other programs must take it in by themselves.");
+        }
+        if (spec.fate() == Fate.NONE) {
+            return NO_BURN;
+        }
+        return unrepaired(lostNode, Advice.replace(spec, setUp, obstacle));
+    }
+
+    /** Returns whether podAction or nodeAction lead to a new pod. On a lost node, an eviction alone ends no pod. */
+    private boolean removesPod(Scene scene) {
+        boolean evicts = acts(rules.againstPodAction(scene));
+        if (scene != Scene.LOST_NODE) {
+            return evicts;
+        }
+        boolean fences = spec.remediation().nodeAction() == RemediationPolicy.NodeAction.REMEDIATION_TEMPLATE
+                && acts(rules.againstNodeAction(scene));
+        return fences || (evicts && (ownerIs("Deployment") || acts(rules.againstForcedDeletion())));
+    }
+
+    private Consequence unrepaired(boolean lostNode, String improve) {
+        boolean hasSpare = lostNode ? setUp.spare() == Spare.NODE : setUp.spare() != Spare.NOTHING;
+        if (hasSpare && burn().outcome() == Outcome.RESTART) {
+            return new Consequence(
+                    Outcome.RESTART, "The other programs start again by themselves, with fewer pods.", improve);
+        }
+        if (lostNode && ownerIs("Job") && acts(rules.againstPodAction(Scene.LOST_NODE))) {
+            return new Consequence(
+                    Outcome.UNKNOWN,
+                    "The pod is evicted. A Job with a podFailurePolicy then waits for a person.",
+                    "Set remediation.forceDelete.");
+        }
+        if (!setUp.isSupervised()) {
+            return new Consequence(Outcome.NOTIFY, told() + "Fusebox neither replaces nor restarts a pod.", improve);
+        }
+        return new Consequence(
+                Outcome.WAIT, "All programs stop. " + (lostNode ? waitForNode() : waitForPod()), improve);
+    }
+
+    private String waitForNode() {
+        if (ownerIs("Deployment")) {
+            return "The job waits about 6 minutes, until Kubernetes evicts the pod.";
+        }
+        return ownerIs("Job")
+                ? "The job waits for a person, or at best 6 minutes for Kubernetes."
+                : "The job does not run again until a person removes the node.";
+    }
+
+    /** Commands that a label has wrapped exit after ten minutes without an epoch, which ends no frozen pod. */
+    private String waitForPod() {
+        return setUp.weakest().command().wrapped().isPresent()
+                ? "Unless the pod wakes or is deleted, they fail after 10 minutes."
+                : "The job waits until the pod wakes, or a person deletes it.";
+    }
+
+    private Forecast badNode() {
+        Optional<Reason> obstacle = rules.againstMoving();
+        boolean burns = burn().outcome() == Outcome.RESTART && crash().outcome() == Outcome.RESTART;
+        if (setUp.isSupervised() && burns && acts(obstacle)) {
+            return moved().of(Fault.BAD_NODE, "at the second failure");
+        }
+        if (!spec.remediation().nodeConditions().isEmpty() && acts(rules.againstPodAction(Scene.BAD_NODE))) {
+            return (acts(rules.againstNodeAction(Scene.BAD_NODE))
+                            ? moved()
+                            : replaced("The failed pod is replaced, but the new one can land on the same node."))
+                    .of(Fault.BAD_NODE, "by nodeConditions");
+        }
+        return new Consequence(
+                        Outcome.UNNOTICED,
+                        "The pod stays on that node, and keeps failing there.",
+                        acts(obstacle) && setUp.isSupervised()
+                                ? crash().improve()
+                                : Advice.replace(spec, setUp, obstacle))
+                .of(Fault.BAD_NODE, NEVER);
+    }
+
+    private Consequence moved() {
+        if (setUp.has(WorkloadGap.Kind.PINNED_TO_NODE)) {
+            return new Consequence(
+                    Outcome.WAIT, "The node is tainted, and the new pod fits no other.", Advice.SELECT_POOL);
+        }
+        if (setUp.has(WorkloadGap.Kind.TOLERATES_TAINT)) {
+            return new Consequence(
+                    Outcome.UNKNOWN,
+                    "The pod is replaced, but the new one can land on the same node.",
+                    "Do not tolerate the taint fusebox.dev/unreachable.");
+        }
+        return setUp.has(WorkloadGap.Kind.ENDS_AT_FIRST_REPLACEMENT)
+                ? ENDS_THE_JOB
+                : new Consequence(
+                        Outcome.MOVE, "The node is closed to new pods, and the pod moves to another by itself.");
+    }
+
+    private Consequence drain() {
+        if (spec.fate() == Fate.NONE) {
+            return NO_BURN;
+        }
+        if (!setUp.weakest().owner().present()) {
+            return new Consequence(
+                    setUp.isSupervised() ? Outcome.WAIT : Outcome.NOTIFY,
+                    "No controller replaces the pod. A person must create it again.",
+                    Advice.ADD_CONTROLLER);
+        }
+        if (setUp.wrapping() != Wrapping.ALL) {
+            return new Consequence(
+                    Outcome.NOTIFY, told() + "The rest is up to the pod's controller.", Advice.wrap(setUp));
+        }
+        if (!spec.reformsAutomatically() || setUp.has(WorkloadGap.Kind.ENDS_AT_FIRST_REPLACEMENT)) {
+            return spec.reformsAutomatically() ? ENDS_THE_JOB : AWAITS_RESUME;
+        }
+        if (setUp.options().savesFirst()) {
+            return new Consequence(
+                    Outcome.REPLACE, "All programs can save. They start again by themselves with the new pod.");
+        }
+        return new Consequence(
+                Outcome.REPLACE,
+                "The controller replaces the pod, and all programs start again by themselves.",
+                setUp.isServer() ? "" : "To save first, add --save-within to the annotation fusebox.dev/run-options.");
+    }
+
+    private Consequence replaced(String follows) {
+        return setUp.has(WorkloadGap.Kind.ENDS_AT_FIRST_REPLACEMENT)
+                ? ENDS_THE_JOB
+                : new Consequence(Outcome.REPLACE, follows);
+    }
+
+    /** The rules also allow a dry run, which the worker only reports. */
+    private boolean acts(Optional<Reason> obstacle) {
+        return spec.remediation().mode() == Mode.ENFORCE && obstacle.isEmpty();
+    }
+
+    private boolean ownerIs(String kind) {
+        return setUp.weakest().owner().kind().equals(kind);
+    }
+
+    /** Returns the time from a pod's last heartbeat to the verdict. An adaptive detector takes about two intervals. */
+    private long verdictMillis() {
+        Detection detection = spec.detection();
+        boolean fixed = detection.getDetector() == Detection.Detector.PING
+                || detection.getDetector() == Detection.Detector.HEARTBEAT_DEADLINE;
+        return detection.getSuspicionTimeoutMilliseconds()
+                + (fixed ? detection.getTimeoutMilliseconds() : 2L * detection.getHeartbeatIntervalMilliseconds());
+    }
+
+    private static String after(long millis) {
+        return millis < 1_000 ? "within 1 s" : "after " + (millis + 500) / 1_000 + " s";
+    }
+}

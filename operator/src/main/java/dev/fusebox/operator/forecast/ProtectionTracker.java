@@ -1,0 +1,124 @@
+package dev.fusebox.operator.forecast;
+
+import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.input.ClusterFacts;
+import dev.fusebox.operator.health.model.Protection;
+import dev.fusebox.operator.health.model.Protection.Weakness;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.WorkloadGap;
+import dev.fusebox.operator.rules.Action;
+import dev.fusebox.operator.rules.Grants;
+import dev.fusebox.operator.rules.Reason;
+import dev.fusebox.operator.rules.Rehearsal;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Keeps one group's {@link Protection} up to date, and still while its pods come and go: once the group has been at
+ * rest with minMembers, it reads the pods only in that state. So a failure does not change it. Not thread-safe.
+ */
+public final class ProtectionTracker {
+    private static final int MAX_VERSIONS = 8;
+
+    private Optional<SetUp> setUp = Optional.empty();
+    private boolean hasRested;
+    private boolean ranksSeen;
+    private List<String> versions = List.of();
+    private Optional<Forecaster> forecaster = Optional.empty();
+    private List<Protection.Forecast> forecasts = List.of();
+
+    /**
+     * What the operator knows beyond a group's state.
+     *
+     * @param forbidden the actions for which it lacks a right in this group
+     * @param gaps the settings of a created group's workload that defeat its protection
+     */
+    public record Surroundings(
+            ClusterFacts facts,
+            AgentStates agents,
+            Grants grants,
+            Set<Action.Kind> forbidden,
+            List<WorkloadGap> gaps) {}
+
+    /** Records that the group's ranks have probes. The options of a fusebox-run in a script are not known otherwise. */
+    public void ranksWatched() {
+        ranksSeen = true;
+    }
+
+    /** Returns the protection after an evaluation. Linear in the group's pods. */
+    public Protection update(GroupSpec spec, GroupState state, Surroundings around) {
+        boolean rests = state.atRest() && state.selected().size() >= spec.minMembers();
+        if (rests || (!hasRested && !state.selected().isEmpty())) {
+            hasRested = rests;
+            setUp = Optional.of(SetUp.of(state, around.facts(), around.agents(), around.gaps()));
+            versions = versions(state, around.agents());
+        }
+        return setUp.map(known -> new Protection(
+                        known.containers(),
+                        versions,
+                        forecasts(spec, state, known, around),
+                        gaps(spec, known),
+                        weaknesses(spec, known)))
+                .orElse(Protection.UNKNOWN);
+    }
+
+    /** The earlier versions stay until every agent has named its own. */
+    private List<String> versions(GroupState state, AgentStates agents) {
+        List<Optional<String>> named = state.selected().stream()
+                .filter(PodFact::injected)
+                .map(pod -> agents.version(pod.uid()))
+                .distinct()
+                .toList();
+        Stream<String> earlier = named.contains(Optional.<String>empty()) ? versions.stream() : Stream.empty();
+        return Stream.concat(earlier, named.stream().flatMap(Optional::stream))
+                .distinct()
+                .sorted()
+                .limit(MAX_VERSIONS)
+                .toList();
+    }
+
+    private List<Protection.Forecast> forecasts(GroupSpec spec, GroupState state, SetUp known, Surroundings around) {
+        Rehearsal rules = new Rehearsal(
+                spec,
+                known.weakest(),
+                known.node(),
+                known.nodes() - 1,
+                known.hasWorkers(),
+                around.grants(),
+                around.forbidden(),
+                state.remediation().against().contains(Reason.BUDGET_EXHAUSTED));
+        Forecaster current =
+                new Forecaster(spec, known, rules, ranksSeen || known.options().watchesRanks());
+        if (forecaster.filter(current::equals).isEmpty()) {
+            forecaster = Optional.of(current);
+            forecasts = current.all();
+        }
+        return forecasts;
+    }
+
+    /** A limit on replacements is no gap for a group that asks for none. It still shapes the forecast. */
+    private static List<WorkloadGap> gaps(GroupSpec spec, SetUp known) {
+        return known.gaps().stream()
+                .filter(gap -> spec.remediation().replace() || gap.kind() == WorkloadGap.Kind.READINESS_NOT_APPLIED)
+                .toList();
+    }
+
+    private static Set<Weakness> weaknesses(GroupSpec spec, SetUp known) {
+        boolean replace = spec.remediation().replace();
+        return Stream.of(Weakness.values())
+                .filter(weakness -> switch (weakness) {
+                    case PARTLY_WRAPPED -> known.wrapping() == SetUp.Wrapping.SOME;
+                    case REPLACES_WITHOUT_WRAPPER -> replace && known.wrapping() == SetUp.Wrapping.NONE;
+                    case REPLACES_WITHOUT_CONTROLLER ->
+                        replace && !known.weakest().owner().present();
+                    case OLD_AGENTS ->
+                        known.oldAgents() && (replace || spec.detection().getHangBurnWhenLifelessAfterSeconds() > 0);
+                })
+                .collect(Collectors.toUnmodifiableSet());
+    }
+}

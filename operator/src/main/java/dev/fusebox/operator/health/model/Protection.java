@@ -1,0 +1,66 @@
+package dev.fusebox.operator.health.model;
+
+import dev.fusebox.operator.roster.WorkloadGap;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What each kind of fault would do to a group's job.
+ *
+ * @param forecasts one for each {@link Fault}, in that order; empty until the group has had a pod
+ * @param gaps the settings of the workload that defeat what the group's spec asks for
+ * @param weaknesses what else keeps the spec from its full effect
+ */
+public record Protection(
+        List<String> wrappedContainers,
+        List<String> agentVersions,
+        List<Forecast> forecasts,
+        List<WorkloadGap> gaps,
+        Set<Weakness> weaknesses) {
+
+    /** The protection of a group whose pods this leader has not seen. */
+    public static final Protection UNKNOWN = new Protection(List.of(), List.of(), List.of(), List.of(), Set.of());
+
+    /** The kinds of fault. The names are public. */
+    public enum Fault {
+        CRASH,
+        HANG,
+        FROZEN_POD,
+        LOST_NODE,
+        BAD_NODE,
+        DRAIN
+    }
+
+    /** What becomes of the job. The names are public, and docs/reference/status.md explains them. */
+    public enum Outcome {
+        RESTART,
+        REPLACE,
+        MOVE,
+        WAIT,
+        NOTIFY,
+        REPORT,
+        UNNOTICED,
+        UNKNOWN
+    }
+
+    /** What the pods lack for the group's spec. */
+    public enum Weakness {
+        /** Only some commands run under fusebox-run. */
+        PARTLY_WRAPPED,
+        /** The spec asks for replacements, but no command runs under fusebox-run. */
+        REPLACES_WITHOUT_WRAPPER,
+        /** The spec asks for replacements, but a pod has no controller. */
+        REPLACES_WITHOUT_CONTROLLER,
+        /** The spec has a setting that an agent does not know. */
+        OLD_AGENTS
+    }
+
+    /**
+     * The forecast for one fault.
+     *
+     * @param noticed when, as in "after 10 s"
+     * @param follows whole sentences
+     * @param improve the one change that would help; empty if there is none
+     */
+    public record Forecast(Fault fault, Outcome outcome, String noticed, String follows, String improve) {}
+}

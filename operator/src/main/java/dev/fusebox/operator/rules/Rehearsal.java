@@ -1,0 +1,166 @@
+package dev.fusebox.operator.rules;
+
+import dev.fusebox.operator.roster.ConditionStatus;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.PodFact;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/**
+ * Asks the rules about a fault that has not happened. The evidence is complete, every wait is over, and nothing else
+ * fails, so only lasting obstacles remain: settings, opt-outs, grants and rights. Pure.
+ *
+ * @param pod the pod that would fail
+ * @param node its node, as it is now
+ * @param otherNodes the number of other nodes with a member, which could confirm the failure
+ * @param hasWorkers whether any node of the cluster is no control plane
+ * @param forbidden the actions for which the operator lacks a right
+ * @param exhausted whether only a person can renew the group's budget
+ */
+public record Rehearsal(
+        GroupSpec spec,
+        PodFact pod,
+        Optional<NodeFact> node,
+        int otherNodes,
+        boolean hasWorkers,
+        Grants grants,
+        Set<Action.Kind> forbidden,
+        boolean exhausted) {
+
+    private static final long LONG_AGO_SECONDS = Integer.MAX_VALUE;
+
+    /** The fault. */
+    public enum Scene {
+        /** The node is well, and only the pod's peers see that it does not answer. */
+        FROZEN_POD,
+        /** The node's Lease has expired. */
+        LOST_NODE,
+        /** The node runs, and has the spec's nodeConditions. The pod's agent reports the failure. */
+        BAD_NODE,
+        /** The node is well, and the pod has survived a burn. */
+        SURVIVOR
+    }
+
+    /** The object of one action. */
+    private enum Step {
+        POD,
+        TERMINATING_POD,
+        POD_ON_TAINTED_NODE,
+        NODE
+    }
+
+    /** Returns what keeps remediation.replace from evicting a lost pod, and deleting it by force. */
+    public Optional<Reason> againstReplacing(Scene scene) {
+        Removal.Ground ground = scene == Scene.LOST_NODE ? Removal.Ground.SILENT_NODE : Removal.Ground.NO_ANSWER;
+        Optional<Removal> removal = removal(ground, RemovalId.Kind.REPLACE);
+        return ask(scene, Step.POD, removal).or(() -> ask(scene, Step.TERMINATING_POD, removal));
+    }
+
+    /** Returns what keeps remediation.replace from tainting a bad node, and evicting the pod. */
+    public Optional<Reason> againstMoving() {
+        Optional<Removal> removal = removal(Removal.Ground.REPEATED_FAILURE, RemovalId.Kind.MOVE);
+        return ask(Scene.BAD_NODE, Step.NODE, removal).or(() -> ask(Scene.BAD_NODE, Step.POD_ON_TAINTED_NODE, removal));
+    }
+
+    /** Returns what blocks podAction, or the eviction of a survivor under fate RestartPods. */
+    public Optional<Reason> againstPodAction(Scene scene) {
+        return ask(scene, Step.POD, Optional.empty());
+    }
+
+    /** Returns what blocks nodeAction. */
+    public Optional<Reason> againstNodeAction(Scene scene) {
+        return ask(scene, Step.NODE, Optional.empty());
+    }
+
+    /** Returns what keeps forceDelete from removing a pod that terminates on a lost node. */
+    public Optional<Reason> againstForcedDeletion() {
+        return ask(Scene.LOST_NODE, Step.TERMINATING_POD, Optional.empty());
+    }
+
+    private static Optional<Removal> removal(Removal.Ground ground, RemovalId.Kind kind) {
+        return Optional.of(new Removal(ground, new RemovalId(kind, 1, RemovalId.ALL_RANKS, 1), List.of()));
+    }
+
+    private Optional<Reason> ask(Scene scene, Step step, Optional<Removal> removal) {
+        int nodes = otherNodes + 1;
+        Limits.Cluster cluster = new Limits.Cluster(nodes, 0, 0, 0, 0, hasWorkers, grants, LONG_AGO_SECONDS, false);
+        Situation situation = new Situation(
+                step == Step.NODE,
+                1,
+                evidence(scene),
+                new Limits(nodes, 1, LONG_AGO_SECONDS, otherNodes, otherNodes, cluster),
+                spec,
+                Optional.of(new RepairHistory(RepairHistory.empty(spec).resume(), List.of(), exhausted)),
+                subject(step == Step.TERMINATING_POD),
+                node.map(now -> during(scene, now, step == Step.POD_ON_TAINTED_NODE)),
+                Instant.EPOCH,
+                removal);
+        return situation.blockedBy().or(() -> Optional.of(Reason.RIGHTS_MISSING)
+                .filter(missing -> forbidden.contains(situation.action().kind())));
+    }
+
+    private Evidence evidence(Scene scene) {
+        Evidence.SelfReport own =
+                switch (scene) {
+                    case FROZEN_POD, LOST_NODE -> Evidence.SelfReport.NOTHING;
+                    case BAD_NODE -> Evidence.SelfReport.FAILED;
+                    case SURVIVOR -> Evidence.SelfReport.BURNT;
+                };
+        return new Evidence(
+                own,
+                new Evidence.Probes(otherNodes, otherNodes, otherNodes, false, false),
+                own == Evidence.SelfReport.NOTHING ? OptionalLong.of(LONG_AGO_SECONDS) : OptionalLong.empty(),
+                scene == Scene.LOST_NODE ? Lease.EXPIRED : Lease.FRESH,
+                false,
+                LONG_AGO_SECONDS,
+                Evidence.Silence.FENCED);
+    }
+
+    /** Keeps what the pod's spec says, in a pod that runs and is ready. */
+    private PodFact subject(boolean ending) {
+        return new PodFact(
+                pod.uid(),
+                pod.namespace(),
+                pod.name(),
+                pod.labels(),
+                pod.node(),
+                pod.zone(),
+                pod.address(),
+                pod.peerPort(),
+                pod.peerTls(),
+                pod.injected(),
+                ending,
+                ending,
+                false,
+                true,
+                ConditionStatus.TRUE,
+                PodFact.Containers.RUNNING,
+                pod.command(),
+                pod.owner(),
+                pod.excluded(),
+                pod.restartsInPlace(),
+                List.of());
+    }
+
+    /** Keeps the node's role and opt-out. Maintenance and marks pass, so they are left out. */
+    private NodeFact during(Scene scene, NodeFact now, boolean tainted) {
+        return new NodeFact(
+                now.name(),
+                now.uid(),
+                now.zone(),
+                scene == Scene.LOST_NODE ? ConditionStatus.UNKNOWN : ConditionStatus.TRUE,
+                now.controlPlane(),
+                now.excluded(),
+                false,
+                false,
+                tainted,
+                "",
+                "",
+                scene == Scene.BAD_NODE ? spec.remediation().nodeConditions() : Set.of(),
+                NodeFact.Closure.NONE);
+    }
+}

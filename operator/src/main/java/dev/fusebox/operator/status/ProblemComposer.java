@@ -1,0 +1,91 @@
+package dev.fusebox.operator.status;
+
+import dev.fusebox.api.v1alpha1.ProblemStatus;
+import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.input.ProgressTracker;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Composes {@code status.problems}, the one list that the plugin and the page show. Present trouble comes first. It
+ * repeats the conditions' messages, so it causes no status write of its own. {@link SetUpProblems} follow. Pure.
+ */
+final class ProblemComposer {
+    private static final int MAX_PROBLEMS = 16;
+    private static final Comparator<Problem> ERRORS_FIRST = Comparator.comparing(problem -> !problem.isError());
+    private static final String ASK_WHY = "Run kubectl fusebox why for the cause.";
+
+    private ProblemComposer() {}
+
+    /** Returns the problems, most urgent first. */
+    static List<ProblemStatus> problems(GroupState state) {
+        Map<String, ConditionDraft> conditions = ConditionComposer.drafts(state).stream()
+                .collect(Collectors.toMap(ConditionDraft::type, draft -> draft));
+        Function<String, ConditionDraft> condition = type -> Objects.requireNonNull(conditions.get(type));
+        Stream<Problem> present = Stream.of(
+                        when("True", condition.apply(ConditionReason.STALLED), true),
+                        progress(state, condition.apply(ConditionReason.APPLICATION_PROGRESSING)),
+                        agents(condition.apply(ConditionReason.MEMBERS_INJECTED)),
+                        ready(
+                                state,
+                                condition.apply(ConditionReason.READY),
+                                condition.apply(ConditionReason.FUSE_INTACT)),
+                        when("True", condition.apply(ConditionReason.STORM_ACTIVE), false),
+                        when("False", condition.apply(ConditionReason.LINKS_HEALTHY), false))
+                .flatMap(Optional::stream);
+        return Stream.concat(
+                        present.sorted(ERRORS_FIRST), SetUpProblems.of(state).sorted(ERRORS_FIRST))
+                .limit(MAX_PROBLEMS)
+                .map(Problem::status)
+                .toList();
+    }
+
+    private static Optional<Problem> when(String status, ConditionDraft condition, boolean isError) {
+        return Optional.of(Problem.of(condition, isError, ""))
+                .filter(any -> condition.status().equals(status));
+    }
+
+    private static Optional<Problem> progress(GroupState state, ConditionDraft condition) {
+        return switch (condition.reason()) {
+            case ConditionReason.MEMBER_HANGS, ConditionReason.NO_MEMBER_NAMED ->
+                Optional.of(Problem.of(condition, ProgressTracker.showsHang(state.progress()), ""));
+            case ConditionReason.MEMBER_STRAGGLES -> Optional.of(Problem.of(condition, false, ""));
+            default -> Optional.empty();
+        };
+    }
+
+    private static Optional<Problem> agents(ConditionDraft injected) {
+        // Ready has the reason MembersMissing too, with another meaning.
+        return when("False", injected, true)
+                .map(problem -> injected.reason().equals(ConditionReason.MEMBERS_MISSING)
+                        ? new Problem(ProblemReason.MEMBERS_NOT_JOINED, true, injected.type(), injected.message(), "")
+                        : problem);
+    }
+
+    private static Optional<Problem> ready(GroupState state, ConditionDraft ready, ConditionDraft fuse) {
+        return switch (ready.reason()) {
+            case ConditionReason.GROUP_INTACT ->
+                Optional.of(new Problem(
+                                ProblemReason.INCOMPLETE, !state.cases().isEmpty(), ready.type(), ready.message(), ""))
+                        .filter(any -> state.healthy() < state.selected().size());
+            case ConditionReason.NO_PODS_SELECTED, ConditionReason.SCHEDULING_GATED, ConditionReason.FORMING ->
+                Optional.of(Problem.of(ready, false, ""));
+            case ConditionReason.BURNT ->
+                Optional.of(new Problem(
+                        ready.reason(),
+                        true,
+                        ready.type(),
+                        fuse.message() + " " + ConditionComposer.waiting(state),
+                        ASK_WHY));
+            case ConditionReason.DEVICE_CONTAINER_FAILED ->
+                Optional.of(Problem.of(ready, true, "Read that container's log, and start the job again."));
+            default -> Optional.of(Problem.of(ready, true, ""));
+        };
+    }
+}

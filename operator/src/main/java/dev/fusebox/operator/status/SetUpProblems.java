@@ -1,0 +1,135 @@
+package dev.fusebox.operator.status;
+
+import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.model.Protection;
+import dev.fusebox.operator.roster.PodDiagnosis;
+import dev.fusebox.operator.roster.PodDiagnosis.Kind;
+import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.roster.Unattended;
+import dev.fusebox.operator.roster.WorkloadGap;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds the gaps between what a group's labels and spec ask for, and what it gets. The messages name no pod, so they
+ * stay the same while pods are replaced. Pure.
+ */
+final class SetUpProblems {
+    private SetUpProblems() {}
+
+    static Stream<Problem> of(GroupState state) {
+        Protection protection = state.protection();
+        return Stream.of(
+                        ofPolicy(state.remediation().policy()),
+                        ofPods(state),
+                        steppedAside(state).stream(),
+                        protection.gaps().stream().map(SetUpProblems::ofWorkload),
+                        protection.weaknesses().stream().sorted().map(SetUpProblems::ofWeakness))
+                .flatMap(problems -> problems);
+    }
+
+    private static Stream<Problem> ofPolicy(RemediationPolicy policy) {
+        String remedy = policy.unattended() == Unattended.NOT_GRANTED
+                ? "Have the namespace added to the chart's unattended.namespaces."
+                : "Finish the operator's upgrade.";
+        Optional<Problem> withheld = policy.unattended()
+                .whyWithheld()
+                .map(why -> new Problem(
+                        ConditionReason.UNATTENDED_NOT_APPLIED,
+                        true,
+                        ConditionReason.REMEDIATION_ALLOWED,
+                        why,
+                        remedy));
+        Optional<Problem> paused = Optional.of(Problem.warning(
+                        ConditionReason.PAUSED,
+                        "The group is paused, so it gets no repair, and no restart after a hang.",
+                        "Run kubectl fusebox resume."))
+                .filter(any -> !policy.pauseRequests().isEmpty());
+        return Stream.concat(withheld.stream(), paused.stream());
+    }
+
+    private static Stream<Problem> ofPods(GroupState state) {
+        RemediationPolicy policy = state.remediation().policy();
+        boolean restartsInPlace =
+                policy.allowsLocalRestarts() && policy.podAction() == RemediationPolicy.PodAction.RESTART;
+        return Stream.of(
+                        diagnosed(state, Kind.NOT_WRAPPED, ProblemReason.COMMAND_NOT_WRAPPED, true),
+                        diagnosed(state, Kind.DEVICES_NOT_WRAPPED, ProblemReason.DEVICE_CONTAINER_NOT_WRAPPED, true),
+                        diagnosed(state, Kind.NO_READINESS_PROBE, ProblemReason.READINESS_NOT_APPLIED, true),
+                        diagnosed(state, Kind.DEVICES_NOT_WATCHED, ProblemReason.DEVICE_CONTAINER_NOT_WATCHED, false),
+                        diagnosed(state, Kind.WRAPPED_BY_GUESS, ProblemReason.CONTAINER_GUESSED, false),
+                        diagnosed(state, Kind.LIVENESS_PROBE, ProblemReason.LIVENESS_PROBE, false),
+                        diagnosed(state, Kind.COUNTED_RESTARTS, ProblemReason.RESTARTS_COUNTED, false)
+                                .filter(any -> restartsInPlace),
+                        diagnosed(state, Kind.LOWER_QOS_CLASS, ProblemReason.LOWER_QOS_CLASS, false))
+                .flatMap(Optional::stream);
+    }
+
+    /** Of several texts the least is taken, which does not depend on the pods' names. */
+    private static Optional<Problem> diagnosed(GroupState state, Kind kind, String reason, boolean isError) {
+        return state.selected().stream()
+                .flatMap(pod -> pod.diagnoses().stream())
+                .filter(diagnosis -> diagnosis.kind() == kind)
+                .min(Comparator.comparing(PodDiagnosis::text))
+                .map(found -> new Problem(
+                        reason, isError, "", sentence(lead(kind) + found.cause()), sentence(found.remedy())));
+    }
+
+    private static String lead(Kind kind) {
+        return switch (kind) {
+            case NOT_WRAPPED -> "a pod has the label fusebox.dev/run, but ";
+            case NO_READINESS_PROBE -> "a pod has the profile serving, but ";
+            default -> "";
+        };
+    }
+
+    private static String sentence(String text) {
+        return text.isEmpty() ? "" : Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".";
+    }
+
+    private static Optional<Problem> steppedAside(GroupState state) {
+        return Optional.of(
+                        Problem.error(
+                                ProblemReason.STEPPED_ASIDE,
+                                "Commands with the label fusebox.dev/run have stepped aside, so Fusebox only watches them.",
+                                "Remove the cause that their logs and the event SteppedAside name, and delete all these pods at once."))
+                .filter(any ->
+                        state.selected().stream().anyMatch(pod -> pod.command().aside()));
+    }
+
+    private static Problem ofWorkload(WorkloadGap gap) {
+        return switch (gap.kind()) {
+            case ENDS_AT_FIRST_REPLACEMENT -> Problem.error(ProblemReason.ENDS_AT_REPLACEMENT, gap.why(), "");
+            case ENDS_AT_LATER_REPLACEMENT -> Problem.warning(ProblemReason.ENDS_AT_REPLACEMENT, gap.why(), "");
+            case PINNED_TO_NODE -> Problem.error(ProblemReason.PODS_NOT_REPLACEABLE, gap.why(), "");
+            case TOLERATES_TAINT -> Problem.warning(ProblemReason.PODS_NOT_REPLACEABLE, gap.why(), "");
+            case READINESS_NOT_APPLIED -> Problem.error(ProblemReason.READINESS_NOT_APPLIED, gap.why(), "");
+        };
+    }
+
+    private static Problem ofWeakness(Protection.Weakness weakness) {
+        return switch (weakness) {
+            case PARTLY_WRAPPED ->
+                Problem.warning(
+                        ProblemReason.PARTLY_WRAPPED,
+                        "Only some commands run under fusebox-run. The others do not start again with them.",
+                        "Wrap the command of each pod template with the label fusebox.dev/run.");
+            case REPLACES_WITHOUT_WRAPPER ->
+                Problem.error(
+                        ProblemReason.PODS_NOT_REPLACEABLE,
+                        "The group asks for lost pods to be replaced, which needs commands under fusebox-run.",
+                        "Wrap the command of each pod template with the label fusebox.dev/run.");
+            case REPLACES_WITHOUT_CONTROLLER ->
+                Problem.error(
+                        ProblemReason.PODS_NOT_REPLACEABLE,
+                        "The group asks for lost pods to be replaced, but a pod has no controller that would create it again.",
+                        "Run the pods as a Job or StatefulSet.");
+            case OLD_AGENTS ->
+                Problem.warning(
+                        ProblemReason.OLD_AGENTS,
+                        "Some agents are older than 0.4.0, so a lifeless job is not restarted, and a new pod waits for the whole fence time.",
+                        "Replace the pods, so that they get the current agent.");
+        };
+    }
+}

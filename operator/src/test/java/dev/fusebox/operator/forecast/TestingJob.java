@@ -1,0 +1,194 @@
+package dev.fusebox.operator.forecast;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.input.ClusterFacts;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.Protection;
+import dev.fusebox.operator.health.model.Protection.Fault;
+import dev.fusebox.operator.health.model.Protection.Forecast;
+import dev.fusebox.operator.health.model.Protection.Outcome;
+import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.roster.CommandFact;
+import dev.fusebox.operator.roster.ConditionStatus;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.Owner;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.roster.RemediationPolicy.Mode;
+import dev.fusebox.operator.roster.RunOptions;
+import dev.fusebox.operator.roster.RunRules;
+import dev.fusebox.operator.roster.TestingPod;
+import dev.fusebox.operator.roster.TestingPolicy;
+import dev.fusebox.operator.roster.TestingSpec;
+import dev.fusebox.operator.roster.Unattended;
+import dev.fusebox.operator.roster.WorkloadGap;
+import dev.fusebox.operator.roster.WrappedCommand;
+import dev.fusebox.operator.rules.Action;
+import dev.fusebox.operator.rules.Grants;
+import dev.fusebox.operator.rules.Reason;
+import dev.fusebox.proto.v1.AgentHello;
+import dev.fusebox.proto.v1.Detection;
+import dev.fusebox.proto.v1.ProgressReport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/** A labelled JobSet of three pods on three nodes under the profile training, but for what a test says otherwise. */
+final class TestingJob {
+    static final Owner JOB_SET = new Owner("jobset.x-k8s.io/v1alpha2", "JobSet", "train", "o1");
+    static final Owner DEPLOYMENT = new Owner("apps/v1", "Deployment", "train", "o1");
+    static final RunOptions TORCHRUN = new RunOptions("train", true, false, true);
+
+    final ClusterFacts facts = new ClusterFacts();
+    final AgentStates agents = new AgentStates();
+    final ProtectionTracker tracker = new ProtectionTracker();
+    final List<PodFact> pods = new ArrayList<>();
+    final TestingSpec spec = new TestingSpec().minMembers(3).controllerRanks();
+    final Detection.Builder detection = Detection.newBuilder()
+            .setHeartbeatIntervalMilliseconds(200)
+            .setSuspicionTimeoutMilliseconds(10_000)
+            .setUnresponsiveTimeoutMilliseconds(60_000);
+    TestingPolicy policy = new TestingPolicy(Mode.OBSERVE);
+    Grants grants = new Grants(Set.of(), Set.of("shop"), false, false);
+    Set<Action.Kind> forbidden = Set.of();
+    List<WorkloadGap> gaps = List.of();
+    List<Reason> against = List.of();
+    Fuse fuse = Fuse.INTACT;
+
+    TestingJob() {
+        for (String uid : List.of("a", "b", "c")) {
+            facts.node(node("node-" + uid, false, false));
+            pods.add(new TestingPod(uid)
+                    .labels(Map.of("app", "cart"))
+                    .on("node-" + uid)
+                    .owner(JOB_SET)
+                    .containers(new PodFact.Containers(false, OptionalInt.empty(), 0, "", true))
+                    .command(wrapped(TORCHRUN))
+                    .fact());
+        }
+    }
+
+    static CommandFact wrapped(RunOptions options) {
+        WrappedCommand command =
+                new WrappedCommand(options.container(), true, options.restarts(), OptionalLong.empty());
+        return new CommandFact(
+                true, true, false, 30, Optional.empty(), Optional.of(command), RunRules.NONE, false, options);
+    }
+
+    static NodeFact node(String name, boolean controlPlane, boolean excluded) {
+        return new NodeFact(
+                name,
+                name,
+                "",
+                ConditionStatus.TRUE,
+                controlPlane,
+                excluded,
+                false,
+                false,
+                false,
+                "",
+                "",
+                Set.of(),
+                NodeFact.Closure.NONE);
+    }
+
+    TestingJob unattended() {
+        detection.setUnresponsiveTimeoutMilliseconds(30_000).setHangBurnWhenLifelessAfterSeconds(120);
+        policy.mode(Mode.ENFORCE)
+                .replace()
+                .pod(RemediationPolicy.PodAction.NONE)
+                .node(RemediationPolicy.NodeAction.TAINT)
+                .unattended(Unattended.ACTIVE);
+        return this;
+    }
+
+    /** Leaves every right to RBAC, and allows that action on pods. */
+    TestingJob repairing(RemediationPolicy.PodAction action) {
+        grants = Grants.DEFAULT;
+        policy.mode(Mode.ENFORCE).pod(action);
+        return this;
+    }
+
+    TestingJob allPods(UnaryOperator<TestingPod> change) {
+        pods.replaceAll(pod -> change.apply(TestingPod.like(pod)).fact());
+        return this;
+    }
+
+    TestingJob lastPod(UnaryOperator<TestingPod> change) {
+        pods.add(change.apply(TestingPod.like(pods.removeLast())).fact());
+        return this;
+    }
+
+    void attach(String uid, String version) {
+        agents.attached(
+                AgentHello.newBuilder()
+                        .setMember(uid)
+                        .setAgentVersion(version)
+                        .setHardLeases(!version.equals("0.3.0"))
+                        .build(),
+                0);
+    }
+
+    Protection protection() {
+        GroupSpec group =
+                spec.detection(detection.build()).policy(policy.policy()).spec();
+        List<String> uids = pods.stream().map(PodFact::uid).toList();
+        RemediationView view = new RemediationView(
+                group.remediation(), List.of(), Set.of(), Optional.empty(), against, List.of(), false);
+        GroupState state = new GroupState(
+                group.key(),
+                1,
+                1,
+                fuse,
+                group.minMembers(),
+                List.copyOf(pods),
+                uids,
+                uids,
+                uids.size(),
+                List.of(),
+                List.of(),
+                Map.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                "",
+                view,
+                List.of(),
+                List.of(),
+                TimeLost.NONE,
+                ProgressReport.getDefaultInstance());
+        return tracker.update(group, state, new ProtectionTracker.Surroundings(facts, agents, grants, forbidden, gaps));
+    }
+
+    /** Also checks that each text fits into a line of the plugin's output. */
+    List<Forecast> forecasts() {
+        List<Forecast> all = protection().forecasts();
+        assertThat(all).allSatisfy(forecast -> {
+            assertThat(forecast.follows()).hasSizeBetween(1, 84);
+            assertThat(forecast.improve()).hasSizeLessThanOrEqualTo(80);
+        });
+        return all;
+    }
+
+    Forecast forecast(Fault fault) {
+        return forecasts().get(fault.ordinal());
+    }
+
+    Outcome outcome(Fault fault) {
+        return forecast(fault).outcome();
+    }
+
+    List<Outcome> outcomes() {
+        return forecasts().stream().map(Forecast::outcome).toList();
+    }
+}
