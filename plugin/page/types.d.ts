@@ -56,6 +56,8 @@ interface Status {
   step?: number;
   members?: { selected?: number; healthy?: number };
   conditions?: Condition[];
+  /** Most urgent first. For an operator before 0.4.0, the plugin derives the list from the conditions. */
+  problems?: Problem[];
   incidents?: Incident[];
   suspects?: Suspect[];
   hang?: Hang;
@@ -75,6 +77,14 @@ interface Condition {
   reason?: string;
   message?: string;
   lastTransitionTime?: string;
+}
+
+interface Problem {
+  reason: string;
+  severity: string;
+  condition?: string;
+  message?: string;
+  remedy?: string;
 }
 
 interface Incident {

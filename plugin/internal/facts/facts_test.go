@@ -3,6 +3,7 @@ package facts
 import (
 	"encoding/json"
 	"slices"
+	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -28,6 +29,16 @@ func TestGroupKeepsUnknownStatusFieldsButNoAnnotationsOrChecks(t *testing.T) {
 	want := `{"metadata":{"name":"a"},"spec":{"remediation":{"mode":"Observe"}},"status":{"later":1}}`
 	if string(got) != want {
 		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
+func TestGroupGetsAListOfProblemsOnlyFromAnOperatorThatWritesNone(t *testing.T) {
+	const stalled = `"conditions": [{"type": "Stalled", "status": "True", "reason": "PDBBlocked"}]`
+	for status, want := range map[string]bool{stalled: true, stalled + `, "protection": {}`: false} {
+		got, _ := json.Marshal(parseGroup(t, `{"status": {`+status+`}}`))
+		if strings.Contains(string(got), `"problems":[{"reason":"PDBBlocked","severity":"Error"`) != want {
+			t.Errorf("got %s", got)
+		}
 	}
 }
 

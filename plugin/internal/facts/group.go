@@ -7,6 +7,8 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"fusebox.dev/plugin/internal/summary"
 )
 
 // shownFields are all that leaves the plugin. Annotations and application checks may hold secrets.
@@ -36,7 +38,7 @@ type Group struct {
 type groupFields struct {
 	Spec   struct{ Selector *metav1.LabelSelector }
 	Status struct {
-		Conditions []struct{ Type, Status, Message string }
+		Conditions []summary.Condition
 		Hang       struct{ Pods []string }
 		Incidents  []struct {
 			ID      string
@@ -64,6 +66,11 @@ func NewGroup(object *unstructured.Unstructured) *Group {
 		group.Incidents = append(group.Incidents, incident.ID)
 	}
 	group.Blamed, group.Witnesses = fields.blamed(), fields.witnesses()
+	if status, ok := group.shown["status"].(map[string]any); ok && status["protection"] == nil {
+		if problems := summary.ProblemsOfOldOperator(fields.Status.Conditions); len(problems) > 0 {
+			status["problems"] = problems
+		}
+	}
 	return group
 }
 

@@ -27,8 +27,11 @@ type Group struct {
 		Epoch, Step json.Number
 		Members     struct{ Selected, Healthy json.Number }
 		Conditions  []Condition
-		Incidents   []incident
-		Hang        struct {
+		Problems    []Problem
+		// Protection is nil under an operator before 0.4.0.
+		Protection *Protection
+		Incidents  []incident
+		Hang       struct {
 			ErrorLines, Output string
 			Since              time.Time
 		}
@@ -80,19 +83,6 @@ func (g *Group) Condition(name string) Condition {
 		return g.Status.Conditions[i]
 	}
 	return Condition{}
-}
-
-func (c Condition) isProblem() bool {
-	switch c.Type {
-	case "Ready", "MembersInjected":
-		return c.Status != "True"
-	case "ApplicationProgressing":
-		return c.Status == "False" || c.Reason == "NoMemberNamed"
-	case "RemediationAllowed":
-		return c.Reason == "UnattendedNotApplied"
-	default:
-		return c.Type == "Stalled" && c.Status == "True"
-	}
 }
 
 // View says how a result is shown.

@@ -18,22 +18,37 @@ type Status struct {
 }
 
 type statusRow struct {
-	Namespace string      `json:"namespace"`
-	Name      string      `json:"name"`
-	Fuse      string      `json:"fuse,omitempty"`
-	Epoch     json.Number `json:"epoch,omitempty"`
-	Members   json.Number `json:"members,omitempty"`
-	Healthy   json.Number `json:"healthy,omitempty"`
-	Mode      string      `json:"mode,omitempty"`
-	Ready     string      `json:"ready,omitempty"`
-	Reason    string      `json:"reason,omitempty"`
-	Step      json.Number `json:"step,omitempty"`
-	Created   time.Time   `json:"created"`
-	Problems  []Condition `json:"problems"`
-	Pauses    []string    `json:"pauses,omitempty"`
+	Namespace string          `json:"namespace"`
+	Name      string          `json:"name"`
+	Fuse      string          `json:"fuse,omitempty"`
+	Epoch     json.Number     `json:"epoch,omitempty"`
+	Members   json.Number     `json:"members,omitempty"`
+	Healthy   json.Number     `json:"healthy,omitempty"`
+	Mode      string          `json:"mode,omitempty"`
+	Ready     string          `json:"ready,omitempty"`
+	Reason    string          `json:"reason,omitempty"`
+	Step      json.Number     `json:"step,omitempty"`
+	Created   time.Time       `json:"created"`
+	Problems  []statusProblem `json:"problems"`
+	Pauses    []string        `json:"pauses,omitempty"`
 }
 
-// NewStatus has the columns of kubectl get failuregroups, and the conditions that say what is wrong.
+// statusProblem has the fields of a condition. Type and status are empty if no condition says the same.
+type statusProblem struct {
+	Condition
+	Severity string `json:"severity"`
+	Remedy   string `json:"remedy,omitempty"`
+}
+
+func (p statusProblem) text() string {
+	kind := p.Severity
+	if p.Type != "" {
+		kind = p.Type + "=" + p.Status
+	}
+	return strings.TrimSpace(fmt.Sprintf("%s %s: %s %s", kind, p.Reason, p.Message, p.Remedy))
+}
+
+// NewStatus has the columns of kubectl get failuregroups, and each group's problems.
 func NewStatus(groups []Group, view View) Status {
 	status := Status{Groups: []statusRow{}, view: view}
 	for _, g := range groups {
@@ -42,12 +57,11 @@ func NewStatus(groups []Group, view View) Status {
 			Namespace: g.Namespace, Name: g.Name, Fuse: g.Status.Fuse, Epoch: g.Status.Epoch,
 			Members: g.Status.Members.Selected, Healthy: g.Status.Members.Healthy, Mode: g.Spec.Remediation.Mode,
 			Ready: ready.Status, Reason: ready.Reason, Step: g.Status.Step, Created: g.CreationTimestamp.UTC(),
-			Problems: []Condition{}, Pauses: g.Spec.Remediation.PauseRequests,
+			Problems: []statusProblem{}, Pauses: g.Spec.Remediation.PauseRequests,
 		}
-		for _, condition := range g.Status.Conditions {
-			if condition.isProblem() {
-				row.Problems = append(row.Problems, condition)
-			}
+		for _, p := range g.Problems() {
+			condition := Condition{p.Condition, g.Condition(p.Condition).Status, p.Reason, p.Message}
+			row.Problems = append(row.Problems, statusProblem{condition, p.Severity, p.Remedy})
 		}
 		status.Groups = append(status.Groups, row)
 	}
@@ -70,9 +84,8 @@ func (s Status) Text() string {
 			g.Namespace, g.Name, g.Fuse, g.Epoch.String(), g.Members.String(), g.Healthy.String(), g.Mode,
 			g.Ready, g.Reason, g.Step.String(), duration.HumanDuration(max(0, s.view.Now.Sub(g.Created))),
 		}[first:])
-		for _, c := range g.Problems {
-			line := fmt.Sprintf("%s/%s %s=%s %s: %s", g.Namespace, g.Name, c.Type, c.Status, c.Reason, c.Message)
-			problems.WriteString(terminal.Sentence(line, s.view.Width))
+		for _, p := range g.Problems {
+			problems.WriteString(terminal.Sentence(g.Namespace+"/"+g.Name+" "+p.text(), s.view.Width))
 		}
 		if len(g.Pauses) > 0 {
 			line := fmt.Sprintf("%s/%s is paused: %s", g.Namespace, g.Name, strings.Join(g.Pauses, "; "))

@@ -1,6 +1,7 @@
 package summary
 
 import (
+	"encoding/json"
 	"strings"
 	"testing"
 )
@@ -25,5 +26,24 @@ func TestWaitOfAllRanksIsAProblemAndGoesBeforePastIncidents(t *testing.T) {
 	text := NewWhy(group, nil, View{}).Text()
 	if _, rest, _ := strings.Cut(text, "All 2 ranks wait."); !strings.Contains(rest, "a crash") {
 		t.Errorf("why prints %q", text)
+	}
+}
+
+func TestStatusShowsOnlyTheOperatorsListOnceItIsComplete(t *testing.T) {
+	var group Group
+	group.Status.Conditions = []Condition{{"Stalled", "True", "PDBBlocked", "Old rule."}, {"Ready", "False", "Burnt", "Burnt."}}
+	group.Status.Protection = &Protection{}
+	group.Status.Problems = []Problem{
+		{Reason: "Burnt", Severity: Error, Condition: "Ready", Message: "Burnt."},
+		{Reason: "ContainerGuessed", Severity: Warning, Message: "A guess.", Remedy: "Name it."},
+	}
+	status := NewStatus([]Group{group}, View{})
+	if _, got, _ := strings.Cut(status.Text(), "\n/"); got != " Ready=False Burnt: Burnt.\n/ Warning ContainerGuessed: A guess. Name it.\n" {
+		t.Errorf("the status is %q", status.Text())
+	}
+	want := `[{"type":"Ready","status":"False","reason":"Burnt","message":"Burnt.","severity":"Error"},` +
+		`{"type":"","status":"","reason":"ContainerGuessed","message":"A guess.","severity":"Warning","remedy":"Name it."}]`
+	if got, _ := json.Marshal(status.Groups[0].Problems); string(got) != want {
+		t.Errorf("the JSON is %s", got)
 	}
 }

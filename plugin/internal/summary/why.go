@@ -53,7 +53,7 @@ func (w Why) Text() string {
 	past := cmp.Or(incidents, "The fuse of this group has never burnt.")
 	ready := "whether the group is ready:\n" + w.conditions("Ready", "MembersInjected", "Stalled")
 	sections := append([]string{past, ready}, w.progress()...)
-	if w.group.Condition("ApplicationProgressing").isProblem() {
+	if w.group.hasProblemWith("ApplicationProgressing") {
 		sections = append(w.progress(), ready, "earlier incidents:\n"+past)
 	}
 	sections = append(sections,
@@ -78,7 +78,7 @@ func (w Why) progress() []string {
 func (w Why) conditions(types ...string) string {
 	text := ""
 	for _, c := range w.group.Status.Conditions {
-		if slices.Contains(types, c.Type) && (c.Type != "Stalled" || c.isProblem()) {
+		if slices.Contains(types, c.Type) && (c.Type != "Stalled" || c.Status == "True") {
 			text += terminal.Sentence(c.Reason+": "+c.Message, w.view.Width)
 		}
 	}

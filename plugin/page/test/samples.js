@@ -25,3 +25,8 @@ export function freeze(start, changes) {
 export function having(type, status, reason, message = "") {
   return { conditions: [{ type, status, reason, message, lastTransitionTime: time(90) }] };
 }
+
+/** @param {string} severity @param {string} reason @param {Partial<Problem>} [changes] @returns {Status} */
+export function troubled(severity, reason, changes) {
+  return { problems: [{ severity, reason, message: "Container trainer has ended. It holds the GPUs.", ...changes }] };
+}

@@ -28,6 +28,10 @@ def condition(kind: str, value: str, reason: str, text: str) -> Json:
     return {"type": kind, "status": value, "reason": reason, "message": text, "lastTransitionTime": ago(12)}
 
 
+def problem(severity: str, reason: str, text: str, **fields: str) -> Json:
+    return {"severity": severity, "reason": reason, "message": text, **fields}
+
+
 def incident(epoch: int, how: str, pod: Json, age: int, points: dict[str, int]) -> Json:
     timeline = [{"event": event, "milliseconds": offset} for event, offset in points.items()]
     cause = f"Unreachable {pod['name']} (4 of 5 votes)"
@@ -107,6 +111,18 @@ def broken_link() -> Json:
     message = calm()
     text = "Some links are broken: trainer-0 cannot reach trainer-5. Check the network between these pods."
     status_of(message)["conditions"].append(condition("LinksHealthy", "False", "LinksDegraded", text))
+    status_of(message)["problems"] = [problem("Warning", "LinksDegraded", text, condition="LinksHealthy")]
+    return message
+
+
+def wrongly_wrapped() -> Json:
+    message = calm()
+    text = "Container trainer holds the devices, but its command is not wrapped. Its crash restarts nothing."
+    remedy = "Annotate the pod template kubectl.kubernetes.io/default-container: trainer."
+    status_of(message)["problems"] = [
+        problem("Error", "DeviceContainerNotWrapped", text, remedy=remedy),
+        problem("Warning", "LivenessProbe", "A liveness probe can end a command that waits.", remedy="Remove it."),
+    ]
     return message
 
 
@@ -146,6 +162,7 @@ def hostile() -> Json:
     status["incidents"][0]["timeline"][1]["event"] = HOSTILE
     status["hang"] = {"pods": [HOSTILE], "processes": [{"member": HOSTILE, "location": HOSTILE}], "output": HOSTILE}
     status["conditions"] = [condition("Stalled", "True", HOSTILE, HOSTILE)]
+    status["problems"] = [problem(HOSTILE, HOSTILE, HOSTILE, remedy=HOSTILE)]
     message["groups"][KEY]["spec"] = {"remediation": {"pauseRequests": [HOSTILE]}}
     message["groups"][f"ml/{HOSTILE}"] = message["groups"][KEY]
     message["source"]["context"] = HOSTILE
@@ -161,6 +178,7 @@ VIEWS = {
     "hang": (hanging(), KEY),
     "deadlock": (deadlocked(), KEY),
     "broken-link": (view_role(broken_link()), KEY),
+    "problems": (wrongly_wrapped(), KEY),
     "heat-map": (failed("Frozen", 128, 8), KEY),
     "report": (recovered() | {"views": {}, "source": {"kind": "report", "group": KEY, "incident": "1-1"}}, ""),
     "old-operator": (old_operator(), KEY),

@@ -26,6 +26,12 @@ def test_failed_member_is_named_during_the_incident_and_after_the_recovery(show,
         expect(page.locator("[data-event=FirstNotified]")).to_contain_text("2,310 ms")
 
 
+def test_problems_of_the_operator_replace_the_green_headline_and_have_their_remedies(show, page):
+    show(scenes.wrongly_wrapped())
+    expect(page.locator("#summary[data-tone=bad] #headline")).to_contain_text("Container trainer holds the devices")
+    expect(page.locator(".remedy")).to_contain_text(["default-container: trainer.", "Remove it."])
+
+
 def test_lines_of_waiting_members_cross_no_tile_and_no_name(show, page):
     show(scenes.hanging(29, 3))
     expect(page.locator("[data-line=waits]")).to_have_count(28)

@@ -27,7 +27,8 @@ def test_each_field_is_printed_whole_and_without_control_characters(fake, comman
     fill(fake, HOSTILE)
     output = fake.output(command, "a/first")
     assert not CONTROL.search(output)
-    assert output.count(SHOWN) == fields
+    # The script's status leaves out broken links.
+    assert output.count(SHOWN) == fields + (command == "status" and fake.plugin.parent.name != "deploy")
 
 
 def test_pause_stores_its_reason_as_text(fake):

@@ -2,6 +2,7 @@
 
 import { condition } from "./facts.js";
 import { describe, failureOf, failureOfSuspect } from "./failure.js";
+import { isAboutMembers, isAboutProgress, problemsOf, toneOf } from "./problems.js";
 import { count, duration, nameList, number } from "./text.js";
 import { currentIncident, offsetOf } from "./timeline.js";
 
@@ -12,6 +13,8 @@ import { currentIncident, offsetOf } from "./timeline.js";
  * @property {string} state One or two words.
  * @property {string} sentence
  * @property {string} [detail]
+ * @property {string} [remedy]
+ * @property {string} [reason] That of the operator's problem.
  * @property {string} [outcome] What became of the group after an incident.
  * @property {string} [how]
  * @property {number} [at] The time of that incident.
@@ -23,8 +26,6 @@ import { currentIncident, offsetOf } from "./timeline.js";
  */
 export const TONES = ["bad", "warn", "past", "good", "idle"];
 
-const NO_PROGRESS = "No progress";
-
 /**
  * @param {Status} status
  * @param {number} now
@@ -33,10 +34,12 @@ const NO_PROGRESS = "No progress";
  */
 export function findingsOf(status, now, live = []) {
   const incident = currentIncident(status, now);
-  const urgent = [hang(status), incident && aftermath(status, incident), suspects(status, incident), stall(status)];
-  // A failed member is reason enough for a group that is not ready.
-  const explained = urgent.some((finding) => finding && finding.tone !== "past");
-  const [first = calm(status), ...others] = [...urgent, !explained && notReady(status), ...warnings(status), ...live]
+  const urgent = [hang(status), incident && aftermath(status, incident), suspects(status, incident)];
+  // A failed member or a stall is reason enough for a group that is not ready.
+  const explained =
+    urgent.some((finding) => finding && finding.tone !== "past") || condition(status, "Stalled", "True");
+  const problems = problemsOf(status, isHanging(status));
+  const [first = calm(status), ...others] = [...urgent, !explained && notReady(status), ...problems, ...live]
     .filter((finding) => !!finding)
     .sort((a, b) => rank(a) - rank(b));
   // Below a new failure, "Recovered" would seem to be about that failure.
@@ -49,7 +52,7 @@ export function findingsOf(status, now, live = []) {
  */
 function rank(finding) {
   if (finding.tone === "bad") return 0;
-  if (finding.state === NO_PROGRESS) return 1;
+  if (finding.reason === "NoMemberNamed") return 1;
   return finding.how ? 2 : 3;
 }
 
@@ -115,7 +118,8 @@ function hang(status) {
   const detail =
     status.conditions?.find(({ reason }) => reason === "MemberHangs" || reason === "NoMemberNamed")?.message ??
     "The members answer, but the program makes no progress.";
-  return { tone: "bad", state: "Hanging", outcome: "The fuse has not burnt.", how: "Hung", sentence, detail };
+  const remedy = status.problems?.find(isAboutProgress)?.remedy;
+  return { tone: "bad", state: "Hanging", outcome: "The fuse has not burnt.", how: "Hung", sentence, detail, remedy };
 }
 
 /** @param {Status} status @param {Incident} incident @returns {Finding | undefined} */
@@ -170,50 +174,23 @@ function suspects(status, incident) {
 }
 
 /** @param {Status} status @returns {Finding | undefined} */
-function stall(status) {
-  const stalled = condition(status, "Stalled", "True");
-  return (
-    stalled && { tone: "bad", state: "Stalled", sentence: "The group needs manual action.", detail: stalled.message }
-  );
-}
-
-/** @param {Status} status @returns {Finding | undefined} */
 function notReady(status) {
   const ready = condition(status, "Ready", "False");
   if (!status.members || hasNoPods(status) || (isWhole(status) && !ready)) return undefined;
-  const detail = ready?.message;
+  const problem = status.problems?.find((each) => each.condition === "Ready");
+  if (problem && !isAboutMembers(problem)) return undefined;
+  const [tone, detail] = [toneOf(problem), ready?.message];
   if (ready?.reason === "SchedulingGated") {
     return { tone: "idle", state: "Queued", sentence: "All pods wait at a scheduling gate.", detail };
   }
   const { selected = 0, healthy = 0 } = status.members;
   if (status.fuse === "Intact" && healthy < selected) {
     const sentence = `${number(healthy)} of ${count(selected, "member")} ${healthy === 1 ? "is" : "are"} healthy.`;
-    return { tone: "warn", state: "Incomplete", sentence, detail };
+    return { tone, state: "Incomplete", sentence, detail };
   }
   return status.fuse === "Forming"
-    ? { tone: "warn", state: "Forming", sentence: "The group is forming.", detail }
-    : { tone: "warn", state: "Waiting", sentence: "The group waits for members.", detail };
-}
-
-/**
- * By the reason of a condition.
- * @type {[reason: string, state: string, sentence: string][]}
- */
-const WARNINGS = [
-  ["ManyFailures", "Storm", "Many members have failed at once."],
-  ["NoMemberNamed", NO_PROGRESS, "The job pauses for unusually long, and no member is named."],
-  ["LinksDegraded", "Broken links", "Some members cannot reach each other."],
-  ["AgentMissing", "No agent", "Some pods have no agent."],
-  ["MemberStraggles", "Straggler", "The job often waits for one member."],
-];
-
-/** @param {Status} status @returns {Finding[]} */
-function warnings(status) {
-  return WARNINGS.flatMap(([reason, state, sentence]) => {
-    const found = status.conditions?.find((candidate) => candidate.reason === reason);
-    const isHeadline = state === NO_PROGRESS && isHanging(status);
-    return found && !isHeadline ? [{ tone: "warn", state, sentence, detail: found.message }] : [];
-  });
+    ? { tone, state: "Forming", sentence: "The group is forming.", detail }
+    : { tone, state: "Waiting", sentence: "The group waits for members.", detail };
 }
 
 /**

@@ -58,12 +58,13 @@ export function summary(facts, [first, ...others], figures) {
         first.at !== undefined && h("span.muted", {}, when(first.at, facts)),
       ),
       first.detail && h("p.detail", {}, shorten(first.detail, LONGEST_DETAIL)),
+      remedy(first),
       (first.outcome || isStale(facts)) &&
         h("p.outcome", {}, badge({ tone, state }), " ", shorten(first.outcome ?? "", LONGEST_DETAIL)),
       others.map((other) =>
         h(
           "p.outcome",
-          { key: other.state },
+          { key: other.reason ?? other.state },
           badge(other),
           " ",
           other.sentence,
@@ -73,6 +74,7 @@ export function summary(facts, [first, ...others], figures) {
             {},
             other.at === undefined ? shorten(other.detail ?? "", LONGEST_DETAIL) : when(other.at, facts),
           ),
+          remedy(other),
         ),
       ),
     ),
@@ -82,6 +84,11 @@ export function summary(facts, [first, ...others], figures) {
       figures.map(([name, value]) => value && h("div", {}, h("dt", {}, name), h("dd", {}, value))),
     ),
   );
+}
+
+/** @param {Finding} finding */
+function remedy(finding) {
+  return finding.remedy && h("span.remedy", {}, h("strong", {}, "Remedy: "), shorten(finding.remedy, LONGEST_DETAIL));
 }
 
 /** @param {Attributes} attributes @param {string} title @param {Content} aside @param {Content[]} content */
