@@ -63,6 +63,7 @@ nav:
   - guides/frameworks.md
 - Guides:
   - guides/labels.md
+  - guides/check.md
   - guides/add-fusebox.md
   - guides/dashboard.md
   - guides/training.md

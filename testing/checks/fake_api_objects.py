@@ -10,8 +10,10 @@ KINDS: dict[str, Object] = {
     for version, kinds in {
         "v1": ["Pod", "Node", "Event", "Namespace", "ConfigMap"],
         "rbac.authorization.k8s.io/v1": ["ClusterRole"],
-        "apps/v1": ["Deployment"],
-        "fusebox.dev/v1alpha1": ["FailureGroup"],
+        "apps/v1": ["Deployment", "StatefulSet"],
+        "batch/v1": ["Job"],
+        "leaderworkerset.x-k8s.io/v1": ["LeaderWorkerSet"],
+        "fusebox.dev/v1alpha1": ["FailureGroup", "FailureGroupProfile"],
     }.items()
     for kind in kinds
 }
@@ -45,6 +47,14 @@ def discovery(path: str, state: Object) -> Object:
         if kind["apiVersion"] == version
     ]
     return {"kind": "APIResourceList", "groupVersion": version, "resources": resources}
+
+
+def dry_run(query: dict[str, str], state: Object) -> Object:
+    """A labelled pod as admission would leave it."""
+    if query.get("dryRun") != "All":
+        raise Refusal(400, "BadRequest", "the plugin must not create anything")
+    injects = state["injects"] and int(state["minor"].rstrip("+")) >= 36
+    return KINDS["pods"] | {"spec": {"initContainers": [{"name": "fusebox-agent"}] if injects else []}}
 
 
 def is_selected(item: Object, namespace: str, name: str, query: dict[str, str]) -> bool:

@@ -1,4 +1,4 @@
-"""An API server on loopback, as far as kubectl and the plugin use one: discovery, get, list, watch, patch and proxy."""
+"""An API server on loopback, as far as kubectl and the plugin use one: discovery, reads, patches, proxy and dry runs."""
 
 import json
 import os
@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import parse_qsl, unquote, urlsplit
 
-from fake_api_objects import KINDS, Object, Refusal, as_table, discovery, is_selected, patch_group
+from fake_api_objects import KINDS, Object, Refusal, as_table, discovery, dry_run, is_selected, patch_group
 
 RESOURCE_PATH = re.compile(
     r"/(?:api|apis/[^/]+)/v\w+(?:/namespaces/(?P<namespace>[^/]+))?/(?P<resource>\w+)"
@@ -28,6 +28,8 @@ class FakeApiServer:
         self.state: Object = {
             "minor": "36",
             "has_crd": True,
+            # Whether admission gives a labelled pod the agent.
+            "injects": True,
             "current_namespace": "default",
             # The only namespace in which the account has rights. None stands for an administrator.
             "own_namespace": None,
@@ -121,6 +123,9 @@ class _Handler(BaseHTTPRequestHandler):
     def do_PATCH(self) -> None:
         self.do_GET()
 
+    def do_POST(self) -> None:
+        self.do_GET()
+
     def answer(self, body: Object | str, code: int = 200) -> None:
         self.send_response(code)
         self.send_header("Content-Type", "application/json")
@@ -129,11 +134,16 @@ class _Handler(BaseHTTPRequestHandler):
 
     def serve(self, namespace: str, resource: str, name: str, proxy: str) -> None:
         state, right = self.api.state, f"{resource}/proxy" if proxy else resource
+        if self.command == "POST":
+            right = f"create {resource}"
         place = name if resource == "namespaces" else namespace
         if right in state["forbidden"] or state["own_namespace"] not in (None, place):
             raise Refusal(403, "Forbidden", f"{right} is forbidden")
-        if resource not in KINDS or (resource == "failuregroups" and not state["has_crd"]):
+        is_known = resource in KINDS and f"/{KINDS[resource]['apiVersion']}/" in self.path
+        if not is_known or (resource == "failuregroups" and not state["has_crd"]):
             raise Refusal.unknown_path()
+        if self.command == "POST":
+            return self.answer(dry_run(self.query, state), 201)
         if proxy:
             answer = state["metrics" if proxy == "/metrics" else "views"].get(f"{namespace}/{name}")
             if answer is None:

@@ -12,6 +12,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"fusebox.dev/plugin/internal/checkup"
 	"fusebox.dev/plugin/internal/cluster"
 	"fusebox.dev/plugin/internal/terminal"
 )
@@ -31,28 +32,46 @@ type finding struct {
 }
 
 func newCheck(s *session) *cobra.Command {
-	cmd := &cobra.Command{Use: "check", Short: "Check that this cluster is ready for Fusebox", Args: noArguments}
+	cmd := &cobra.Command{
+		Use:   "check [WORKLOAD]",
+		Short: "Say what each fault would do to a job, or check that this cluster is ready for Fusebox",
+		Long: `With a WORKLOAD, says what a crash, a hang, a frozen pod, a lost node, a bad node and a drain would do to it,
+and lists its problems. It exits with 1 if one of them is an error.
+WORKLOAD is KIND/NAME, or the name of a job, a pod or a group.
+
+Without one, checks that this cluster is ready for Fusebox.`,
+		Example:           "  kubectl fusebox check jobset/train -n ml",
+		Args:              optionalGroup,
+		ValidArgsFunction: s.completeGroup,
+	}
 	format := addOutputFlag(cmd)
-	cmd.RunE = func(*cobra.Command, []string) error {
-		client, scope, err := s.connect(nil)
-		if err != nil {
-			return err
+	cmd.RunE = func(_ *cobra.Command, args []string) error {
+		if len(args) > 0 {
+			return checkWorkload(cmd.Context(), s, args, format)
 		}
-		c := &checklist{client: client, scope: scope, width: s.view(scope).Width}
-		for _, check := range []func(context.Context) error{c.kubernetes, c.definition, c.operator, c.access} {
-			if err := check(cmd.Context()); err != nil {
-				return err
-			}
-		}
-		if err := format.print(s.Out, c); err != nil {
-			return err
-		}
-		if slices.ContainsFunc(c.Checks, func(f finding) bool { return f.Result == "missing" || f.Result == "denied" }) {
-			return exitCode(1)
-		}
-		return nil
+		return checkCluster(cmd.Context(), s, format)
 	}
 	return cmd
+}
+
+func checkCluster(ctx context.Context, s *session, format *outputFormat) error {
+	client, scope, err := s.connect(nil)
+	if err != nil {
+		return err
+	}
+	c := &checklist{client: client, scope: scope, width: s.view(scope).Width}
+	for _, check := range []func(context.Context) error{c.kubernetes, c.definition, c.operator, c.injection, c.access} {
+		if err := check(ctx); err != nil {
+			return err
+		}
+	}
+	if err := format.print(s.Out, c); err != nil {
+		return err
+	}
+	if slices.ContainsFunc(c.Checks, func(f finding) bool { return f.Result == "missing" || f.Result == "denied" }) {
+		return exitCode(1)
+	}
+	return nil
 }
 
 func (c *checklist) add(result, subject, detail string) {
@@ -83,7 +102,7 @@ func (c *checklist) kubernetes(ctx context.Context) error {
 		c.add("missing", "Kubernetes 1.33 or later", "this cluster runs 1."+version.Minor+"; upgrade it")
 	}
 	if minor >= 36 {
-		c.add("ok", "Kubernetes 1.36 or later, for injection by label and restarts in place", "")
+		c.add("ok", "Kubernetes 1.36 or later, for restarts in place", "")
 	} else {
 		c.add("note", "Injection by label and restarts in place need Kubernetes 1.36",
 			"add the agent with kubectl fusebox inject")
@@ -109,27 +128,56 @@ func (c *checklist) definition(ctx context.Context) error {
 
 func (c *checklist) operator(ctx context.Context) error {
 	const subject = "an operator that is ready"
-	deployments, err := c.client.List(ctx, cluster.Deployments, "", cluster.ChartSelector)
-	seesAll := !apierrors.IsForbidden(err)
-	if !seesAll {
-		deployments, err = c.client.List(ctx, cluster.Deployments, c.scope.Namespace, cluster.ChartSelector)
-	}
-	switch {
-	case err != nil && !apierrors.IsForbidden(err):
-		return err
-	case slices.ContainsFunc(deployments, hasReadyReplica):
-		c.add("ok", subject, "")
-	case seesAll || len(deployments) > 0:
-		c.add("missing", subject, "see kubectl get pods -A -l "+cluster.ChartSelector)
-	default:
+	switch ready, err := isOperatorReady(ctx, c.client, c.scope.Namespace); {
+	case apierrors.IsForbidden(err):
 		c.add("unknown", subject, "your account may not list Deployments in all namespaces; ask an administrator")
+	case err != nil:
+		return err
+	case ready:
+		c.add("ok", subject, "")
+	default:
+		c.add("missing", subject, "see kubectl get pods -A -l "+cluster.ChartSelector)
 	}
 	return nil
+}
+
+// isOperatorReady looks in all namespaces, or else in the given one. If that settles nothing, it returns the refusal.
+func isOperatorReady(ctx context.Context, client *cluster.Client, namespace string) (bool, error) {
+	deployments, err := client.List(ctx, cluster.Deployments, "", cluster.ChartSelector)
+	if apierrors.IsForbidden(err) {
+		if deployments, _ = client.List(ctx, cluster.Deployments, namespace, cluster.ChartSelector); len(deployments) > 0 {
+			err = nil
+		}
+	}
+	return slices.ContainsFunc(deployments, hasReadyReplica), err
 }
 
 func hasReadyReplica(deployment unstructured.Unstructured) bool {
 	ready, _, _ := unstructured.NestedInt64(deployment.Object, "status", "readyReplicas")
 	return ready > 0
+}
+
+// injection changes no exit code, because kubectl fusebox inject works without it.
+func (c *checklist) injection(ctx context.Context) error {
+	namespace := c.scope.Namespace
+	subject := "injection by label in namespace " + namespace
+	if !c.scope.All {
+		if _, err := c.client.Get(ctx, cluster.Namespaces, "", namespace); apierrors.IsNotFound(err) {
+			c.add("note", "namespace "+namespace+" does not exist", "check its spelling, or create it")
+			return nil
+		}
+	}
+	switch injects, err := c.client.InjectsAgent(ctx, namespace); {
+	case ctx.Err() != nil:
+		return ctx.Err()
+	case err != nil:
+		c.add("unknown", subject, "the dry run of a labelled pod was refused: "+describe(err))
+	case injects:
+		c.add("ok", subject, "")
+	default:
+		c.add("note", "A labelled pod gets no agent in namespace "+namespace, checkup.InjectionRemedy)
+	}
+	return nil
 }
 
 func (c *checklist) access(ctx context.Context) error {

@@ -4,6 +4,7 @@ import (
 	_ "embed"
 	"errors"
 	"fmt"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/yaml"
@@ -78,6 +79,12 @@ func (s *Settings) SetImage(image string) {
 
 // GroupsByLabel says whether the operator creates groups for the label fusebox.dev/group.
 func (s *Settings) GroupsByLabel() bool { return field[bool](s.chart, "groupsByLabel") }
+
+// Watches says whether the chart's watchNamespaces cover the namespace.
+func (s *Settings) Watches(namespace string) bool {
+	watched := field[[]any](s.chart, "watchNamespaces")
+	return len(watched) == 0 || slices.Contains(watched, any(namespace))
+}
 
 func (s *Settings) peerPort() int32 { return s.container.Ports[0].ContainerPort }
 

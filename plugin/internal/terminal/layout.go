@@ -61,6 +61,27 @@ func Sentence(text string, width int) string {
 	return wrapped.String() + "\n"
 }
 
+// Hanging returns the head, with the text beside it in lines of at most this width. Even a word is broken if need be.
+func Hanging(head, text string, width int) string {
+	indent := utf8.RuneCountInString(head)
+	room := max(1, width-indent)
+	var lines []string
+	rest := []rune(strings.Join(strings.Fields(Line(text)), " "))
+	for len(rest) > room {
+		end := room
+		for end > 0 && rest[end] != ' ' {
+			end--
+		}
+		if end == 0 {
+			lines, rest = append(lines, string(rest[:room])), rest[room:]
+		} else {
+			lines, rest = append(lines, string(rest[:end])), rest[end+1:]
+		}
+	}
+	lines = append(lines, string(rest))
+	return strings.TrimRight(head+strings.Join(lines, "\n"+strings.Repeat(" ", indent)), " ") + "\n"
+}
+
 // Frame returns what replaces the content of a screen by the text, as far as it fits.
 func Frame(text string, width, height int) string {
 	const home, clearBelow = "\x1b[H", "\x1b[J"
