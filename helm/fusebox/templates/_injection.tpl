@@ -41,3 +41,19 @@ object.spec.?volumes.orValue([]).exists(v, v.name in ['fusebox-state', 'fusebox-
   ? 'spec.resources.limits.memory leaves no room for the agent; raise it by {{ $memory }}' :
 ''
 {{- end }}
+
+{{/* Not empty if admission adds the agent to pods. */}}
+{{- define "fusebox.injects" -}}
+{{- $wanted := toString (.Values.injection | default "auto") }}
+{{- $known := and (semverCompare ">=1.36.0-0" .Capabilities.KubeVersion.Version) (include "fusebox.inCluster" .) }}
+{{- if or (has $wanted (list "on" "true")) (and $known (eq $wanted "auto")) }}true{{ end }}
+{{- end }}
+
+{{/* The selector of the namespaces in which it does that. */}}
+{{- define "fusebox.injectedNamespaces" -}}
+matchExpressions:
+- {key: kubernetes.io/metadata.name, operator: NotIn, values: [kube-system, {{ .Release.Namespace }}]}
+{{- with .Values.watchNamespaces }}
+- {key: kubernetes.io/metadata.name, operator: In, values: {{ toJson . }}}
+{{- end }}
+{{- end }}

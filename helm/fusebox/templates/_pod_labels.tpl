@@ -30,12 +30,17 @@ name: FUSEBOX_RUN_OPTIONS
 valueFrom: {fieldRef: {fieldPath: "metadata.annotations['fusebox.dev/run-options']"}}
 {{- end }}
 
+{{/* A CEL expression that is true if the command line of the container c names fusebox-run. */}}
+{{- define "fusebox.runsSupervisor" -}}
+(c.?command.orValue([]) + c.?args.orValue([])).exists(word, word.matches(r'(^|[\s/\x22\x27])fusebox-run($|[\s\x22\x27])'))
+{{- end }}
+
 {{/* The variables of the injection policy that decide whether and how a command is wrapped. */}}
 {{- define "fusebox.wrapVariables" -}}
 - name: supervised
   expression: >-
     object.spec.containers.exists(c,
-      (c.?command.orValue([]) + c.?args.orValue([])).exists(word, word.matches(r'(^|[\s/\x22\x27])fusebox-run($|[\s\x22\x27])')))
+      {{ include "fusebox.runsSupervisor" . }})
 - name: asksForWrap
   expression: "'fusebox.dev/run' in variables.labels && !variables.supervised"
 # Only the application's container is wrapped: the end of a log shipper must not end the job.

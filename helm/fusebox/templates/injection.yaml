@@ -1,6 +1,4 @@
-{{- $wanted := toString (.Values.injection | default "auto") }}
-{{- $known := and (semverCompare ">=1.36.0-0" .Capabilities.KubeVersion.Version) (include "fusebox.inCluster" .) }}
-{{- if or (has $wanted (list "on" "true")) (and $known (eq $wanted "auto")) }}
+{{- if include "fusebox.injects" . }}
 {{- $name := printf "%s-injection" (include "fusebox.clusterwide" .) }}
 {{- $pod := (fromYaml (include "fusebox.sidecar" .)).spec.template.spec }}
 {{- $agent := omit (first $pod.initContainers) "resources" "restartPolicyRules" }}
@@ -27,12 +25,7 @@ spec:
   failurePolicy: Ignore
   reinvocationPolicy: Never
   matchConstraints:
-    namespaceSelector:
-      matchExpressions:
-      - {key: kubernetes.io/metadata.name, operator: NotIn, values: [kube-system, {{ .Release.Namespace }}]}
-      {{- with .Values.watchNamespaces }}
-      - {key: kubernetes.io/metadata.name, operator: In, values: {{ toJson . }}}
-      {{- end }}
+    namespaceSelector: {{- include "fusebox.injectedNamespaces" . | nindent 6 }}
     resourceRules:
     - apiGroups: [""]
       apiVersions: [v1]

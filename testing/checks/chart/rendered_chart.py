@@ -68,7 +68,8 @@ class RenderedChart:
 
     def guarded_resources(self):
         """The resources whose changes a bound ValidatingAdmissionPolicy restricts."""
-        bound = [binding["spec"]["policyName"] for binding in self.all("ValidatingAdmissionPolicyBinding")]
+        bindings = [binding["spec"] for binding in self.all("ValidatingAdmissionPolicyBinding")]
+        bound = [binding["policyName"] for binding in bindings if "Deny" in binding["validationActions"]]
         specs = [self.one("ValidatingAdmissionPolicy", name)["spec"] for name in bound]
         rules = [rule for spec in specs for rule in spec["matchConstraints"]["resourceRules"]]
         return {resource for rule in rules for resource in rule["resources"]}

@@ -114,6 +114,17 @@ def test_injection_policy_is_left_out_before_kubernetes_1_36_or_when_off(render,
     assert render(option).all("MutatingAdmissionPolicy") == []
 
 
+def test_policy_for_warnings_can_refuse_nothing(render):
+    chart = render("--kube-version=1.36.0")
+    (policy,), (binding,) = chart.all("ValidatingAdmissionPolicy"), chart.all("ValidatingAdmissionPolicyBinding")
+    assert (policy["spec"]["failurePolicy"], binding["spec"]["validationActions"]) == ("Ignore", ["Warn"])
+
+
+@pytest.mark.parametrize("values", ["injection=off", "groupsByLabel.enabled=false"])
+def test_policy_for_warnings_is_left_out_where_no_label_wraps_a_command(render, values):
+    assert render("--kube-version=1.36.0", f"--set={values}").all("ValidatingAdmissionPolicy") == []
+
+
 @pytest.mark.parametrize("values", ["agentImage.registry=r.example", f"agentImage.digest={DIGEST},agentImage.tag=%s"])
 def test_injection_can_install_fusebox_run_by_a_hook_with_an_agent_of_the_charts_version(render, version, values):
     chart = render("--kube-version=1.36.0", "--set=" + values.replace("%s", version))

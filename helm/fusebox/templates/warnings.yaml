@@ -1,0 +1,83 @@
+{{- if and (include "fusebox.injects" .) (include "fusebox.groupsByLabel" .) }}
+{{- $name := printf "%s-warnings" (include "fusebox.clusterwide" .) }}
+# Warns when a workload is applied whose label fusebox.dev/run will wrap the first of several containers. It refuses
+# nothing. It reads workloads, because a warning about a pod would reach only the pod's controller.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: {{ $name }}
+  labels: {{- include "fusebox.labels" . | nindent 4 }}
+spec:
+  failurePolicy: Ignore
+  matchConstraints:
+    namespaceSelector: {{- include "fusebox.injectedNamespaces" . | nindent 6 }}
+    resourceRules:
+    {{- range $group, $resources := dict
+      "apps" "statefulsets"
+      "batch" "jobs, cronjobs"
+      "batch.volcano.sh" "jobs"
+      "jobset.x-k8s.io" "jobsets"
+      "kubeflow.org" "pytorchjobs"
+      "leaderworkerset.x-k8s.io" "leaderworkersets"
+      "trainer.kubeflow.org" "trainingruntimes, clustertrainingruntimes" }}
+    - apiGroups: [{{ $group }}]
+      apiVersions: ["*"]
+      operations: [CREATE, UPDATE]
+      resources: [{{ $resources }}]
+    {{- end }}
+  matchConditions:
+  - name: has-no-owner
+    expression: "!has(object.metadata.ownerReferences)"
+  - name: has-a-new-spec
+    expression: "oldObject == null || dyn(object).spec != dyn(oldObject).spec"
+  variables:
+  - name: spec
+    expression: dyn(object).spec
+  - name: templates
+    expression: >-
+      request.kind.kind == 'CronJob' ? [variables.spec.jobTemplate.spec.template] :
+      request.kind.kind == 'JobSet' ? variables.spec.replicatedJobs.map(job, job.template.spec.template) :
+      request.kind.kind.endsWith('Runtime') ? variables.spec.template.spec.replicatedJobs.map(job, job.template.spec.template) :
+      request.kind.kind == 'LeaderWorkerSet' ? ['leaderTemplate', 'workerTemplate'].filter(key,
+        key in variables.spec.leaderWorkerTemplate).map(key, variables.spec.leaderWorkerTemplate[key]) :
+      request.kind.kind == 'PyTorchJob' ? variables.spec.pytorchReplicaSpecs.map(role, variables.spec.pytorchReplicaSpecs[role].template) :
+      request.kind.group == 'batch.volcano.sh' ? variables.spec.tasks.map(task, task.template) :
+      [variables.spec.template]
+  # The containers of each template in which the first is only a guess.
+  - name: guesses
+    expression: >-
+      variables.templates.filter(t,
+        t.?metadata.?labels[?'fusebox.dev/run'].hasValue() && t.metadata.labels[?'fusebox.dev/inject'].orValue('') != 'false' &&
+        size(t.spec.containers) > 1 && !t.spec.containers.exists(c,
+          c.name == t.metadata.?annotations[?'kubectl.kubernetes.io/default-container'].orValue('') ||
+          c.name == 'fusebox-agent' || {{ include "fusebox.runsSupervisor" . }})
+      ).map(t, t.spec.containers)
+  # For each guess that misses the devices, the first container's name and that of the container that has them.
+  - name: misses
+    expression: >-
+      variables.guesses.map(containers, [containers[0].name] + containers.filter(c,
+        size(c.?resources.?claims.orValue([])) > 0 ||
+        c.?resources.?limits.orValue({}).exists(name,
+          name.contains('/') && !name.contains('kubernetes.io/') && string(c.resources.limits[name]) != '0')
+      ).map(c, c.name)).filter(names, size(names) > 1 && names[0] != names[1])
+  # The plugin's inject prints the same texts.
+  validations:
+  - expression: size(variables.misses) == 0
+    messageExpression: >-
+      'fusebox.dev/run wraps the first container, ' + string(variables.misses[0][0]) + ', but ' + string(variables.misses[0][1]) +
+      ' has the devices, and its crash restarts nothing; annotate the pod template kubectl.kubernetes.io/default-container: ' +
+      string(variables.misses[0][1])
+  - expression: size(variables.guesses) == 0 || size(variables.misses) > 0
+    messageExpression: >-
+      'fusebox.dev/run wraps the first container, ' + string(variables.guesses[0][0].name) + ', which is a guess; ' +
+      "annotate the pod template kubectl.kubernetes.io/default-container with the name of your program's container"
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: {{ $name }}
+  labels: {{- include "fusebox.labels" . | nindent 4 }}
+spec:
+  policyName: {{ $name }}
+  validationActions: [Warn]
+{{- end }}
