@@ -33,19 +33,28 @@ type finding struct {
 
 func newCheck(s *session) *cobra.Command {
 	cmd := &cobra.Command{
-		Use:   "check [WORKLOAD]",
+		Use:   "check [WORKLOAD | -f FILE]",
 		Short: "Say what each fault would do to a job, or check that this cluster is ready for Fusebox",
 		Long: `With a WORKLOAD, says what a crash, a hang, a frozen pod, a lost node, a bad node and a drain would do to it,
 and lists its problems. It exits with 1 if one of them is an error.
 WORKLOAD is KIND/NAME, or the name of a job, a pod or a group.
 
-Without one, checks that this cluster is ready for Fusebox.`,
-		Example:           "  kubectl fusebox check jobset/train -n ml",
+With -f, finds the faults that manifests alone show, and asks no cluster. It exits with 1 on an error.
+
+Without either, checks that this cluster is ready for Fusebox.`,
+		Example:           "  kubectl fusebox check jobset/train -n ml\n  kubectl fusebox check -f job.yaml",
 		Args:              optionalGroup,
 		ValidArgsFunction: s.completeGroup,
 	}
 	format := addOutputFlag(cmd)
+	files := cmd.Flags().StringArrayP("filename", "f", nil, "a `FILE` or folder of manifests, or - for standard input; may be repeated")
 	cmd.RunE = func(_ *cobra.Command, args []string) error {
+		if len(*files) > 0 && len(args) > 0 {
+			return usagef("check takes either a workload or -f, but found %s too; give each file its own -f", args[0])
+		}
+		if len(*files) > 0 {
+			return checkFiles(cmd.Context(), s, format, *files)
+		}
 		if len(args) > 0 {
 			return checkWorkload(cmd.Context(), s, args, format)
 		}

@@ -2,11 +2,8 @@ package command
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
-	"io/fs"
-	"os"
 	"strings"
 	"unicode"
 
@@ -17,8 +14,6 @@ import (
 	"fusebox.dev/plugin/internal/manifest"
 	"fusebox.dev/plugin/internal/terminal"
 )
-
-const maxManifestBytes = 64 << 20
 
 type injectCommand struct {
 	*session
@@ -118,52 +113,4 @@ func injectDocument(injector *inject.Injector, document *manifest.Document, outc
 		return "", fmt.Errorf("cannot change the %v: %w", document.Object["kind"], err)
 	}
 	return text, nil
-}
-
-func (c *injectCommand) readManifest(ctx context.Context, file string) ([]*manifest.Document, error) {
-	var documents []*manifest.Document
-	done := make(chan error, 1)
-	// A read from a terminal cannot be cancelled, so Ctrl-C ends only the wait for it.
-	go func() {
-		data, err := c.readFile(file)
-		if err == nil {
-			documents, err = manifest.Parse(data)
-		}
-		if err == nil && len(manifest.Objects(documents...)) == 0 {
-			err = errors.New("it holds no object")
-		}
-		done <- err
-	}()
-	select {
-	case <-ctx.Done():
-		return nil, ctx.Err()
-	case err := <-done:
-		if err == nil {
-			return documents, nil
-		}
-		if withPath, ok := errors.AsType[*fs.PathError](err); ok {
-			err = withPath.Err
-		}
-		if file == "-" {
-			file = "standard input"
-		}
-		return nil, fmt.Errorf("cannot read %s: %w", file, err)
-	}
-}
-
-func (c *injectCommand) readFile(name string) ([]byte, error) {
-	source := c.In
-	if name != "-" {
-		file, err := os.Open(name)
-		if err != nil {
-			return nil, err
-		}
-		defer file.Close()
-		source = file
-	}
-	data, err := io.ReadAll(io.LimitReader(source, maxManifestBytes+1))
-	if len(data) > maxManifestBytes {
-		return nil, errors.New("it is larger than 64 MiB; split it")
-	}
-	return data, err
 }

@@ -38,7 +38,7 @@ func (p *pod) deviceHolder(wrapped corev1.Container) string {
 // A device is a claim, or an extended resource such as nvidia.com/gpu. Kubernetes requires a limit for the latter.
 func hasDevice(c corev1.Container) bool {
 	for name, amount := range c.Resources.Limits {
-		if strings.Contains(string(name), "/") && !amount.IsZero() {
+		if strings.Contains(string(name), "/") && !strings.Contains(string(name), "kubernetes.io/") && !amount.IsZero() {
 			return true
 		}
 	}

@@ -28,7 +28,7 @@ type Preview struct {
 	NotWrapped Obstacle
 	// ByLabel is true if the label has chosen that container, and Injected if its command already has the wrapper.
 	ByLabel, Injected bool
-	// Guessed is true if the label has taken the first of several containers.
+	// Guessed is true if the label has taken the first of several containers, and that is not the only one with devices.
 	Guessed bool
 	// DeviceHolder names a container that has devices, while the supervised one has none.
 	DeviceHolder string
@@ -81,11 +81,10 @@ func (p *pod) previewCommand(preview *Preview) {
 	default:
 		preview.Supervised, preview.ByLabel = p.application(), true
 	}
-	preview.Guessed = preview.ByLabel && p.guesses()
-	if holder := p.deviceHolder(*preview.Supervised); !slices.ContainsFunc(p.Spec.Containers, func(c corev1.Container) bool {
-		return hasDevice(c) && runsSupervisor(c)
-	}) {
-		preview.DeviceHolder = holder
+	holders := slices.DeleteFunc(p.workers(), func(c corev1.Container) bool { return !hasDevice(c) })
+	preview.Guessed = preview.ByLabel && p.guesses() && (len(holders) != 1 || !hasDevice(*preview.Supervised))
+	if !slices.ContainsFunc(holders, runsSupervisor) {
+		preview.DeviceHolder = p.deviceHolder(*preview.Supervised)
 	}
 }
 

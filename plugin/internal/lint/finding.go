@@ -27,7 +27,7 @@ const (
 	Warning Severity = "Warning"
 )
 
-// Reason is the kind of a finding. docs/reference/check-files.md explains each.
+// Reason is the kind of a finding. docs/reference/kubectl.md explains each.
 type Reason string
 
 // The reasons that the operator has too, for the same problems.
@@ -39,10 +39,12 @@ const (
 	EndsAtReplacement         Reason = "EndsAtReplacement"
 	GroupNotCreated           Reason = "GroupNotCreated"
 	LivenessProbe             Reason = "LivenessProbe"
+	PartlyWrapped             Reason = "PartlyWrapped"
 	PodsLeftOut               Reason = "PodsLeftOut"
 	PodsNotReplaceable        Reason = "PodsNotReplaceable"
 	ReadinessNotApplied       Reason = "ReadinessNotApplied"
 	RestartsWithoutRetry      Reason = "RestartsWithoutRetry"
+	SteppedAside              Reason = "SteppedAside"
 )
 
 // The reasons that only a manifest shows.
@@ -52,7 +54,6 @@ const (
 	MisplacedLabel     Reason = "MisplacedLabel"
 	MistypedKey        Reason = "MistypedKey"
 	MistypedValue      Reason = "MistypedValue"
-	ProbeHoldsUpPeers  Reason = "ProbeHoldsUpPeers"
 	ScriptHidesCrash   Reason = "ScriptHidesCrash"
 	Unreadable         Reason = "Unreadable"
 )

@@ -25,6 +25,10 @@ type Surroundings struct {
 
 // Object returns the findings for an object from a file or a cluster, with the errors first. It changes nothing.
 func Object(object manifest.Object, around Surroundings) []Finding {
+	return run(object, around).findings
+}
+
+func run(object manifest.Object, around Surroundings) *linter {
 	l := &linter{object: object, Surroundings: around, pods: inject.Previews(object, around.Settings, around.Namespace)}
 	l.checkLabels()
 	for i := range l.pods {
@@ -34,7 +38,7 @@ func Object(object manifest.Object, around Surroundings) []Finding {
 		l.checkWorkload()
 	}
 	slices.SortStableFunc(l.findings, func(a, b Finding) int { return cmp.Compare(a.Severity, b.Severity) })
-	return l.findings
+	return l
 }
 
 type linter struct {

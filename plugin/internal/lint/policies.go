@@ -92,7 +92,7 @@ func (l *linter) checkReplacement(pod *inject.Preview) {
 			"Label the pod template "+runLabel+": torchrun, or plain. Leave it if a script of the image calls fusebox-run.")
 		return
 	case pod.Spec.NodeName != "" || has(pod.Spec.NodeSelector, corev1.LabelHostname):
-		l.add(pod, Warning, PodsNotReplaceable, stuck+"the pod template names its node.", "Select a pool of nodes instead.")
+		l.add(pod, Error, PodsNotReplaceable, stuck+"the pod template names its node.", "Select a pool of nodes instead.")
 	case slices.ContainsFunc(pod.Spec.Tolerations, toleratesOwnTaint):
 		l.add(pod, Warning, PodsNotReplaceable, stuck+"a new pod tolerates the taint fusebox.dev/unreachable of the lost node.",
 			"Tolerate only the keys that the pods need.")

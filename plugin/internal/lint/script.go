@@ -23,6 +23,7 @@ var (
 	closesBlock = regexp.MustCompile(`^(fi|done|esac|\}|\)|exit)?$`)
 	errexit     = regexp.MustCompile(`(^|\s)(-[a-z]*e[a-z]*|errexit)(\s|$)`)
 	handlesCode = regexp.MustCompile(`\$\{?\?|PIPESTATUS|<<|\btrap\s|\bwait\s+["$%-]`)
+	otherBranch = regexp.MustCompile(`^(else|elif)\b|^[^(]*\)`)
 	conditional = regexp.MustCompile(`^(if|elif|while|until|!)\s`)
 )
 
@@ -72,7 +73,7 @@ func statementsOf(text string) []string {
 // flawAt judges the statement that starts the program; rest follows the program's name there. Python may only prepare
 // for a later command, so it counts only if nothing of weight follows.
 func (s script) flawAt(index int, program, rest string, isLauncher bool) inject.Obstacle {
-	options, later := s.options, s.statements[index+1:]
+	options, later := s.options, withoutOtherBranches(s.statements[index+1:])
 	for _, earlier := range s.statements[:index] {
 		if set, ok := strings.CutPrefix(earlier, "set "); ok {
 			options += " " + set
@@ -85,11 +86,11 @@ func (s script) flawAt(index int, program, rest string, isLauncher bool) inject.
 	}
 	command, fallback, hasFallback := strings.Cut(rest, "||")
 	isPiped := strings.Contains(command, "|") && !strings.Contains(options, "pipefail")
-	remedy := "begin the script with the line: set -eo pipefail"
+	remedy := `make "set -eo pipefail" the first line of the script`
 	if !s.isBash && isPiped {
 		remedy = "run the script with bash, and " + remedy
 	} else if !s.isBash {
-		remedy = "begin the script with the line: set -e"
+		remedy = `make "set -e" the first line of the script`
 	}
 	switch {
 	case hasFallback && !strings.Contains(fallback, "exit") && !matters(strings.TrimSpace(fallback)):
@@ -103,4 +104,12 @@ func (s script) flawAt(index int, program, rest string, isLauncher bool) inject.
 	default:
 		return inject.Obstacle{}
 	}
+}
+
+// withoutOtherBranches drops what follows an else or another case, because it may not run after the program.
+func withoutOtherBranches(statements []string) []string {
+	if i := slices.IndexFunc(statements, otherBranch.MatchString); i >= 0 {
+		return statements[:i]
+	}
+	return statements
 }

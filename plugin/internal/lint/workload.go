@@ -97,7 +97,7 @@ func (l *linter) checkOtherTemplates(members []*inject.Preview) {
 			l.add(&l.pods[i], Error, AgentMissing, "These pods get no agent, but the group needs all pods of a "+l.kind()+".",
 				"Label the pod template "+labels+".")
 		case mode != "" && pod.HasAgent && pod.Supervised == nil && !has(pod.Labels, runLabel) && (needsAll || has(pod.Labels, groupLabel)):
-			l.add(&l.pods[i], Warning, CommandNotWrapped, "This command is not wrapped, so it does not restart with the others.",
+			l.add(&l.pods[i], Warning, PartlyWrapped, "This command is not wrapped, so it does not restart with the others.",
 				"Label the pod template "+runLabel+": "+mode+".")
 		}
 	}
@@ -125,7 +125,7 @@ func (l *linter) checkOrder(members []*inject.Preview) {
 		l.add(nil, Error, ReadinessNotApplied, "The pods stay ready while their group is broken. Waiting for it would deadlock, because "+
 			why+".", remedy)
 	} else if first.ByLabel && (wrapped.ReadinessProbe != nil || wrapped.StartupProbe != nil) {
-		l.add(first, Error, ProbeHoldsUpPeers, "The commands run without restarts. The probe of container "+wrapped.Name+
+		l.add(first, Error, SteppedAside, "The commands run without restarts. The probe of container "+wrapped.Name+
 			" cannot pass before all pods are there, but "+why+".", remedy)
 	}
 }

@@ -116,6 +116,48 @@ def test_bad_input_gets_one_line_and_no_manifest(program, text, options, reason)
     assert reason in refusal(program.run(*OFFLINE, "-", *options, stdin=text))
 
 
+@pytest.mark.parametrize(
+    ("value", "advice"), [('"16GB"', "a quantity, such as 16Gi"), ('"${MEMORY}"', "envsubst"), ("true", "a quantity")]
+)
+def test_quantity_that_cannot_be_read_is_named_with_its_field(program, value, advice):
+    text = JOB + f"      - name: second\n        resources: {{limits: {{cpu: 1, memory: {value}}}}}\n"
+    line = refusal(program.run(*OFFLINE, "-", stdin=text))
+    assert f"Job train: spec.template.spec.containers[1].resources.limits.memory has the value {value}" in line
+    assert advice in line
+
+
+@pytest.mark.parametrize(("options", "changed"), [([], True), (LABELS, False)])
+def test_size_that_is_no_number_is_named_and_is_no_failure(program, options, changed):
+    text = JOB.replace("parallelism: 2", "parallelism: ${N}")
+    done = program.run(*OFFLINE, "-", *options, stdin=text)
+    assert (done.returncode, done.stdout != text) == (0, changed)
+    assert 'spec.parallelism has the value "${N}"' in done.stderr
+    assert "two pods" not in done.stderr
+
+
+def test_each_object_that_is_left_out_gets_a_line(program):
+    others = "---\nkind: Service\nmetadata: {name: peers}\n---\n" + JOB.replace("containers", "container")
+    done = program.run(*OFFLINE, "-", stdin=JOB + others)
+    assert (done.returncode, done.stdout.endswith(others)) == (0, True)
+    assert done.stderr.splitlines() == [
+        "Job train: added the agent",
+        "Service peers: unchanged: found no pod template",
+        "Job train: unchanged: found no pod template with spec.containers; check its indentation",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("limits", "warning"), [("{cpu: 1}", "app, which is a guess"), ("{a.example/gpu: 1}", "but train has the devices")]
+)
+def test_first_of_several_containers_is_wrapped_with_a_warning(program, limits, warning):
+    done = program.run(
+        *OFFLINE, "-", *LABELS, stdin=JOB + f"      - {{name: train, resources: {{limits: {limits}}}}}\n"
+    )
+    outcome, second = done.stderr.splitlines()
+    assert (done.returncode, outcome.endswith("wrapped the command of app")) == (0, True)
+    assert (second.startswith("Warning: Job train: "), warning in second) == (True, True)
+
+
 def test_agent_has_the_settings_of_the_installed_chart_also_from_a_file(program, install, tmp_path):
     values = "--set=agentImage.registry=registry.example,agent.peerPort=8000,imagePullSecrets[0].name=login"
     (tmp_path / "settings").write_text(json.dumps(install(values, name="own", namespace="ops")))
