@@ -1,4 +1,4 @@
-"""An API server on loopback, as far as kubectl and the plugin use one: discovery, reads, patches, proxy and dry runs."""
+"""An API server on loopback, as far as kubectl and the plugin use one: discovery, reads, patch, proxy and dry run."""
 
 import json
 import os

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { goodput, lifeOf, lostText } from "../static/model/life.js";
 import { lossesByJob, lossesByNode, overallFinding, rowsOf } from "../static/model/overview.js";
 import { repeatedSteps, waterfall } from "../static/model/timeline.js";
-import { freeze, having, intact, time } from "./samples.js";
+import { freeze, having, intact, time, troubled } from "./samples.js";
 
 const NOW = 110_000;
 
@@ -94,7 +94,7 @@ test("groups are sorted by their worst finding, then by time lost", () => {
     a: {},
     b: { timeLost: { seconds: 1 } },
     c: { incidents },
-    d: { incidents, ...having("LinksHealthy", "False", "LinksDegraded") },
+    d: { incidents, ...troubled("Warning", "LinksDegraded") },
     e: { hang: { pods: ["x"] } },
   });
   equal(

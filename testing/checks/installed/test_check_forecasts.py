@@ -1,4 +1,4 @@
-"""What kubectl fusebox check predicts for a crash, a frozen pod and a lost node is what happens. Nine jobs run at once."""
+"""What check predicts for a crash, a frozen pod and a lost node is what happens. Nine jobs run at once."""
 
 import contextlib
 import signal

@@ -1,6 +1,6 @@
 // The operator's list of problems, as findings. The operator decides what is on it, and this file only words it.
 
-import { lookUp, shorten } from "./text.js";
+import { lookUp } from "./text.js";
 
 /** @import { Finding, Tone } from "./summary.js" */
 
@@ -65,7 +65,8 @@ function findingOf(problem) {
   const title = lookUp(TITLES, reason) ?? lookUp(TITLES, condition);
   if (title) return { tone, state: title[0], sentence: title[1], detail: message, remedy, reason };
   const [first = ""] = message.split(/(?<=\.) /, 1);
-  const detail = first.length > LONGEST_HEADLINE ? message : message.slice(first.length + 1);
   const state = tone === "bad" ? "Error" : "Warning";
-  return { tone, state, sentence: shorten(first || reason, LONGEST_HEADLINE), detail, remedy, reason };
+  return first && first.length <= LONGEST_HEADLINE
+    ? { tone, state, sentence: first, detail: message.slice(first.length + 1), remedy, reason }
+    : { tone, state, sentence: "The group has a problem.", detail: message, remedy, reason };
 }

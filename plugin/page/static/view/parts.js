@@ -12,6 +12,7 @@ import { icon } from "./icons.js";
  */
 
 const LONGEST_DETAIL = 600;
+const LONGEST_REMEDY = 240;
 
 /** @param {Pick<Finding, "tone" | "state">} finding */
 export function badge({ tone, state }) {
@@ -88,7 +89,7 @@ export function summary(facts, [first, ...others], figures) {
 
 /** @param {Finding} finding */
 function remedy(finding) {
-  return finding.remedy && h("span.remedy", {}, h("strong", {}, "Remedy: "), shorten(finding.remedy, LONGEST_DETAIL));
+  return finding.remedy && h("span.remedy", {}, h("strong", {}, "Remedy: "), shorten(finding.remedy, LONGEST_REMEDY));
 }
 
 /** @param {Attributes} attributes @param {string} title @param {Content} aside @param {Content[]} content */
