@@ -51,6 +51,8 @@ class Case:
         if loses_node:
             job.cluster.kubectl("cordon", OPERATOR_NODE)
         job.apply([workload(self.profile, self.fault)])
+        # A Job keeps each failed pod until there is a replacement, so its namespace would never end.
+        job.cleanup.callback(job.kubectl, "delete", "jobs", "--all", "--wait=false")
         job.until("two scheduled pods", lambda: len(list(filter(None, job.nodes().values()))) == 2)
         if loses_node:
             job.cluster.kubectl("uncordon", OPERATOR_NODE)

@@ -137,7 +137,7 @@ class TestFaultySetUps:
         job.apply([suspended, single])
         waiting = check(job.cluster, job.namespace, "train")
         assert (waiting.exit_code, waiting.reasons(), waiting.outcomes()["Crash"]) == (0, {"Suspended"}, "Unknown")
-        found(job, "single", "this workload has 1")
+        assert found(job, "single", "pods").reasons() == {"GroupNotCreated"}
 
     def test_viewer_gets_the_same_forecast_and_is_told_what_it_may_not_see(self, job):
         job.apply([sound_job()])
