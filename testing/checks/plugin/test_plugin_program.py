@@ -64,7 +64,7 @@ def test_check_as_json_keeps_its_exit_code(program):
     program.state["has_crd"] = False
     done = program.run("check", "-ojson")
     assert done.returncode == 1
-    assert [each["result"] for each in json.loads(done.stdout)["checks"]] == ["ok", "ok", "missing", "ok"]
+    assert [each["result"] for each in json.loads(done.stdout)["checks"]] == ["ok", "ok", "missing", "ok", "ok"]
 
 
 def test_flags_of_kubectl_choose_the_connection(program):
