@@ -77,11 +77,7 @@ func (r fileReport) Text() string {
 		text.WriteString(terminal.Hanging(strings.Repeat(" ", indent), line, r.width))
 	}
 	for _, object := range r.Objects {
-		file := object.File
-		if file == "-" {
-			file = "standard input"
-		}
-		write(0, object.Kind+" "+object.Name+" in "+file)
+		write(0, object.Kind+" "+object.Name+" in "+displayName(object.File))
 		if object.Kind == "TrainJob" {
 			write(2, "Its pod template is in its runtime, so check that.")
 		}

@@ -7,6 +7,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"slices"
 
 	"fusebox.dev/plugin/internal/manifest"
 )
@@ -32,17 +33,25 @@ func (s *session) readManifest(ctx context.Context, file string) ([]*manifest.Do
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	case err := <-done:
+		name := displayName(file)
 		if err == nil {
+			if slices.ContainsFunc(documents, (*manifest.Document).HidesDocuments) {
+				s.note("documents of %s are left out, because its lines end only with CR; save it with LF", name)
+			}
 			return documents, nil
 		}
 		if withPath, ok := errors.AsType[*fs.PathError](err); ok {
 			err = withPath.Err
 		}
-		if file == "-" {
-			file = "standard input"
-		}
-		return nil, fmt.Errorf("cannot read %s: %w", file, err)
+		return nil, fmt.Errorf("cannot read %s: %w", name, err)
 	}
+}
+
+func displayName(file string) string {
+	if file == "-" {
+		return "standard input"
+	}
+	return file
 }
 
 func (s *session) readFile(name string) ([]byte, error) {

@@ -123,6 +123,10 @@ func (d *Document) Text() (string, error) {
 	return text, err
 }
 
+// HidesDocuments says whether further documents follow on lines that end only with a carriage return. kubectl reads
+// none of them either.
+func (d *Document) HidesDocuments() bool { return strings.Contains(strings.TrimSpace(d.text), "\r---") }
+
 // Separated returns a document's text in a form that can follow the documents of another file.
 func Separated(text string) string {
 	if text == "" {

@@ -135,6 +135,12 @@ def test_size_that_is_no_number_is_named_and_is_no_failure(program, options, cha
     assert "two pods" not in done.stderr
 
 
+def test_documents_behind_a_bare_carriage_return_are_named_as_left_out(program):
+    done = program.run(*OFFLINE, "-", stdin=f"kind: Service\n---\n{JOB}".replace("\n", "\r"))
+    assert done.returncode == 0
+    assert "are left out, because its lines end only with CR" in done.stderr
+
+
 def test_each_object_that_is_left_out_gets_a_line(program):
     others = "---\nkind: Service\nmetadata: {name: peers}\n---\n" + JOB.replace("containers", "container")
     done = program.run(*OFFLINE, "-", stdin=JOB + others)
