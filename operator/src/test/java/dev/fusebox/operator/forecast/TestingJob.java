@@ -181,7 +181,10 @@ final class TestingJob {
     }
 
     Forecast forecast(Fault fault) {
-        return forecasts().get(fault.ordinal());
+        return forecasts().stream()
+                .filter(forecast -> forecast.fault() == fault)
+                .findFirst()
+                .orElseThrow();
     }
 
     Outcome outcome(Fault fault) {

@@ -118,7 +118,7 @@ class WhyTest {
         assertThat(incident(after).message).endsWith(". The repair was Restart (Obeyed).");
     }
 
-    /** {@code kubectl describe} prints a line for each field; above these are the conditions. */
+    /** {@code kubectl describe} prints a line for each field; the conditions, problems and forecast come on top. */
     @Test
     void statusOfOneFailureFitsInFewerThan55LinesOfYaml() {
         Case lost = voted(
@@ -128,6 +128,8 @@ class WhyTest {
                         .toArray(Vote[]::new));
         FailureGroupStatus status = first(state(1, Fuse.BURNT, List.of(A, B), List.of(lost), done(DONE)));
         status.conditions = List.of();
+        status.problems = null;
+        status.protection = null;
         assertThat(Serialization.asYaml(status).lines()).hasSizeLessThan(55);
     }
 
