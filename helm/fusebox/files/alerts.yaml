@@ -12,7 +12,8 @@ groups:
       description: "Fusebox waits for its members. The condition Ready names them: kubectl describe fgrp {{ $labels.group }} -n {{ $labels.namespace }}"
   - alert: FuseboxGroupBurnsAgainAndAgain
     # An epoch also begins, without an incident, each time that a job is started or admitted again.
-    expr: label_replace(changes(fusebox_failuregroup_epoch[1h]) > 3 and changes(fusebox_failuregroup_incident_epoch[1h]) > 2, "namespace", "$1", "exported_namespace", "(.+)")
+    # The last term ends the alert with its group, which has no metrics once it has ended or is deleted.
+    expr: label_replace(changes(fusebox_failuregroup_epoch[1h]) > 3 and changes(fusebox_failuregroup_incident_epoch[1h]) > 2 and on(namespace, exported_namespace, group) fusebox_failuregroup_epoch, "namespace", "$1", "exported_namespace", "(.+)")
     labels: {severity: warning}
     annotations:
       summary: "Group {{ $labels.namespace }}/{{ $labels.group }} keeps failing. It has begun {{ $value }} epochs in an hour."

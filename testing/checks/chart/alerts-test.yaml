@@ -59,6 +59,13 @@ tests:
         summary: "Group ml/trainer needs manual action."
         description: "ReplacementsCannotStart: Set forceDelete. See: kubectl describe fgrp trainer -n ml"
   - {eval_time: 8m, alertname: FuseboxGroupStalled, exp_alerts: []}
+- name: a group that kept failing fires no alert once it has ended
+  interval: 1m
+  input_series:
+  - {series: 'fusebox_failuregroup_epoch{namespace="team",group="trainer"}', values: "1+1x6 stale"}
+  - {series: 'fusebox_failuregroup_incident_epoch{namespace="team",group="trainer"}', values: "0+1x6 stale"}
+  alert_rule_test:
+  - {eval_time: 8m, alertname: FuseboxGroupBurnsAgainAndAgain, exp_alerts: []}
 - name: a job fails once, is preempted and admitted four times, and then stays suspended
   interval: 1m
   input_series:

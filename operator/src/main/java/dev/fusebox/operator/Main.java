@@ -38,6 +38,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -298,6 +299,7 @@ public final class Main implements Callable<Integer> {
                 loop.orElseThrow()::submit,
                 mayWrite,
                 System::nanoTime,
+                Instant::now,
                 Math::random);
         return Thread.ofPlatform()
                 .daemon()

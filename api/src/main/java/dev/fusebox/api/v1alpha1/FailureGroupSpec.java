@@ -21,7 +21,8 @@ import io.fabric8.generator.annotation.ValidationRule;
 public final class FailureGroupSpec {
     @Required
     @ValidationRule(
-            value = "self == oldSelf",
+            // A group with this requirement has ended: it is only kept for its incidents.
+            value = "self == oldSelf || (has(self.matchLabels) && 'fusebox.dev/ended' in self.matchLabels)",
             message = "selector cannot be changed: create another FailureGroup instead")
     @ValidationRule(
             value = "(has(self.matchLabels) && size(self.matchLabels) > 0)"

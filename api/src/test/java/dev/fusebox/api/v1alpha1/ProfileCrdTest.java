@@ -94,6 +94,7 @@ class ProfileCrdTest {
                         "groupBy",
                         "size",
                         "readiness",
+                        "keepAfterEndSeconds",
                         "detection",
                         "onLeave",
                         "fate",

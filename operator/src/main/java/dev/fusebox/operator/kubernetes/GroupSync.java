@@ -7,6 +7,7 @@ import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.hub.Hub;
 import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.status.EndedGroup;
 import dev.fusebox.operator.status.InvalidSpec;
 import dev.fusebox.operator.status.StatusComposer;
 import dev.fusebox.operator.status.UnknownValues;
@@ -81,6 +82,9 @@ public final class GroupSync {
     /** Does the same, and lets {@code writable} remove the fields that must not be written now. */
     Optional<FailureGroupStatus> sync(
             FailureGroup group, long nowNanos, Instant wall, UnaryOperator<FailureGroupStatus> writable) {
+        if (EndedGroup.is(group)) {
+            return end(group, wall).map(writable);
+        }
         Optional<String> contradiction = submit(group, nowNanos);
         confirmEpoch(group);
         Optional<FailureGroupStatus> stored = Optional.ofNullable(group.getStatus());
@@ -101,6 +105,21 @@ public final class GroupSync {
         status = status.map(writable);
         status.ifPresent(next -> desired.put(key(group), fingerprint(group, next)));
         return status;
+    }
+
+    /** Takes an ended group from the hub, and returns its last status; empty once that is stored. */
+    private Optional<FailureGroupStatus> end(FailureGroup group, Instant wall) {
+        Optional<FailureGroupStatus> stored = Optional.ofNullable(group.getStatus());
+        Optional<GroupState> state = published(group);
+        deleted(group);
+        if (stored.filter(EndedGroup::isLast).isPresent() || !isReadable(group, "status")) {
+            return Optional.empty();
+        }
+        FailureGroupStatus newest = state.map(its -> StatusComposer.compose(its, stored, wall))
+                .or(() -> stored)
+                .orElseGet(FailureGroupStatus::new);
+        return Optional.of(EndedGroup.status(
+                newest, Objects.requireNonNullElse(group.getMetadata().getGeneration(), 0L), wall));
     }
 
     /**

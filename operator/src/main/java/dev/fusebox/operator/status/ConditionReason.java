@@ -17,6 +17,7 @@ final class ConditionReason {
 
     static final String GROUP_INTACT = "GroupIntact";
     static final String NO_PODS_SELECTED = "NoPodsSelected";
+    static final String ENDED = "Ended";
     static final String SCHEDULING_GATED = "SchedulingGated";
     static final String TOO_FEW_MEMBERS = "TooFewMembers";
     static final String DEVICE_CONTAINER_FAILED = "DeviceContainerFailed";

@@ -71,6 +71,8 @@ record DesiredGroup(Workload workload, Owner owner, Membership membership, boole
         if (workload.profile().found().isPresent()) {
             Optional.ofNullable(group.annotations().get(Unattended.ANNOTATION))
                     .ifPresent(state -> before.put(Unattended.ANNOTATION, state));
+            Optional.ofNullable(group.annotations().get(Retention.KEEP_SECONDS))
+                    .ifPresent(seconds -> before.put(Retention.KEEP_SECONDS, seconds));
             // The definition of release 0.3.0 drops these fields during a rollback.
             if (!group.hasReplaceField() && applied.path("remediation") instanceof ObjectNode remediation) {
                 remediation.remove("replace");
@@ -121,6 +123,11 @@ record DesiredGroup(Workload workload, Owner owner, Membership membership, boole
                 .map(Profile::unattended)
                 .filter(state -> state != Unattended.NOT_ASKED)
                 .ifPresent(state -> annotations.put(Unattended.ANNOTATION, state.text()));
+        workload.profile()
+                .found()
+                .map(Profile::keepAfterEndSeconds)
+                .filter(seconds -> seconds > 0)
+                .ifPresent(seconds -> annotations.put(Retention.KEEP_SECONDS, seconds.toString()));
         return readiness ? annotations.put(GroupSpec.READINESS, "group") : annotations;
     }
 

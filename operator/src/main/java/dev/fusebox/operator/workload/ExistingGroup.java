@@ -80,7 +80,12 @@ public record ExistingGroup(
 
     /** Returns the kind of workload for which the group was created. */
     public WorkloadKind kind() {
-        return annotations.containsKey(GROUPED_BY) ? WorkloadKind.GROUP_BY : WorkloadKind.of(owner);
+        return annotations.containsKey(GROUPED_BY) ? WorkloadKind.GROUP_BY : ownerKind();
+    }
+
+    /** Returns the kind of the group's owner, which under groupBy is the controller of one pod. */
+    public WorkloadKind ownerKind() {
+        return WorkloadKind.of(owner);
     }
 
     /** Returns whether this LeaderWorkerSet has been scaled down below the group's replica. */

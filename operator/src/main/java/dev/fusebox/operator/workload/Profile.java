@@ -19,6 +19,9 @@ public record Profile(JsonNode spec, Unattended unattended) {
 
     static final String LIFELESS = "burnWhenLifelessAfterSeconds";
 
+    /** A job that fails on Friday evening can still be looked into on Monday. */
+    private static final int UNATTENDED_KEEP_SECONDS = 3 * 24 * 60 * 60;
+
     /** Reads the spec of a FailureGroupProfile. */
     public static Profile of(JsonNode spec) {
         return new Profile(
@@ -45,6 +48,12 @@ public record Profile(JsonNode spec, Unattended unattended) {
     /** Returns whether a pod is ready only while its group is intact. */
     boolean readiness() {
         return spec.path("readiness").asBoolean(isBasedOn(SERVING));
+    }
+
+    /** Returns for how long a group with incidents stays after its workload has gone; 0 if it goes at once. */
+    int keepAfterEndSeconds() {
+        return spec.path("keepAfterEndSeconds")
+                .asInt(unattended == Unattended.ACTIVE ? UNATTENDED_KEEP_SECONDS : 0);
     }
 
     boolean hasReadinessOfServing() {

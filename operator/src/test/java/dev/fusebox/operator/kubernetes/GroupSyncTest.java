@@ -13,6 +13,7 @@ import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.operator.roster.WorkloadGap;
 import dev.fusebox.operator.rules.Grants;
+import dev.fusebox.operator.status.EndedGroup;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
@@ -122,6 +123,41 @@ class GroupSyncTest {
                         stored,
                         sync.sync(stored, 0, Instant.EPOCH.plusSeconds(60)).orElseThrow()))
                 .isTrue();
+    }
+
+    @Test
+    void endedGroupLeavesTheHubAndItsLastStatusHasOnlyThePast() {
+        Moment now = new Moment(0, Instant.EPOCH, true, 0);
+        Hub hub = new Hub(Grants.DEFAULT, now, effect -> {});
+        GroupSync sync = new GroupSync(hub, input -> hub.receive(input, now));
+        hub.receive(new HubInput.RoleChanged(true), now);
+        sync.sync(version("7"), 0, Instant.EPOCH);
+        for (long tick = 1; tick <= 10; tick++) {
+            hub.advance(new Moment(tick * 200_000_000L, Instant.EPOCH, true, 0));
+        }
+        assertThat(hub.all()).hasSize(1);
+
+        FailureGroup ended = version("8");
+        ended.getSpec().selector.matchLabels.put(EndedGroup.KEY, "true");
+        sync.sync(ended, 0, Instant.EPOCH);
+        assertThat(hub.all()).as("the source of its metrics and alerts").isEmpty();
+
+        ended.setStatus(Serialization.unmarshal("""
+                fuse: Burnt
+                incidents: [{id: 1-1, firstError: {pod: train-0}}]
+                problems: [{reason: RepeatedFailure, severity: Error}]
+                conditions: [{type: Stalled, status: 'True', reason: RepeatedFailure}]
+                timeLost: {seconds: 7, ongoing: {since: '1970-01-01T00:00:30Z'}}
+                runTime: {since: '1970-01-01T00:00:00Z', seconds: 0}
+                """, FailureGroupStatus.class));
+        FailureGroupStatus last =
+                sync.sync(ended, 0, Instant.ofEpochSecond(60)).orElseThrow();
+        assertThat(Serialization.asJson(GroupSync.document(ended, last)))
+                .contains("train-0", "\"reason\":\"Ended\"", "\"seconds\":7", "\"seconds\":60")
+                .doesNotContain("RepeatedFailure", "Burnt", "since");
+
+        ended.setStatus(last);
+        assertThat(sync.sync(ended, 0, Instant.ofEpochSecond(120))).isEmpty();
     }
 
     private static FailureGroup version(String version) {

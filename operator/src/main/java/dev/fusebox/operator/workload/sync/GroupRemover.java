@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
  */
 record GroupRemover(NamespaceApi api, boolean enabled) {
     /** The operator cannot ask an unknown controller whether the pods of a group will return. */
-    private static final long GROUP_BY_IDLE_NANOS = TimeUnit.MINUTES.toNanos(5);
+    static final long GROUP_BY_IDLE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     /** Takes a group with running pods away from the garbage collector. */
     Outcome protect(ExistingGroup group) {
@@ -60,6 +60,13 @@ record GroupRemover(NamespaceApi api, boolean enabled) {
                 : outcome(group, "set its owner", api.patch(group.name(), ownerPatch(group.owner(), version)));
     }
 
+    /** Removes an ended group. Without the right to delete it, the garbage collector does that. */
+    Outcome expire(ExistingGroup group, String version) {
+        return enabled
+                ? outcome(group, "delete it", api.delete(group, version))
+                : release(group, version, 0);
+    }
+
     private boolean isSurplus(ExistingGroup group, long idleNanos) {
         return group.kind() == WorkloadKind.GROUP_BY
                 ? idleNanos >= GROUP_BY_IDLE_NANOS
@@ -82,7 +89,7 @@ record GroupRemover(NamespaceApi api, boolean enabled) {
         return patch;
     }
 
-    private static Outcome outcome(ExistingGroup group, String action, Reply reply) {
+    static Outcome outcome(ExistingGroup group, String action, Reply reply) {
         return reply.good()
                 ? Outcome.SETTLED
                 : Outcome.failed(

@@ -6,6 +6,7 @@ import dev.fusebox.operator.kubernetes.ApiRequests;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.status.GroupEvent;
 import dev.fusebox.operator.workload.ProfileGate;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -49,6 +50,7 @@ public final class GroupsByLabel {
      * @param hub receives what the workloads say about their pods
      * @param mayWrite whether this replica leads, and its watches are up to date
      * @param clock monotonic nanoseconds
+     * @param wall the time at which a group ends, or expires
      * @param jitter random numbers from 0 to 1
      */
     public record Environment(
@@ -59,6 +61,7 @@ public final class GroupsByLabel {
             Consumer<HubInput> hub,
             BooleanSupplier mayWrite,
             LongSupplier clock,
+            Supplier<Instant> wall,
             DoubleSupplier jitter) {}
 
     /** Creates the loop. {@code groups} returns the cached FailureGroups of all watched namespaces. */

@@ -2,11 +2,14 @@ package dev.fusebox.operator.workload.sync;
 
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.operator.roster.Owner;
+import dev.fusebox.operator.status.EndedGroup;
 import dev.fusebox.operator.status.GroupEvent;
 import dev.fusebox.operator.workload.ExistingGroup;
+import dev.fusebox.operator.workload.GroupHistory;
 import dev.fusebox.operator.workload.NamespaceView;
 import dev.fusebox.operator.workload.Profile;
 import dev.fusebox.operator.workload.ProfileGate;
+import dev.fusebox.operator.workload.Retention;
 import dev.fusebox.operator.workload.Workload;
 import dev.fusebox.operator.workload.WorkloadFinder;
 import dev.fusebox.operator.workload.WorkloadKey;
@@ -47,6 +50,7 @@ final class NamespaceSync {
     private final HubFeed feed;
     private final GroupWriter writer;
     private final GroupRemover remover;
+    private final GroupKeeper keeper;
     private final CachedRead<String> label;
     private final CachedRead<Map<String, Profile>> profiles;
     private Map<Object, Attempts> schedules = Map.of();
@@ -63,6 +67,7 @@ final class NamespaceSync {
         this.feed = new HubFeed(api, environment.hub());
         this.writer = new GroupWriter(api, this::report, feed);
         this.remover = new GroupRemover(api, environment.enabled());
+        this.keeper = new GroupKeeper(api, remover, environment.wall());
         this.label = new CachedRead<>(api::label);
         this.profiles = new CachedRead<>(api::profiles);
         this.settingsNanos = environment.clock().getAsLong();
@@ -102,21 +107,22 @@ final class NamespaceSync {
         return schedules.size();
     }
 
-    /** Returns the tasks by urgency: groups with running pods, workloads without a group, other workloads, idle groups. */
+    /** Returns the tasks by urgency: groups with running pods, workloads without a group, other workloads, the rest. */
     private List<Task> tasks(List<WorkloadPod> pods, List<FailureGroup> objects) {
-        List<ExistingGroup> groups = objects.stream().map(ExistingGroup::of).toList();
-        NamespaceView view = new NamespaceView(pods, groups);
+        Map<String, FailureGroup> byUid = new HashMap<>();
+        objects.forEach(object -> byUid.put(object.getMetadata().getUid(), object));
+        List<ExistingGroup> running = objects.stream()
+                .filter(object -> !EndedGroup.is(object))
+                .map(ExistingGroup::of)
+                .toList();
+        NamespaceView cached = new NamespaceView(pods, running);
+        List<ExistingGroup> groups = keeper.makeWay(running, cached);
+        NamespaceView view = groups.size() == running.size() ? cached : new NamespaceView(pods, groups);
         List<Task> tasks = new ArrayList<>();
         List<Task> idle = new ArrayList<>();
-        for (int i = 0; i < groups.size(); i++) {
-            ExistingGroup group = groups.get(i);
-            String version = objects.get(i).getMetadata().getResourceVersion();
+        for (ExistingGroup group : groups) {
             if (group.isCreated() && view.selectedBy(group.selector()).isEmpty()) {
-                idle.add(new Task(
-                        "idle " + group.uid(),
-                        group,
-                        IDLE_DELAY_NANOS,
-                        attempts -> remover.release(group, version, attempts.nanosSinceFirstDue(nowNanos()))));
+                idle.add(idleTask(group, Objects.requireNonNull(byUid.get(group.uid()))));
             } else if (group.isCreated()) {
                 tasks.add(new Task(group.uid(), group, 0, attempts -> remover.protect(group)));
             }
@@ -126,7 +132,34 @@ final class NamespaceSync {
             tasks.addAll(workloadTasks(view));
         }
         tasks.addAll(idle);
+        tasks.addAll(expiryTasks(objects));
         return tasks;
+    }
+
+    private Task idleTask(ExistingGroup group, FailureGroup object) {
+        GroupHistory history = GroupHistory.of(object);
+        String version = object.getMetadata().getResourceVersion();
+        return new Task(
+                "idle " + group.uid(),
+                Retention.isAskedFor(group) ? List.of(group, history) : group,
+                IDLE_DELAY_NANOS,
+                attempts -> keeper.release(group, history, version, attempts.nanosSinceFirstDue(nowNanos())));
+    }
+
+    private List<Task> expiryTasks(List<FailureGroup> objects) {
+        Map<ExistingGroup, String> versions = objects.stream()
+                .filter(EndedGroup::is)
+                .collect(Collectors.toMap(
+                        ExistingGroup::of, object -> object.getMetadata().getResourceVersion()));
+        List<ExistingGroup> ended =
+                versions.keySet().stream().filter(ExistingGroup::isCreated).toList();
+        return Retention.expired(ended, environment.wall().get()).stream()
+                .map(group -> new Task(
+                        "expired " + group.uid(),
+                        group,
+                        0,
+                        attempts -> remover.expire(group, versions.getOrDefault(group, ""))))
+                .toList();
     }
 
     /** A workload is asked for its state while a pod terminates, and after the last one has gone. */

@@ -22,6 +22,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -85,6 +87,7 @@ final class TestingNamespace implements ApiRequests {
                         this::receive,
                         () -> leads,
                         () -> nowNanos,
+                        () -> Instant.EPOCH.plusNanos(nowNanos),
                         () -> 0.5));
     }
 
@@ -114,6 +117,11 @@ final class TestingNamespace implements ApiRequests {
             collectGarbage();
             nowNanos += TimeUnit.SECONDS.toNanos(1);
         }
+    }
+
+    /** Lets time pass while the operator is down. */
+    void skip(Duration time) {
+        nowNanos += time.toNanos();
     }
 
     void label(String labels) {
