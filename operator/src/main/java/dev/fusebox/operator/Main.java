@@ -40,6 +40,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -342,6 +343,11 @@ public final class Main implements Callable<Integer> {
             @Override
             public boolean acceptsPlainText(String uid) {
                 return trustDomain.isEmpty() || hub.isWithoutCertificate(uid);
+            }
+
+            @Override
+            public Map<String, String> neededAgents() {
+                return hub.neededAgents();
             }
         };
     }

@@ -145,6 +145,7 @@ public final class Hub {
             attached = agentStates.attachedCount();
             if (schedule.isTurnOf("advice", TickSchedule.TICKS_PER_SECOND)) {
                 advisor.tick(leading, now.nanos());
+                sizeLimits.listNeeded(groups.all(), advisor.wrappedPods());
             }
             review();
         }
@@ -205,6 +206,11 @@ public final class Hub {
     /** Returns the number of commands that wait although no group selects their pods, by namespace. */
     public Map<String, Integer> commandsWithoutGroup() {
         return advisor.waitingByNamespace();
+    }
+
+    /** Returns the group of each agent that a job needs, by pod UID. Empty unless an agent is refused at the limit. */
+    public Map<String, String> neededAgents() {
+        return sizeLimits.needed();
     }
 
     /** Returns the number of attached agents. */

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Sends each command that a label wraps its advice when that changes, and makes the advice for those that no group
@@ -116,6 +117,11 @@ final class RunAdvisor {
                     }
                 });
         waitingByNamespace = waiting;
+    }
+
+    /** Returns the pods whose wrapped command has not stepped aside. */
+    Stream<PodFact> wrappedPods() {
+        return wrapped.stream().flatMap(uid -> facts.pod(uid).stream());
     }
 
     Map<String, Integer> waitingByNamespace() {

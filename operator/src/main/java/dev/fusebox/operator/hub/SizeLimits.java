@@ -5,17 +5,23 @@ import dev.fusebox.operator.health.model.NameList;
 import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/** Reports the groups that are incomplete because the group or the operator is full. Not thread-safe. */
+/** Reports the groups that are incomplete because the group or the operator is full. Not thread-safe, except for {@link #needed}. */
 final class SizeLimits {
     /** UIDs of existing pods whose agent was refused and has not attached since. */
     private final Set<String> refused = new HashSet<>();
 
     private int maxAgents;
+    private volatile Map<String, String> needed = Map.of();
 
     /** Records that the pod's agent was refused because {@code limit} agents are attached. */
     void refused(String uid, int limit) {
@@ -26,6 +32,21 @@ final class SizeLimits {
     /** Forgets a refusal, because the agent attached or its pod is gone. */
     void forget(String uid) {
         refused.remove(uid);
+    }
+
+    /** Lists the agents that a job needs, but only while any agent is refused. */
+    void listNeeded(Collection<ManagedGroup> groups, Stream<PodFact> waiting) {
+        Map<String, String> byUid = new HashMap<>();
+        if (!refused.isEmpty()) {
+            waiting.forEach(pod -> byUid.put(pod.uid(), pod.namespace() + "/"));
+            groups.forEach(group ->
+                    group.podUids().forEach(uid -> byUid.put(uid, group.spec().key())));
+        }
+        needed = Collections.unmodifiableMap(byUid);
+    }
+
+    Map<String, String> needed() {
+        return needed;
     }
 
     void clear() {

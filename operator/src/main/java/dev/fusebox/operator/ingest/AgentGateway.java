@@ -41,7 +41,7 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
     /** Heap for 1000 agents with their pods and groups. A connection with TLS takes about 20 KB. */
     private static final double BYTES_PER_THOUSAND = 32 << 20;
 
-    private static final int MAX_AGENTS = maxAgents(Runtime.getRuntime().maxMemory());
+    static final int MAX_AGENTS = maxAgents(Runtime.getRuntime().maxMemory());
     /** Agents refused for overload retry at a random time within this period. */
     private static final int OVERLOAD_MILLISECONDS = 10_000;
 
@@ -73,6 +73,9 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("backlog").factory());
     private final Server server;
+
+    private Map<String, String> plannedFor = Map.of();
+    private Displacement displacement = new Displacement(List.of(), plannedFor, 0);
 
     /**
      * Starts listening.
@@ -222,9 +225,9 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
             dropped.dropped(uid, DropReason.QUARANTINED);
             return Optional.of(inQuarantine(uid));
         }
-        if (sessions.size() >= MAX_AGENTS && !sessions.containsKey(uid)) {
+        if (sessions.size() >= admission.maxAgents() && !sessions.containsKey(uid) && !makeRoomFor(uid)) {
             dropped.dropped(uid, DropReason.NO_ROOM);
-            listener.refusedAtLimit(uid, MAX_AGENTS);
+            listener.refusedAtLimit(uid, admission.maxAgents());
             return Optional.of(noRoom());
         }
         AgentSession older = sessions.put(uid, session);
@@ -232,6 +235,35 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
             older.replaced();
         }
         return Optional.empty();
+    }
+
+    /** Disconnects the agent that {@link Displacement} chooses, if any. That one then tries again like a refused one. */
+    private boolean makeRoomFor(String uid) {
+        Optional<String> chosen = chooseDisplaced(uid);
+        chosen.ifPresent(other -> {
+            AgentSession session = sessions.get(other);
+            if (session != null) {
+                Refusal refusal = noRoom();
+                session.dismissed(refusal, Status.UNAVAILABLE.withDescription(refusal.getReason()));
+                // A session that is still being admitted does not leave by itself.
+                leave(other, session);
+            }
+        });
+        return chosen.isPresent();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Comparing the entries would cost as much as a new plan.
+    private synchronized Optional<String> chooseDisplaced(String uid) {
+        Map<String, String> needed = admission.neededAgents();
+        if (needed != plannedFor) {
+            plannedFor = needed;
+            displacement = new Displacement(sessions.keySet(), needed, admission.maxAgents());
+        }
+        Optional<String> chosen = displacement.nextFor(uid);
+        while (chosen.isPresent() && !sessions.containsKey(chosen.get())) {
+            chosen = displacement.nextFor(uid);
+        }
+        return chosen;
     }
 
     private static Refusal certificateNeeded() {

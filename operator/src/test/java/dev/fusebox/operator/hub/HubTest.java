@@ -2,11 +2,18 @@ package dev.fusebox.operator.hub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.health.RestoredStatus;
+import dev.fusebox.operator.health.model.EpochState;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Moment;
+import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.TestingPod;
+import dev.fusebox.operator.roster.TestingSpec;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.proto.v1.AgentHello;
 import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class HubTest {
@@ -19,6 +26,34 @@ class HubTest {
                         AgentHello.newBuilder().setMember(uid).build()),
                 NOW);
         hub.receive(new HubInput.AgentDetached(uid), NOW);
+    }
+
+    @Test
+    void hubNamesTheMembersOfGroupsAsNeededOnlyWhileAnAgentIsRefused() {
+        GroupSpec spec = new TestingSpec().spec();
+        hub.receive(new HubInput.RoleChanged(true), NOW);
+        hub.receive(
+                new HubInput.GroupRead(spec, RestoredStatus.of(new EpochState(0, Fuse.NONE)), Optional.empty()), NOW);
+        hub.receive(
+                new HubInput.PodChanged(
+                        new TestingPod("member").labels(Map.of("app", "cart")).fact()),
+                NOW);
+        hub.receive(
+                new HubInput.PodChanged(
+                        new TestingPod("idle").labels(Map.of("app", "sweep")).fact()),
+                NOW);
+        assertThat(neededAfterSecond(1)).isEmpty();
+        hub.receive(new HubInput.AgentOverLimit("member", 5_000), NOW);
+        assertThat(neededAfterSecond(2)).isEqualTo(Map.of("member", spec.key()));
+        attachAndDetach("member");
+        assertThat(neededAfterSecond(3)).isEmpty();
+    }
+
+    private Map<String, String> neededAfterSecond(int second) {
+        for (long tick = 0; tick < TickSchedule.TICKS_PER_SECOND; tick++) {
+            hub.advance(new Moment(second * 1_000_000_000L + tick * TickSchedule.TICK_NANOS, Instant.EPOCH, true, 0));
+        }
+        return hub.neededAgents();
     }
 
     @Test
