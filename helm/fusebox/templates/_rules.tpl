@@ -84,9 +84,6 @@ templates. RBAC cannot limit a plain create to one name.
   verbs: [get, update]
 - apiGroups: [""]
   resources: [configmaps]
-  verbs: [create]
-- apiGroups: [""]
-  resources: [configmaps]
   resourceNames: [fusebox-ledger]
   verbs: [get]
 {{- if .Values.watchNamespaces }}

@@ -110,6 +110,10 @@ def test_operator_without_identity_still_writes_the_config_map_of_the_authoritie
     assert [rule["resourceNames"] for rule in rules if "patch" in rule["verbs"]] == [["fusebox-authorities"]]
 
 
+def test_operator_may_touch_config_maps_only_by_name(render):
+    assert all("resourceNames" in rule for rule in render().operator_rules("configmaps"))
+
+
 def test_metrics_authorization_grants_access_reviews(render):
     assert render("--set=metrics.authorization=true").verbs("subjectaccessreviews") == {None: {"create"}}
 
