@@ -123,6 +123,14 @@ func ownerOf(group *unstructured.Unstructured) (Workload, string) {
 	return Workload{group.GetNamespace(), kindOf(words[0], words[1]), words[2]}, words[3]
 }
 
+// JobNames returns NAME and KIND/NAME of the workload for which the group was created, if it was.
+func JobNames(group *unstructured.Unstructured) []string {
+	if job, _ := ownerOf(group); job.Kind.Resource.Resource != "" {
+		return []string{job.Name, job.String()}
+	}
+	return nil
+}
+
 func selectorOf(group *unstructured.Unstructured) labels.Selector {
 	var written metav1.LabelSelector
 	fields, _, _ := unstructured.NestedMap(group.Object, "spec", "selector")

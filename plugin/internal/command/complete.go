@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"fusebox.dev/plugin/internal/cluster"
 	"fusebox.dev/plugin/internal/terminal"
 )
 
@@ -31,7 +32,8 @@ func offer(words []string, prefix string) ([]string, cobra.ShellCompDirective) {
 	return words, cobra.ShellCompDirectiveNoFileComp
 }
 
-// completeGroup offers NAME for the groups of the namespace, and without -n also NAMESPACE/NAME for all.
+// completeGroup offers NAME for the groups of the namespace, NAME and KIND/NAME for their jobs, and without -n also
+// NAMESPACE/NAME for all groups.
 func (s *session) completeGroup(cmd *cobra.Command, args []string, prefix string) ([]string, cobra.ShellCompDirective) {
 	client, scope, err := s.connect(nil)
 	if err != nil || len(args) > 0 {
@@ -44,6 +46,11 @@ func (s *session) completeGroup(cmd *cobra.Command, args []string, prefix string
 	for _, group := range groups {
 		if group.GetNamespace() == scope.Namespace {
 			names = append(names, group.GetName())
+			for _, name := range cluster.JobNames(&group) {
+				if !slices.Contains(names, name) {
+					names = append(names, name)
+				}
+			}
 		}
 		if scope.All {
 			names = append(names, group.GetNamespace()+"/"+group.GetName())

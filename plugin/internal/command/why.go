@@ -1,9 +1,11 @@
 package command
 
 import (
+	"context"
+	"errors"
+
 	"github.com/spf13/cobra"
-	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"fusebox.dev/plugin/internal/cluster"
 	"fusebox.dev/plugin/internal/summary"
@@ -11,21 +13,44 @@ import (
 
 func newWhy(s *session) *cobra.Command {
 	cmd := &cobra.Command{
-		Use:   "why GROUP",
-		Short: "Show a group's incidents, what it waits for, whether its job hangs, and what blocks a repair",
-		Args:  oneGroup,
+		Use:               "why GROUP",
+		Short:             "Show a group's incidents, what it waits for, whether its job hangs, and what blocks a repair",
+		Args:              oneGroup,
+		ValidArgsFunction: s.completeGroup,
 	}
 	format := addOutputFlag(cmd)
-	return s.withOneGroup(cmd, func(selected selection) error {
-		ctx, cancel := cluster.WithDeadline(cmd.Context())
-		defer cancel()
-		group := selected.groups[0]
-		about := metav1.ListOptions{FieldSelector: "involvedObject.kind=FailureGroup,involvedObject.name=" + group.Name}
-		events, err := selected.client.Core.Events(group.Namespace).List(ctx, about)
+	cmd.RunE = func(_ *cobra.Command, args []string) error {
+		client, scope, err := s.connect(args)
 		if err != nil {
-			s.note("the events of %s are left out: %s", group.FullName(), describe(err))
-			events = &corev1.EventList{}
+			return err
 		}
-		return format.print(s.Out, summary.NewWhy(group, events.Items, s.view(selected.scope)))
-	})
+		found, err := client.Find(cmd.Context(), &scope)
+		if _, gone := errors.AsType[cluster.NoGroupError](err); gone {
+			return errors.Join(err, s.printRemains(cmd.Context(), client, scope, format))
+		} else if err != nil {
+			return err
+		}
+		object, err := found.One(scope.Workload.String())
+		if err != nil {
+			return err
+		}
+		groups, err := summary.Read(append([]unstructured.Unstructured{*object}, found.Earlier...))
+		if err != nil {
+			return err
+		}
+		events, err := client.GroupEvents(cmd.Context(), object)
+		if err != nil {
+			s.note("the events of %s are left out: %s", groups[0].FullName(), describe(err))
+		}
+		return format.print(s.Out, summary.NewWhy(groups[0], events, s.view(scope)).After(groups[1:]))
+	}
+	return cmd
+}
+
+// printRemains prints the events that have outlasted a group. It prints nothing if none can be read.
+func (s *session) printRemains(ctx context.Context, client *cluster.Client, scope cluster.Scope, format *outputFormat) error {
+	if events, _ := client.RemainingEvents(ctx, scope.Workload); len(events) > 0 {
+		return format.print(s.Out, summary.NewRemains(scope.Workload.Namespace, scope.Workload.Name, events, s.view(scope)))
+	}
+	return nil
 }

@@ -3,6 +3,7 @@ package summary
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -17,6 +18,7 @@ type Why struct {
 	Name      string         `json:"name"`
 	Status    map[string]any `json:"status"`
 	Events    []event        `json:"events"`
+	Earlier   []earlierRun   `json:"earlierRuns,omitempty"`
 	group     Group
 	view      View
 }
@@ -25,20 +27,47 @@ type event struct {
 	At      time.Time `json:"at"`
 	Reason  string    `json:"reason"`
 	Message string    `json:"message"`
+	// Object is KIND/NAME.
+	Object string `json:"object"`
 }
 
-// NewWhy joins a group's status with its events, oldest first. A repeated event has its first and its last time.
+func (e event) text(width int) string {
+	return terminal.Sentence(e.At.Format(time.RFC3339)+"  "+e.Reason+": "+e.Message, width)
+}
+
+// earlierRun leads to the group of an earlier run of the same job.
+type earlierRun struct {
+	Name      string    `json:"name"`
+	Created   time.Time `json:"created"`
+	Incidents int       `json:"incidents"`
+}
+
+// NewWhy joins a group's status with its events.
 func NewWhy(group Group, events []corev1.Event, view View) Why {
-	why := Why{group.Namespace, group.Name, group.status, []event{}, group, view}
+	return Why{group.Namespace, group.Name, group.status, inOrder(events), nil, group, view}
+}
+
+// After adds the groups of the job's earlier runs, newest first.
+func (w Why) After(earlier []Group) Why {
+	for _, g := range earlier {
+		w.Earlier = append(w.Earlier, earlierRun{g.Name, g.CreationTimestamp.UTC(), len(g.Status.Incidents)})
+	}
+	return w
+}
+
+// inOrder returns the events oldest first. A repeated event has its first and its last time.
+func inOrder(events []corev1.Event) []event {
+	all := []event{}
 	for _, e := range events {
+		object := strings.ToLower(e.InvolvedObject.Kind) + "/" + e.InvolvedObject.Name
 		at := cmp.Or(e.LastTimestamp.Time, e.EventTime.Time, e.CreationTimestamp.Time)
-		why.Events = append(why.Events, event{at.UTC(), e.Reason, e.Message})
+		all = append(all, event{at.UTC(), e.Reason, e.Message, object})
 		if e.Series != nil && e.Series.LastObservedTime.After(at) {
-			why.Events = append(why.Events, event{e.Series.LastObservedTime.UTC(), e.Reason, e.Message})
+			all = append(all, event{e.Series.LastObservedTime.UTC(), e.Reason, e.Message, object})
 		}
 	}
-	slices.SortStableFunc(why.Events, func(a, b event) int { return a.At.Compare(b.At) })
-	return why
+	slices.SortStableFunc(all, func(a, b event) int { return a.At.Compare(b.At) })
+	return all
 }
 
 // Text has a section for each question. A hang goes before past incidents.
@@ -48,7 +77,7 @@ func (w Why) Text() string {
 		incidents += each.text(w.view.Width)
 	}
 	for _, e := range w.Events {
-		events += terminal.Sentence(e.At.Format(time.RFC3339)+"  "+e.Reason+": "+e.Message, w.view.Width)
+		events += e.text(w.view.Width)
 	}
 	past := cmp.Or(incidents, "The fuse of this group has never burnt.")
 	ready := "whether the group is ready:\n" + w.conditions("Ready", "MembersInjected", "Stalled")
@@ -58,10 +87,25 @@ func (w Why) Text() string {
 	}
 	sections = append(sections,
 		"events of the last hour:\n"+events, "whether repairs are allowed now:\n"+w.conditions("RemediationAllowed"))
+	if w.group.HasEnded() {
+		sections = []string{terminal.Sentence(w.group.endedText(), w.view.Width), past, "events of the last hour:\n" + events}
+	}
+	if len(w.Earlier) > 0 {
+		sections = append(sections, w.earlierRuns())
+	}
 	for i := range sections {
 		sections[i] = strings.TrimRight(sections[i], "\n") + "\n"
 	}
 	return strings.Join(sections, "\n")
+}
+
+func (w Why) earlierRuns() string {
+	rows := [][]string{{"STARTED", "INCIDENTS", "SEE"}}
+	for _, run := range w.Earlier {
+		see := "kubectl fusebox why " + w.Namespace + "/" + run.Name
+		rows = append(rows, []string{run.Created.Format(time.RFC3339), strconv.Itoa(run.Incidents), see})
+	}
+	return "earlier runs of this name:\n" + terminal.Table(rows)
 }
 
 func (w Why) progress() []string {

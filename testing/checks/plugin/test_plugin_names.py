@@ -131,3 +131,64 @@ def test_kind_without_a_group_is_reported_with_its_namespace(viewer):
 def test_name_of_a_job_means_its_newest_run(viewer):
     add_group(viewer, "train-4567abcd", f"{JOB_SET} train uid-0", created="2025-12-31T00:00:00Z")
     assert listed(viewer, "train") == ["train-0123abcd"]
+
+
+def end(group):
+    """Does what the operator does to a group that it keeps."""
+    group["metadata"]["annotations"] |= {
+        "fusebox.dev/ended": "2026-01-01T03:00:00Z",
+        "fusebox.dev/keep-after-end-seconds": "259200",
+    }
+    group["spec"]["selector"]["matchLabels"]["fusebox.dev/ended"] = "true"
+    error = {"pod": "night-0", "exitCode": 1, "errorLines": "CUDA out of memory"}
+    group["status"] = {
+        "incidents": [{"id": "1-1", "epoch": 1, "at": "2026-01-01T02:00:00Z", "firstError": error}],
+        "conditions": [{"type": "Ready", "status": "False", "reason": "Ended", "message": "Its workload has gone."}],
+    }
+
+
+@pytest.mark.parametrize("command", ["why", "report --file -"])
+def test_kept_group_gives_the_first_error_of_a_job_that_has_gone(viewer, command):
+    end(add_group(viewer, "night-0123abcd", f"{JOB} night uid-3"))
+    assert "CUDA out of memory" in viewer.output(*command.split(), "night")
+
+
+def test_status_and_why_show_a_kept_group_as_ended_and_not_as_a_problem(viewer):
+    end(add_group(viewer, "night-0123abcd", f"{JOB} night uid-3"))
+    (row,) = json.loads(viewer.output("status", "night", "-o", "json"))["groups"]
+    assert (row["reason"], row["problems"]) == ("Ended", [])
+    assert viewer.output("why", "night").startswith(
+        "ml/night-0123abcd has ended, and is kept for its incidents until 2026-01-04T03:00:00Z.\n"
+    )
+
+
+def test_why_shows_the_new_run_and_leads_to_the_kept_one(viewer):
+    end(add_group(viewer, "train-4567abcd", f"{JOB_SET} train uid-0", created="2025-12-31T00:00:00Z"))
+    rows = viewer.rows("why", "train")
+    assert "CUDA out of memory" not in rows
+    assert rows[-1] == "2025-12-31T00:00:00Z 1 kubectl fusebox why ml/train-4567abcd"
+
+
+def test_kept_group_of_another_kind_does_not_make_a_running_job_ambiguous(viewer):
+    end(add_group(viewer, "train-4567abcd", f"{JOB} train uid-0"))
+    assert (listed(viewer, "train"), listed(viewer, "job/train")) == (["train-0123abcd"], ["train-4567abcd"])
+
+
+@pytest.mark.parametrize("name", ["night", "job/night"])
+def test_why_without_a_group_prints_the_events_that_remain_and_still_fails(viewer, name):
+    for about, reporter, reason in [
+        (f"{JOB} night", "fusebox.dev/operator", "GroupCreated"),
+        (f"{JOB} night", "job-controller", "SuccessfulCreate"),
+        ("fusebox.dev/v1alpha1 FailureGroup night-0123abcd", "fusebox.dev/operator", "FuseBurnt"),
+        ("fusebox.dev/v1alpha1 FailureGroup night-2-0123abcd", "fusebox.dev/operator", "OfAnotherJob"),
+    ]:
+        subject = dict(zip(["apiVersion", "kind", "name"], about.split(), strict=True))
+        viewer.add("events", f"ml/{reason}", involvedObject=subject, reportingComponent=reporter, reason=reason)
+    done = viewer.run("why", name, "-o", "json")
+    assert [event["reason"] for event in json.loads(done.stdout)["events"]] == ["GroupCreated", "FuseBurnt"]
+    assert (done.returncode, len(done.stderr.splitlines())) == (1, 1)
+    assert "failuregroup/night-0123abcd:\n" in viewer.run("why", name).stdout
+
+
+def test_completion_offers_the_names_of_jobs(viewer):
+    assert viewer.output("__complete", "why", "jobs").splitlines()[:-1] == ["jobset/train"]
