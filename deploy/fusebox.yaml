@@ -662,6 +662,14 @@ spec:
                 minItems: 1
                 type: array
                 x-kubernetes-list-type: set
+              keepAfterEndSeconds:
+                description: How long a group that has incidents is kept after its
+                  workload has gone. With 0, it goes with its workload. If absent,
+                  it is 259200 (three days) under unattended, and otherwise 0. At
+                  most 2592000.
+                maximum: 2592000
+                minimum: 0
+                type: integer
               onLeave:
                 default: Continue
                 description: Whether a planned leave (drain, scale-down, deletion)
@@ -1488,7 +1496,8 @@ spec:
                   rule: self.nodeAction == 'RemediationTemplate' || !has(self.remediationTemplate)
               selector:
                 description: Pods of this namespace that belong to the group. A pod
-                  may be in several groups. Cannot be changed.
+                  may be in several groups. Cannot be changed, except that the label
+                  fusebox.dev/ended ends the group for good.
                 properties:
                   matchExpressions:
                     description: Further requirements on labels; all must hold. At
@@ -1542,7 +1551,8 @@ spec:
                 x-kubernetes-validations:
                 - message: 'selector cannot be changed: create another FailureGroup
                     instead'
-                  rule: self == oldSelf
+                  rule: self == oldSelf || (has(self.matchLabels) && 'fusebox.dev/ended'
+                    in self.matchLabels)
                 - message: 'selector must name at least one label: an empty one would
                     select every pod of the namespace'
                   rule: (has(self.matchLabels) && size(self.matchLabels) > 0) || (has(self.matchExpressions)
@@ -2570,9 +2580,6 @@ rules:
   resources: [leases]
   resourceNames: [fusebox-operator]
   verbs: [get, update]
-- apiGroups: [""]
-  resources: [configmaps]
-  verbs: [create]
 - apiGroups: [""]
   resources: [configmaps]
   resourceNames: [fusebox-ledger]

@@ -104,6 +104,14 @@ spec:
                 type: "boolean"
                 description: "Whether a pod is ready only while its group is intact\
                   \ at full size, as under serving."
+              keepAfterEndSeconds:
+                type: "integer"
+                description: "How long a group that has incidents is kept after its\
+                  \ workload has gone. With 0, it goes with its workload. If absent,\
+                  \ it is 259200 (three days) under unattended, and otherwise 0. At\
+                  \ most 2592000."
+                minimum: 0
+                maximum: 2592000
               detection:
                 default:
                   detector: "PhiAccrual"

@@ -563,7 +563,8 @@ spec:
                   rule: "self.nodeAction == 'RemediationTemplate' || !has(self.remediationTemplate)"
               selector:
                 description: "Pods of this namespace that belong to the group. A pod\
-                  \ may be in several groups. Cannot be changed."
+                  \ may be in several groups. Cannot be changed, except that the label\
+                  \ fusebox.dev/ended ends the group for good."
                 properties:
                   matchExpressions:
                     description: "Further requirements on labels; all must hold. At\
@@ -617,7 +618,8 @@ spec:
                 x-kubernetes-validations:
                 - message: "selector cannot be changed: create another FailureGroup\
                     \ instead"
-                  rule: "self == oldSelf"
+                  rule: "self == oldSelf || (has(self.matchLabels) && 'fusebox.dev/ended'\
+                    \ in self.matchLabels)"
                 - message: "selector must name at least one label: an empty one would\
                     \ select every pod of the namespace"
                   rule: "(has(self.matchLabels) && size(self.matchLabels) > 0) ||\

@@ -29,7 +29,7 @@ public final class FailureGroupSpec {
                     + " || (has(self.matchExpressions) && size(self.matchExpressions) > 0)",
             message = "selector must name at least one label: an empty one would select every pod of the namespace")
     @JsonPropertyDescription(
-            "Pods of this namespace that belong to the group. A pod may be in several groups. Cannot be changed.")
+            "Pods of this namespace that belong to the group. A pod may be in several groups. Cannot be changed, except that the label fusebox.dev/ended ends the group for good.")
     public PodSelector selector;
 
     @Min(2)

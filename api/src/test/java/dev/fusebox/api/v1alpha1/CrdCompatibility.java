@@ -156,7 +156,13 @@ final class CrdCompatibility {
         after.getXKubernetesValidations().stream()
                 .map(ValidationRule::getRule)
                 .filter(rule -> !known.contains(rule) && !namesSomethingNew(rule, before))
+                .filter(rule -> known.stream().noneMatch(old -> addsAlternative(rule, old)))
                 .forEach(rule -> breaks.add(path + ": new rule about old fields: " + rule));
+    }
+
+    /** {@code OLD || MORE} accepts all that OLD did. Only the conditional operator binds less tightly. */
+    private static boolean addsAlternative(String rule, String old) {
+        return rule.startsWith(old + " || ") && !rule.contains("?");
     }
 
     private static boolean namesSomethingNew(String rule, JSONSchemaProps before) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.ValidationRule;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.ValidationRuleBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
@@ -137,6 +138,8 @@ class CrdCompatibilityTest {
         field(spec, "fate")
                 .setEnum(Stream.concat(field(spec, "fate").getEnum().stream(), Stream.of(new TextNode("New")))
                         .toList());
+        ValidationRule first = spec.getXKubernetesValidations().get(0);
+        first.setRule(first.getRule() + " || self.minMembers > 2");
         spec.getProperties().put("more", new JSONSchemaProps());
         spec.getXKubernetesValidations()
                 .add(new ValidationRuleBuilder()

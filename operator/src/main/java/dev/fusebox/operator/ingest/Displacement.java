@@ -32,11 +32,7 @@ final class Displacement {
         this.needed = needed;
         this.idle =
                 uids.stream().filter(uid -> !needed.containsKey(uid)).collect(Collectors.toCollection(ArrayDeque::new));
-        uids.stream()
-                .filter(needed::containsKey)
-                .collect(Collectors.groupingBy(this::namespaceOf))
-                .values()
-                .stream()
+        uids.stream().filter(needed::containsKey).collect(Collectors.groupingBy(this::namespaceOf)).values().stream()
                 .max(Comparator.comparingInt(List::size))
                 .ifPresent(largest -> largest.stream()
                         .sorted(Comparator.comparing(this::groupOf))

@@ -115,7 +115,7 @@ public final class GroupSync {
         if (stored.filter(EndedGroup::isLast).isPresent() || !isReadable(group, "status")) {
             return Optional.empty();
         }
-        FailureGroupStatus newest = state.map(its -> StatusComposer.compose(its, stored, wall))
+        FailureGroupStatus newest = state.map(its -> StatusComposer.compose(its, profile(group), stored, wall))
                 .or(() -> stored)
                 .orElseGet(FailureGroupStatus::new);
         return Optional.of(EndedGroup.status(

@@ -4,7 +4,6 @@ import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.api.v1alpha1.TimeLostStatus;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -59,9 +58,14 @@ public final class EndedGroup {
     }
 
     private static TimeLostStatus withoutOngoing(TimeLostStatus lost) {
-        TimeLostStatus sums = Serialization.jsonMapper().convertValue(Serialization.jsonMapper().valueToTree(lost), TimeLostStatus.class);
-        sums.ongoing = null;
-        sums.remainder = null;
+        TimeLostStatus sums = new TimeLostStatus();
+        sums.interruptions = lost.interruptions;
+        sums.measuredInterruptions = lost.measuredInterruptions;
+        sums.seconds = lost.seconds;
+        sums.memberSeconds = lost.memberSeconds;
+        sums.lastSeconds = lost.lastSeconds;
+        sums.hangs = lost.hangs;
+        sums.unknownFields = lost.unknownFields;
         return sums;
     }
 }

@@ -52,8 +52,7 @@ public record Profile(JsonNode spec, Unattended unattended) {
 
     /** Returns for how long a group with incidents stays after its workload has gone; 0 if it goes at once. */
     int keepAfterEndSeconds() {
-        return spec.path("keepAfterEndSeconds")
-                .asInt(unattended == Unattended.ACTIVE ? UNATTENDED_KEEP_SECONDS : 0);
+        return spec.path("keepAfterEndSeconds").asInt(unattended == Unattended.ACTIVE ? UNATTENDED_KEEP_SECONDS : 0);
     }
 
     boolean hasReadinessOfServing() {

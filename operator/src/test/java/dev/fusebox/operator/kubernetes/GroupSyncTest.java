@@ -150,8 +150,7 @@ class GroupSyncTest {
                 timeLost: {seconds: 7, ongoing: {since: '1970-01-01T00:00:30Z'}}
                 runTime: {since: '1970-01-01T00:00:00Z', seconds: 0}
                 """, FailureGroupStatus.class));
-        FailureGroupStatus last =
-                sync.sync(ended, 0, Instant.ofEpochSecond(60)).orElseThrow();
+        FailureGroupStatus last = sync.sync(ended, 0, Instant.ofEpochSecond(60)).orElseThrow();
         assertThat(Serialization.asJson(GroupSync.document(ended, last)))
                 .contains("train-0", "\"reason\":\"Ended\"", "\"seconds\":7", "\"seconds\":60")
                 .doesNotContain("RepeatedFailure", "Burnt", "since");

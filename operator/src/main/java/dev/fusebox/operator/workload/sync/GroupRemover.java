@@ -62,9 +62,7 @@ record GroupRemover(NamespaceApi api, boolean enabled) {
 
     /** Removes an ended group. Without the right to delete it, the garbage collector does that. */
     Outcome expire(ExistingGroup group, String version) {
-        return enabled
-                ? outcome(group, "delete it", api.delete(group, version))
-                : release(group, version, 0);
+        return enabled ? outcome(group, "delete it", api.delete(group, version)) : release(group, version, 0);
     }
 
     private boolean isSurplus(ExistingGroup group, long idleNanos) {

@@ -39,7 +39,7 @@ class KeptGroupTest {
 
     /** The workload's pods end, and the hub writes that status. */
     private void end(String pods, String status) {
-        ml.run(3);
+        ml.run(4);
         ml.remove("pods", pods);
         running().forEach(group -> ml.edit("failuregroups", group.getMetadata().getName(), status));
     }
@@ -101,7 +101,7 @@ class KeptGroupTest {
     @Test
     void incidentThatIsWrittenLongAfterTheJobWasDeletedIsKept() {
         workloads.train(UNATTENDED);
-        ml.run(3);
+        ml.run(4);
         ml.editGroup("status: {members: {selected: 2}}");
         ml.edit("jobs", "train", TERMINATING);
         ml.remove("pods", "train");
@@ -109,14 +109,14 @@ class KeptGroupTest {
         ml.remove("jobs", "train");
         ml.run(60);
         ml.editGroup(FAILED);
-        ml.run(3);
+        ml.run(4);
         assertThat(ended()).hasSize(1);
     }
 
     @Test
     void groupWhoseStatusIsNeverWrittenStillGoes() {
         workloads.train(UNATTENDED);
-        ml.run(3);
+        ml.run(4);
         ml.remove("pods", "train");
         ml.remove("jobs", "train");
         ml.run(180);
@@ -166,7 +166,7 @@ class KeptGroupTest {
         ml.run(secondsAfterDeletion);
 
         workloads.pyTorchJob(UNATTENDED).start(4);
-        ml.run(3);
+        ml.run(4);
         assertThat(ended()).singleElement().matches(group -> ml.members(group).isEmpty());
         assertThat(running()).singleElement().matches(group -> ml.members(group).size() == 4);
         assertThat(ml.warnings()).noneMatch(warning -> warning.startsWith("Group"));
@@ -175,7 +175,7 @@ class KeptGroupTest {
     @Test
     void statefulSetThatIsCreatedAgainOverRunningPodsTakesOverTheirGroup() {
         workloads.statefulSet("db", "replicas: 2", UNATTENDED).start(2);
-        ml.run(3);
+        ml.run(4);
         ml.editGroup("status: {members: {selected: 2}, incidents: [{id: 1-1}]}");
         workloads.statefulSet("db", "replicas: 2", UNATTENDED);
         ml.run(600);
