@@ -5,8 +5,10 @@ import (
 	"time"
 )
 
+const endedReason = "Ended"
+
 // HasEnded says whether the group is only kept for its incidents, after its workload has gone.
-func (g *Group) HasEnded() bool { return g.Condition("Ready").Reason == "Ended" }
+func (g *Group) HasEnded() bool { return g.Condition("Ready").Reason == endedReason }
 
 func (g *Group) endedText() string {
 	ended, err := time.Parse(time.RFC3339, g.Annotations["fusebox.dev/ended"])

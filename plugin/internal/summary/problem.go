@@ -60,6 +60,10 @@ func ProblemsOfOldOperator(conditions []Condition) []Problem {
 }
 
 func (c Condition) severityUnderOldOperator() string {
+	// An ended group has no status.protection either.
+	if c.Reason == endedReason {
+		return ""
+	}
 	switch c.Type + "=" + c.Status {
 	case "Stalled=True", "MembersInjected=False", "ApplicationProgressing=False":
 		return Error

@@ -68,3 +68,15 @@ def test_watch_redraws_a_terminal_within_its_width_and_with_only_its_own_escapes
         while not (line := next(lines).removeprefix("\33[H\33[J").rstrip()).endswith("end"):
             assert "\33" not in line
             assert len(line) <= 100
+
+
+def test_watch_of_a_job_follows_all_its_groups_and_no_other(program):
+    program.add("failuregroups", "a/other")
+    for name in ("a/first", "a/second"):
+        owner = "leaderworkerset.x-k8s.io/v1 LeaderWorkerSet serve uid"
+        program.groups()[name]["metadata"]["annotations"] = {"fusebox.dev/owner": owner}
+    with watching(program, "lws/serve", "-n", "a", "-o", "json") as process:
+        assert next_fuses(process) == {"first": None, "second": None}
+        set_status(program, "a/other", fuse="Burnt")
+        set_status(program, "a/second", fuse="Burnt")
+        assert next_fuses(process) == {"first": None, "second": "Burnt"}

@@ -33,6 +33,7 @@ export const TONES = ["bad", "warn", "past", "good", "idle"];
  * @returns {[Finding, ...Finding[]]}
  */
 export function findingsOf(status, now, live = []) {
+  if (hasEnded(status)) return [ended(status)];
   const incident = currentIncident(status, now);
   const urgent = [hang(status), incident && aftermath(status, incident), suspects(status, incident)];
   // A failed member or a stall is reason enough for a group that is not ready.
@@ -66,6 +67,22 @@ function rank(finding) {
 export function reportFindings(status, now, incident) {
   const current = incident === status.incidents?.[0] && (hang(status) ?? currentIncident(status, now));
   return incident && !current ? [pastIncident(incident)] : findingsOf(status, now);
+}
+
+/**
+ * Whether the group is only kept for its incidents.
+ * @param {Status} status
+ */
+function hasEnded(status) {
+  return condition(status, "Ready", "False")?.reason === "Ended";
+}
+
+/** @param {Status} status @returns {Finding} */
+function ended(status) {
+  const [last] = status.incidents ?? [];
+  const outcome = "Its job has gone, and the group is kept for its incidents.";
+  const finding = last ? { ...pastIncident(last), outcome } : { sentence: outcome };
+  return { ...finding, tone: "idle", state: "Ended" };
 }
 
 /** @param {Incident} incident @returns {Finding} */

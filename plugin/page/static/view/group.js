@@ -62,7 +62,7 @@ function figures(status, now) {
     ["Epoch", status.epoch ? number(status.epoch) : undefined],
     ["Members", status.members && `${status.members.healthy ?? 0}/${status.members.selected ?? 0}`],
     ["Goodput", percent(goodput(status, now))],
-    ["Time lost", status.members && lostText(status, now)],
+    ["Time lost", (status.members ?? status.timeLost) && lostText(status, now)],
     ["Step", status.step === undefined ? undefined : number(status.step)],
   ];
 }
