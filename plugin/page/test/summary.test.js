@@ -22,7 +22,11 @@ const CASES = [
   ["awaits its first step", { incidents: recent, timeLost: { ongoing: { since: time(990) } } }, "Restarting: b froze."],
   ["lost its pods after a failure", { incidents: recent, members: none }, "No pods: b froze."],
   ["has completed", { incidents: [freeze(990, { how: "Left" })], members: none }, "No pods: The group has no pods."],
-  ["is kept after its job", { incidents: old, members: undefined, ...having("Ready", "False", "Ended") }, "Ended: b froze."],
+  [
+    "is kept after its job",
+    { incidents: old, members: undefined, ...having("Ready", "False", "Ended") },
+    "Ended: b froze.",
+  ],
   ["hangs after an incident", { incidents: recent, hang }, "Hanging: a hangs, and the others wait for it."],
   ["is deadlocked", { incidents: recent, hang: { pods: [] } }, "Hanging: The job hangs, and no member stands out."],
   [
