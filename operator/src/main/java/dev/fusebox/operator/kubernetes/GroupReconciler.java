@@ -4,6 +4,7 @@ import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.operator.loop.HubLoop;
 import dev.fusebox.operator.status.EmptyGroup;
+import dev.fusebox.operator.status.EndedGroup;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
@@ -175,7 +176,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
                     .ifPresent(at -> update.rescheduleAfter(
                             Math.max(1, Duration.between(wall.instant(), at).toMillis() + 1)));
         }
-        if (update.getScheduleDelay().isEmpty() && status.protection == null) {
+        if (update.getScheduleDelay().isEmpty() && status.protection == null && !EndedGroup.is(group)) {
             update.rescheduleAfter(WITHHELD_SECONDS, TimeUnit.SECONDS);
         }
         return update;
