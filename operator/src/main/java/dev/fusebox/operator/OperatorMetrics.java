@@ -7,7 +7,6 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.HealthEvent;
-import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.suspicion.Suspicion;
 import dev.fusebox.operator.hub.Hub;
 import dev.fusebox.operator.ingest.DropReason;
@@ -56,7 +55,6 @@ final class OperatorMetrics implements AutoCloseable {
             .help("Repairs that a rule blocked for 10 s or more, by reason. Each is an event ActionSkipped.")
             .labelNames("reason")
             .register(registry);
-    private final boolean readersAreAuthorized;
     private final HTTPServer metrics;
     private final HttpServer probes;
 
@@ -75,7 +73,6 @@ final class OperatorMetrics implements AutoCloseable {
             Supplier<Optional<String>> unready,
             Supplier<Optional<String>> unhealthy)
             throws IOException {
-        readersAreAuthorized = scrapers.isPresent();
         Info.builder()
                 .name("fusebox_build_info")
                 .help("Version of this operator.")
@@ -176,7 +173,7 @@ final class OperatorMetrics implements AutoCloseable {
                         .forEach((type, value) -> gauge.call(value, namespace(group), name(group), type))));
         gauge(
                 "fusebox_failuregroup_stalled",
-                "1, with the reason of the condition Stalled, and its message if readers are authorized. Absent unless that is True.",
+                "1, with the reason and message of the condition Stalled. Absent unless that is True.",
                 List.of("namespace", "group", "reason", "message"),
                 gauge -> hub.all().forEach(group -> stall(gauge, group)));
         gauge(
@@ -264,7 +261,7 @@ final class OperatorMetrics implements AutoCloseable {
         return group.key().substring(group.key().indexOf('/') + 1);
     }
 
-    private void stall(GaugeWithCallback.Callback gauge, GroupState group) {
+    private static void stall(GaugeWithCallback.Callback gauge, GroupState group) {
         group.remediation()
                 .stall()
                 .ifPresent(stall -> gauge.call(
@@ -272,12 +269,7 @@ final class OperatorMetrics implements AutoCloseable {
                         namespace(group),
                         name(group),
                         Reason.camelCase(stall.kind().name()),
-                        shownMessage(stall, readersAreAuthorized)));
-    }
-
-    /** A stall's message names a tenant's pods and nodes, and quotes the scheduler. */
-    static String shownMessage(RemediationView.Stall stall, boolean readersAreAuthorized) {
-        return readersAreAuthorized ? stall.message() : "The condition Stalled says what to do.";
+                        stall.message()));
     }
 
     /** Has no sample for a withdrawn incident, because an alert counts the changes of this value. */
