@@ -10,7 +10,7 @@ from samples import SAMPLES
 
 
 def assert_no_complaint(job, workload):
-    result = json.loads(job.kubectl("fusebox", "check", workload, "-ojson"))
+    result = json.loads(job.plugin("check", workload, "-ojson"))
     assert (result["problems"], result["unknown"]) == ([], []), workload
     (forecast,) = result["forecasts"]
     assert forecast["wrappedContainers"], workload

@@ -63,7 +63,7 @@ class Case:
     def predict(self):
         """Returns the text for a reader."""
         self.predicted = until_protected(self.job.cluster, self.job.namespace, "work").outcomes()[self.fault]
-        return self.job.kubectl("fusebox", "check", "work")
+        return self.job.plugin("check", "work")
 
     def running(self, after=0.0):
         """The UIDs of the pods whose program has started after that time, and still runs."""

@@ -47,7 +47,7 @@ def as_viewer(job):
 
 
 def test_check_finds_an_unknown_profile_and_then_predicts_the_restart_that_follows_a_crash(job, version):
-    assert f"ok       injection by label in namespace {job.namespace}" in job.kubectl("fusebox", "check")
+    assert f"ok       injection by label in namespace {job.namespace}" in job.plugin("check")
     job.apply([setup("unknown-profile")])
     assert found(job, "job/train", "FailureGroupProfile").outcomes()["Crash"] == "Unnoticed"
     job.apply([manifest(FUSEBOX_API, "FailureGroupProfile", "patient", extends="training")])
@@ -121,7 +121,7 @@ class TestFaultySetUps:
 
         job.until("the operator to report the crash", lambda: "DeviceContainerFailed" in str(job.status()))
         assert "DeviceContainerFailed" in check(job.cluster, job.namespace, "job/train").reasons()
-        assert "Ready=False DeviceContainerFailed" in job.kubectl("fusebox", "status")
+        assert "Ready=False DeviceContainerFailed" in job.plugin("status")
 
         job.kubectl("delete", "job/train", "--cascade=foreground")
         job.until("the group to go", lambda: not job.groups())
@@ -146,7 +146,7 @@ class TestFaultySetUps:
         seen = check(job.cluster, job.namespace, "job/train", viewer)
         assert (seen.exit_code, seen.forecast()) == (0, forecast)
         assert any(sentence.startswith("Whether the operator runs") for sentence in seen.report["unknown"])
-        assert "unknown  injection by label" in job.kubectl("fusebox", "check", viewer)
+        assert "unknown  injection by label" in job.plugin("check", viewer)
 
 
 @pytest.mark.long

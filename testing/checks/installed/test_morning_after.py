@@ -9,7 +9,7 @@ from driver.manifests import GROUP, RUN, STAY, batch_job, true_condition
 ERROR = "RuntimeError: the only error of the night"
 # Rank 1 fails when the test creates the file, so both ranks have started by then.
 FAILING = f"""echo working; [ $RANK = 1 ] || {{ {STAY}; }}
-until [ -e /tmp/fail ]; do sleep 1; done; echo "{ERROR}" >&2; exit 3"""
+until [ -e /dev/shm/fail ]; do sleep 1; done; echo "{ERROR}" >&2; exit 3"""
 
 
 def night(script: str) -> Json:
@@ -25,14 +25,10 @@ def reasons(group: Json) -> list[str]:
 @pytest.mark.usefixtures("injection", "built_plugin")
 def test_failed_job_that_was_deleted_at_once_still_gives_its_first_error(installed: Cluster, job_folder: Path) -> None:
     with Job(installed, "night", job_folder, unattended=True) as job:
-
-        def plugin(*words: str) -> str:
-            return installed.kubectl("fusebox", *words, "-n", job.namespace)
-
         job.apply([night(FAILING)])
         job.until("both programs", lambda: len(job.logs.lines("working")) == 2)
         (failing,) = (pod for pod in job.nodes() if pod.startswith("night-1-"))
-        job.shell(failing, "touch /tmp/fail")
+        job.shell(failing, "touch /dev/shm/fail")
         job.until("the Job and its pods to go", lambda: not job.items("batch/v1", "jobs") and not job.pods())
         job.until("the group to end", lambda: any(reasons(group) == ["Ended"] for group in job.groups()))
 
@@ -40,15 +36,15 @@ def test_failed_job_that_was_deleted_at_once_still_gives_its_first_error(install
         name = kept["metadata"]["name"]
         assert not kept["metadata"].keys() & {"ownerReferences", "finalizers"}
         assert "problems" not in kept["status"]
-        assert ERROR in plugin("why", "night")
-        assert ERROR in plugin("why", failing)
-        assert ERROR in plugin("report", "job/night", "--file", "-")
+        assert ERROR in job.plugin("why", "night")
+        assert ERROR in job.plugin("why", failing)
+        assert ERROR in job.plugin("report", "job/night", "--file", "-")
         assert not any(f'group="{name}"' in series for series in installed.operator_metrics())
 
         job.apply([night(f"echo second-run; {STAY}")])
         job.until("both programs of the new Job", lambda: len(job.logs.lines("second-run")) == 2)
         job.until("its own group", lambda: any(true_condition(group, "Ready") for group in job.groups()))
-        why = plugin("why", "night")
+        why = job.plugin("why", "night")
         assert ERROR not in why
         assert f"kubectl fusebox why {job.namespace}/{name}" in why
-        assert ERROR in plugin("why", name)
+        assert ERROR in job.plugin("why", name)

@@ -54,6 +54,10 @@ class Job(AbstractContextManager[Any]):
     def kubectl(self, *words: str, stdin: str = "") -> str:
         return self.cluster.kubectl("-n", self.namespace, *words, stdin=stdin)
 
+    def plugin(self, *words: str) -> str:
+        """Runs the plugin in the job's namespace. kubectl takes no option before a plugin's name."""
+        return self.cluster.kubectl("fusebox", *words, "-n", self.namespace)
+
     def patch(self, target: str, **parts: object) -> None:
         self.kubectl("patch", target, "--type=merge", "--patch", json.dumps(parts))
 
