@@ -111,7 +111,7 @@ class TestFaultySetUps:
         template = workload["spec"]["template"]
         template["spec"]["containers"][0]["resources"] = {"limits": {DEVICE: 1}}
         template["spec"]["containers"].insert(
-            0, {"name": "daemon", "image": IMAGE, "command": ["tail", "-f", "/dev/null"]}
+            0, {"name": "daemon", "image": IMAGE, "command": ["busybox", "tail", "-f", "/dev/null"]}
         )
         job.apply([workload])
         annotation = "kubectl.kubernetes.io/default-container"
