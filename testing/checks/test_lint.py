@@ -26,6 +26,7 @@ TYPED_SOURCES = {
     "rank measurement": ["testing/measure/ranks/run"],
     "training measurement": ["testing/measure/training/measured_job.py", "testing/measure/training/comparison.py"],
     "comparison": ["testing/measure/rivals/run"],
+    "comparison with JobSet": ["testing/measure/jobset/run"],
     "page helpers": [f"testing/checks/page/{name}.py" for name in ("fake_stream", "headless_browser", "scenes")],
     "dashboard helpers": [
         f"testing/checks/dashboard/{name}.py"
@@ -34,7 +35,7 @@ TYPED_SOURCES = {
     "client": ["client/python/src/fusebox", "testing/measure/guard.py"],
 }
 MODULE_PATH = "testing/cluster:testing/measure/cost:testing/measure/frameworks:client/python/src"
-MODULE_PATH += ":testing/measure/ranks:testing/measure/rivals:testing/checks:testing/checks/page"
+MODULE_PATH += ":testing/measure/ranks:testing/measure/rivals:testing/measure/jobset:testing/checks:testing/checks/page"
 
 
 def run(*command, cwd=ROOT, **variables):
@@ -110,7 +111,7 @@ def test_programs_of_the_rank_measurement_pass_mypy_without_pytorch_installed(my
 
 
 def test_programs_of_the_comparison_pass_mypy_without_pytorch_installed(mypy_cache):
-    mypy(mypy_cache, "--ignore-missing-imports", "testing/measure/rivals/programs")
+    mypy(mypy_cache, "--ignore-missing-imports", "testing/measure/rivals/programs", "testing/measure/jobset/train.py")
 
 
 @pytest.mark.parametrize("folder", ["controllers", "unattended"])

@@ -5,17 +5,13 @@ import re
 import statistics
 from pathlib import Path
 
-import comparison_chart
 import records
 from setups import FAULTS, Setup
 from summary import Summary, lines_changed, seconds_text
 
 PUBLISHED = Path(__file__).resolve().with_name("results.jsonl")
 PAGE = PUBLISHED.parents[3] / "docs/start/comparison.md"
-CHART = PUBLISHED.parents[3] / "docs/images/comparison.svg"
 _SECTION = """
-
-![Seconds until training goes on, for each tool and fault](../images/comparison.svg)
 
 The table has the seconds until training goes on, as the median and the range of the
 [runs](../../testing/measure/rivals/results.jsonl). False restarts are counted at a healthy pause of 20 s.
@@ -113,7 +109,7 @@ def tables(results: list[records.Record]) -> dict[str, str]:
 
 
 def filled(page: str, results: list[records.Record]) -> str:
-    before, _, after = re.split(r"(?s)(?<=<!-- generated: results -->)(.*)(?=<!-- end -->)", page)
+    before, _, after = re.split(r"(?s)(?<=<!-- generated: results -->)(.*?)(?=<!-- end -->)", page)
     return before + _SECTION.format_map(tables(results)) + after
 
 
@@ -121,4 +117,3 @@ def publish(file: Path) -> None:
     results = records.read(file)
     PUBLISHED.write_bytes(file.read_bytes())
     PAGE.write_text(filled(PAGE.read_text(encoding="utf-8"), results), encoding="utf-8")
-    CHART.write_text(comparison_chart.draw(Summary(results)), encoding="utf-8")

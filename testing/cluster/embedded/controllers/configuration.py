@@ -8,7 +8,12 @@ WEBHOOK_ADDRESS = "127.0.0.1"
 
 _OWN_CERTIFICATE_OFF = {"enable": False}
 _SETTINGS: dict[str, dict[str, object]] = {
-    "jobset": {"apiVersion": "config.jobset.x-k8s.io/v1alpha1", "internalCertManagement": _OWN_CERTIFICATE_OFF},
+    "jobset": {
+        "apiVersion": "config.jobset.x-k8s.io/v1alpha1",
+        "internalCertManagement": _OWN_CERTIFICATE_OFF,
+        # Only a JobSet with that restartStrategy uses it.
+        "featureGates": {"InPlaceRestart": True},
+    },
     "lws": {"apiVersion": "config.lws.x-k8s.io/v1alpha1", "internalCertManagement": _OWN_CERTIFICATE_OFF},
     "trainjob": {"apiVersion": "config.trainer.kubeflow.org/v1alpha1", "certManagement": _OWN_CERTIFICATE_OFF},
     "kueue": {
