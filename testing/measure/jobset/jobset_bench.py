@@ -66,22 +66,24 @@ class Bench:
         self._cluster.control("down")
 
     def run(self, jobs: list[PlannedJob]) -> None:
-        """A job on a bad node restarts all the time, so it runs alone: first runs before the others, the rest after."""
-        alone = [job for job in jobs if BAD_NODE in job.faults]
-        for job in alone:
-            if job.run == 0:
-                self._run(job)
-        with ThreadPoolExecutor(1) as own, ThreadPoolExecutor(self._side_by_side) as shared:
+        """A job on a bad node restarts all the time, so no timed job runs beside it."""
+        untimed = [job for job in jobs if job.never_recovers]
+        # A second lost node would have to wait for the first, and so joins the timed jobs.
+        untimed = [job for job in untimed if job not in [each for each in untimed if LOST_NODE in each.faults][1:]]
+        alone = [job for job in jobs if BAD_NODE in job.faults and job not in untimed]
+        self._run_together(untimed, len(untimed) + 1)
+        self._run_together([job for job in alone if job.run == 0], 1)
+        self._run_together([job for job in jobs if job not in untimed + alone], self._side_by_side)
+        self._run_together([job for job in alone if job.run > 0], 1)
+
+    def _run_together(self, jobs: list[PlannedJob], sharing: int) -> None:
+        with ThreadPoolExecutor(1) as own, ThreadPoolExecutor(sharing) as shared:
             for job in jobs:
-                if job not in alone:
-                    (own if LOST_NODE in job.faults else shared).submit(self._run, job)
-        for job in alone:
-            if job.run > 0:
-                self._run(job)
+                (own if _needs_own_nodes(job) else shared).submit(self._run, job)
 
     def _run(self, planned: PlannedJob) -> None:
         setup, left = planned.setup, list(planned.faults)
-        nodes = _OWN_NODES if {LOST_NODE, BAD_NODE} & {*left} else _SHARED_NODES
+        nodes = _OWN_NODES if _needs_own_nodes(planned) else _SHARED_NODES
         ours, folder = setup.settings.fusebox, FOLDER
         try:
             self.timetable.sleep(max(0, self._leader_is_old_at - time.monotonic()) if ours else 0)
@@ -95,7 +97,7 @@ class Bench:
                 folders = jobset_manifest.Folders(self._torch, FOLDER / "agent", folder)
                 trial.start(jobset_manifest.objects(self._sample, setup.settings, nodes, folders))
                 while left:
-                    self._record(planned, trial.run(left[0]))
+                    self._record(planned, trial.run(left[0], is_last=len(left) == 1))
                     del left[0]
             finally:
                 job.close()
@@ -123,6 +125,11 @@ class Bench:
             "JobSet": jobset,
             "PyTorch": self._torch.name.rpartition("-")[2],
         }
+
+
+def _needs_own_nodes(job: PlannedJob) -> bool:
+    """A job leaves a bad node through a taint or the scheduler's choice, which other jobs would feel or sway."""
+    return LOST_NODE in job.faults or (BAD_NODE in job.faults and not job.never_recovers)
 
 
 def _restore(node: str) -> bool:

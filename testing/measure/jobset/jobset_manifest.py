@@ -13,6 +13,7 @@ from jobset_setups import PODS, RANKS_PER_POD, Settings
 _HOSTNAME = "kubernetes.io/hostname"
 _RBAC = "rbac.authorization.k8s.io"
 _AGENT = "in-place-restart-agent"
+_BARRIER = {"httpGet": {"path": "/barrier-is-down", "port": 8081}, "periodSeconds": 1}
 
 
 @dataclass(frozen=True)
@@ -47,7 +48,10 @@ def objects(sample: Json, settings: Settings, nodes: Sequence[str], folders: Fol
         return [jobset]
     job |= {"backoffLimit": 2**31 - 1, "podReplacementPolicy": "Failed"}
     pod["containers"][0] |= _restarts_all_containers("Never")
-    pod["initContainers"] = [_agent(settings)]
+    if settings.liveness_probe:
+        # On the sidecar itself, a failed probe would restart only the sidecar.
+        pod["containers"][0]["livenessProbe"] = _BARRIER | {"failureThreshold": 3}
+    pod["initContainers"] = [_agent()]
     pod["volumes"].append({"name": "agent", "hostPath": {"path": str(folders.agent)}})
     return [*_rights_of_agent(), jobset]
 
@@ -84,20 +88,18 @@ def _restarts_all_containers(policy: str) -> Json:
     return {"restartPolicy": policy, "restartPolicyRules": [rule]}
 
 
-def _agent(settings: Settings) -> Json:
+def _agent() -> Json:
     """JobSet's sidecar. Its startup probe holds the program back until all pods have restarted."""
-    barrier = {"httpGet": {"path": "/barrier-is-down", "port": 8081}, "periodSeconds": 1}
-    sidecar = {
+    return {
         "name": "jobset-agent",
         "image": IMAGE,
         "command": [f"/agent/{_AGENT}"],
         "env": [field_variable("POD_NAME", "metadata.name"), {"name": "JOBSET_NAME", "value": "train"}],
         "volumeMounts": [{"name": "agent", "mountPath": "/agent", "readOnly": True}],
         "resources": {"requests": {"cpu": "100m"}},
-        "startupProbe": barrier | {"failureThreshold": 3600},
+        "startupProbe": _BARRIER | {"failureThreshold": 3600},
         **_restarts_all_containers("Always"),
     }
-    return sidecar | ({"livenessProbe": barrier | {"failureThreshold": 3}} if settings.liveness_probe else {})
 
 
 def _rights_of_agent() -> list[Json]:

@@ -5,7 +5,7 @@ from dataclasses import asdict, dataclass, field
 from pathlib import Path
 from typing import NamedTuple
 
-from jobset_setups import KILLED_RANK, LONG_SAVE, Setup
+from jobset_setups import KILLED_POD, KILLED_RANK, LONG_SAVE, Setup
 
 
 @dataclass(frozen=True)
@@ -38,6 +38,10 @@ class PlannedJob(NamedTuple):
     setup: Setup
     faults: list[str]
 
+    @property
+    def never_recovers(self) -> bool:
+        return self.setup.never_recovers(self.faults[0])
+
 
 def read(file: Path) -> list[Result]:
     lines = file.read_text(encoding="utf-8").splitlines() if file.exists() else []
@@ -68,8 +72,8 @@ def plan(setups: list[Setup], faults: list[str], runs: int, done: list[Result]) 
     for run in range(runs):
         for setup in setups:
             due = [fault for fault in faults if is_due(setup, fault, run)]
-            # A save leaves the job as it was, so the same job takes the next fault.
-            together = [fault for fault in (LONG_SAVE, KILLED_RANK) if fault in due]
+            # These share a job, because a start takes as long as their recovery.
+            together = [fault for fault in (LONG_SAVE, KILLED_RANK, KILLED_POD) if fault in due]
             sequences = [together, *([fault] for fault in due if fault not in together)]
             jobs += [PlannedJob(run, setup, sequence) for sequence in sequences if sequence]
     return sorted(jobs, key=lambda job: (job.run, -job.setup.idle_seconds.get(job.faults[0], len(job.faults))))

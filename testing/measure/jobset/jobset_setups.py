@@ -68,7 +68,7 @@ SETUPS = [
         Settings(restart_strategy="InPlaceRestart", max_restarts=10),
         _WAITS_FOR_TIMEOUTS | {BAD_NODE: LIMIT_SECONDS},
     ),
-    Setup("jobset-tuned", "JobSet, tuned", _tuned("Recreate"), {LOST_NODE: 60, FROZEN_POD: 65, HANG: 65}),
+    Setup("jobset-tuned", "JobSet, tuned", _tuned("Recreate"), {LOST_NODE: 52, FROZEN_POD: 65, HANG: 65}),
     Setup(
         "in-place-tuned",
         "JobSet in place, tuned",

@@ -30,8 +30,6 @@ T = TypeVar("T")
 _JOBSETS = "jobset.x-k8s.io/v1alpha2", "jobsets"
 _OUT_OF_SERVICE = "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
 _START_LIMIT_SECONDS = 300
-# The estimates for the timetable.
-_START_SECONDS, _RESTART_SECONDS = 8, 14
 # Fusebox treats a pause as a hang only after progress in eight different seconds.
 _STEADY_SECONDS = 12
 
@@ -42,22 +40,24 @@ class Trial:
         self._log = StepLog(job.folder / "log.jsonl")
         self._jobset = job.watch(*_JOBSETS)
         self._processes: frozenset[str] = frozenset()
+        # The timetable's estimate for a start or restart.
+        self._start_seconds = 16 if setup.settings.fusebox else 9 if setup.settings.forked_workers else 13
 
     def start(self, objects: list[Json]) -> None:
-        """Returns when the job has trained steadily."""
-        with self._timetable.reserve(0, _START_SECONDS, timed=False):
+        """Returns when the job trains."""
+        with self._timetable.reserve(0, self._start_seconds, timed=True):
             self._job.apply(objects)
             step = self._wait(lambda: self._training(0), time.monotonic() + _START_LIMIT_SECONDS)
         if not step:
             raise TimeoutError(f"the job did not train within {_START_LIMIT_SECONDS} s of its start")
         self._processes = step.processes
-        self._timetable.sleep(_STEADY_SECONDS if self._setup.settings.fusebox else 3)
 
-    def run(self, fault: str) -> Result:
+    def run(self, fault: str, is_last: bool) -> Result:
+        self._timetable.sleep(_STEADY_SECONDS if self._setup.settings.fusebox else 2)
         idle = self._setup.idle_seconds.get(fault, 0)
         # A job that is not expected to restart needs no processors.
         only_waits = fault == LONG_SAVE or self._setup.never_recovers(fault)
-        with nullcontext() if only_waits else self._timetable.reserve(idle, _RESTART_SECONDS, timed=True) as slot:
+        with nullcontext() if only_waits else self._timetable.reserve(idle, self._start_seconds, timed=True) as slot:
             self._check_undisturbed()
             # Rank 0, with the store of the rendezvous, is never hit.
             first, victim, *rest = sorted(self._job.pods(), key=lambda pod: str(pod["spec"]["hostname"]))
@@ -74,7 +74,7 @@ class Trial:
                     load=round(os.getloadavg()[0], 2),
                     overlap_seconds=round(self._timetable.overlap_seconds(slot, step.at), 1) if slot and step else 0,
                 )
-                if fault != LONG_SAVE:
+                if is_last:
                     self._delete()
         self._processes = step.processes if step else self._processes
         burn, naming = (self._logged_by([first, *rest], words, began) for words in (" fuse burnt: ", "hang: No prog"))

@@ -13,7 +13,7 @@ from driver import ROOT
 from driver.manifests import one, pod_specs
 from jobset_manifest import Folders, objects
 from jobset_results import Result, plan
-from jobset_setups import FAULTS, HANG, KILLED_RANK, LONG_SAVE, SETUPS
+from jobset_setups import FAULTS, HANG, KILLED_POD, KILLED_RANK, LONG_SAVE, SETUPS
 from jobset_summary import false_restarts_text, known_text, time_text
 
 BY_NAME = {setup.name: setup for setup in SETUPS}
@@ -57,9 +57,9 @@ def test_plan_completes_a_cell_whose_first_run_was_a_surprise():
     assert planned_runs("fusebox", runs(None)) == [1, 2]
 
 
-def test_plan_lets_only_a_save_precede_another_fault():
+def test_plan_gives_each_lasting_fault_a_job_of_its_own():
     jobs = plan(SETUPS, [*FAULTS, LONG_SAVE], 1, [])
-    assert {tuple(job.faults) for job in jobs if len(job.faults) > 1} == {(LONG_SAVE, KILLED_RANK)}
+    assert {tuple(job.faults) for job in jobs if len(job.faults) > 1} == {(LONG_SAVE, KILLED_RANK, KILLED_POD)}
 
 
 def test_results_are_read_as_written_and_a_broken_line_is_named(tmp_path):
