@@ -125,7 +125,7 @@
                 <FUSEBOX_JAVA_OPTIONS>-XX:ArchiveClassesAtExit=agent.jsa</FUSEBOX_JAVA_OPTIONS>
               </environmentVariables>
               <arguments>
-                <argument>${project.basedir}/src/main/image/train</argument>
+                <argument>${project.basedir}/src/main/dist/train</argument>
                 <argument>${project.build.directory}/fusebox-agent/bin/fusebox-agent</argument>
               </arguments>
             </configuration>
