@@ -24,7 +24,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives each namespace its passes: when its pods change, and every two seconds. Not thread-safe. */
+/**
+ * Gives each namespace its passes: when its pods change, at each tick while it has unfinished work, and every two
+ * seconds. Not thread-safe.
+ */
 public final class GroupsByLabel {
     private static final Logger LOG = LoggerFactory.getLogger(GroupsByLabel.class);
     private static final long TICK_MILLISECONDS = 250;

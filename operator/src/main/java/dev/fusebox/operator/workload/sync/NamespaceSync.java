@@ -73,7 +73,10 @@ final class NamespaceSync {
         this.settingsNanos = environment.clock().getAsLong();
     }
 
-    /** Makes the attempts that are due. Returns false if some are left for the next pass. */
+    /**
+     * Makes the attempts that are due. Returns false if the next pass must come soon: some attempts are left, or a new
+     * workload's pods wait for the end of {@link #CREATE_DELAY_NANOS}.
+     */
     boolean pass(List<WorkloadPod> pods, List<FailureGroup> groups, boolean podsChanged) {
         if (podsChanged || nowNanos() - settingsNanos >= SETTINGS_NANOS) {
             settingsNanos = nowNanos();
@@ -84,10 +87,12 @@ final class NamespaceSync {
         Map<Object, Attempts> kept = new HashMap<>();
         long beganNanos = nowNanos();
         boolean complete = true;
+        boolean creationPending = false;
         for (Task task : tasks) {
             Attempts attempts = Objects.requireNonNullElseGet(
                     schedules.get(task.key()), () -> new Attempts(beganNanos + task.delayNanos()));
             kept.put(task.key(), attempts);
+            creationPending |= task.key() instanceof WorkloadKey && attempts.nanosSinceFirstDue(beganNanos) < 0;
             if (attempts.isDue(task.input(), beganNanos)) {
                 complete = complete
                         && nowNanos() - beganNanos < PASS_NANOS
@@ -100,7 +105,7 @@ final class NamespaceSync {
             }
         }
         schedules = kept;
-        return complete;
+        return complete && !creationPending;
     }
 
     int scheduleCount() {

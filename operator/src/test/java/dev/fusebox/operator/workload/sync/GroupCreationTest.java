@@ -34,6 +34,17 @@ class GroupCreationTest {
         assertThat(ml.events).singleElement().asString().startsWith("GroupCreated Job/train");
     }
 
+    @ParameterizedTest
+    @CsvSource({"0", "1"})
+    void groupIsCreatedTwoSecondsAfterItsFirstPodWheneverThatComes(int secondsAfterAPass) {
+        ml.run(secondsAfterAPass);
+        workloads.job("train", "parallelism: 2", TRAINING).start(1);
+        ml.run(2);
+        assertThat(ml.groups()).isEmpty();
+        ml.run(1);
+        assertThat(ml.groups()).hasSize(1);
+    }
+
     @Test
     void pyTorchJobCountsTheReplicasOfAllRoles() {
         workloads.pyTorchJob(TRAINING).start(1);
