@@ -123,6 +123,11 @@ func (g *Group) noGroupLine(barrier agent.Answer) string {
 	if barrier.WaitingFor != "" {
 		return "waiting for " + barrier.WaitingFor
 	}
+	if barrier.WhyDetached == "" {
+		// The pod learns of its group only with the first epoch, so the group may well exist.
+		return fmt.Sprintf("waiting up to %v for the first epoch of this pod's group; "+
+			"the operator has not said yet what it waits for", g.Timeout)
+	}
 	return fmt.Sprintf("this pod is in no group yet, waiting up to %v: %s", g.Timeout, whyNoGroup(barrier))
 }
 

@@ -114,7 +114,7 @@ func TestBeginLogsOneLineWhileThePodIsInNoGroup(t *testing.T) {
 		fake.SetGroup(agenttest.GroupOfThree(1))
 	}
 
-	if err := g.Begin(testenv.Context(t)); err != nil || len(said) != 1 || !strings.Contains(said[0], "in no group") {
+	if err := g.Begin(testenv.Context(t)); err != nil || len(said) != 1 || !strings.Contains(said[0], "for the first epoch") {
 		t.Fatalf("%v, %q", err, said)
 	}
 }
@@ -122,7 +122,6 @@ func TestBeginLogsOneLineWhileThePodIsInNoGroup(t *testing.T) {
 func TestBeginNamesTheTrueReasonWhyThePodIsInNoGroupInItsLogAndItsError(t *testing.T) {
 	const detached = "no connection to the operator at fusebox:7443"
 	for says, answer := range map[string]agent.Answer{
-		"check that a FailureGroup selects it":   {},
 		"the agent is not attached: " + detached: {WhyDetached: detached},
 		"waiting for " + pullsImage:              {WaitingFor: pullsImage},
 	} {
@@ -143,6 +142,18 @@ func TestBeginNamesTheTrueReasonWhyThePodIsInNoGroupInItsLogAndItsError(t *testi
 		if err == nil || !strings.Contains(err.Error(), says) || !strings.Contains(log, says) {
 			t.Errorf("expected %q in the error %q and in the log %q", says, err, log)
 		}
+	}
+}
+
+func TestBeginSuspectsAMissingGroupOnlyWhenItsWaitHasEnded(t *testing.T) {
+	const advice = "check that a FailureGroup selects it"
+	g := group(t, agenttest.Start(t).Endpoint)
+	if line := g.noGroupLine(agent.Answer{}); strings.Contains(line, advice) || strings.Contains(line, "no group") {
+		t.Errorf("a slow start logs %q", line)
+	}
+	g.Timeout = time.Nanosecond
+	if err := g.Begin(testenv.Context(t)); err == nil || !strings.Contains(err.Error(), advice) {
+		t.Errorf("expected %q in the error %v", advice, err)
 	}
 }
 
