@@ -22,8 +22,8 @@
 {{- toYaml (dict "requests" $limits "limits" $limits) }}
 {{- end }}
 
-{{/* The hook that replaces the startup probe in a pod under fusebox-run --warm. */}}
-{{- define "fusebox.warmPostStart" -}}
+{{/* The hook that replaces the startup probe where fusebox-run waits for the agent by itself. */}}
+{{- define "fusebox.installHook" -}}
 exec: {command: [/fusebox/bin/probe, --install, /var/run/fusebox]}
 {{- end }}
 

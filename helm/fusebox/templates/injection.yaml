@@ -6,7 +6,7 @@
 {{- $_ := set $agent "securityContext" (fromYaml (include "fusebox.restricted" .)) }}
 {{- /* An image of another version may lack the hook's command, and a hook that fails ends the agent. */}}
 {{- $version := include "fusebox.agentVersion" . }}
-{{- $install := fromYaml (include "fusebox.warmPostStart" .) }}
+{{- $install := fromYaml (include "fusebox.installHook" .) }}
 {{- $resources := .Values.agent.resources | default dict }}
 {{- $guaranteed := fromYaml (include "fusebox.guaranteedResources" .) }}
 {{- $limited := merge (deepCopy $resources) (dict "limits" (dict "cpu" $guaranteed.limits.cpu)) }}
@@ -127,6 +127,14 @@ spec:
   {{- if $byGroup }}
   {{- include "fusebox.wrapVariables" . | nindent 2 }}
   {{- end }}
+  # Whether the containers start at the same time as the agent. A wrapped command also waits for the agent by itself,
+  # but the container's own probes and hook would count that time.
+  - name: startsWithAgent
+    expression: >-
+      variables.warm
+      {{- if $byGroup }} || variables.wraps && size(object.spec.containers) == 1 && object.spec.containers.all(c,
+        !has(c.startupProbe) && !has(c.livenessProbe) && !has(c.readinessProbe) && !c.?lifecycle.?postStart.hasValue())
+      {{- end }}
   # A pod may still have volumes and mounts of the snippet, which must not be added twice.
   mutations:
   - patchType: JSONPatch
@@ -159,7 +167,7 @@ spec:
            JSONPatch{op: "add", path: variables.agentPath + "/args/-", value: "--restart-in-place"}]) +
         {{- end }}
         {{- if eq $version .Chart.AppVersion }}
-        (!variables.warm ? [] :
+        (!variables.startsWithAgent ? [] :
           [JSONPatch{op: "remove", path: variables.agentPath + "/startupProbe"},
            JSONPatch{op: "add", path: variables.agentPath + "/lifecycle/postStart", value: {{ include "fusebox.cel" $install }}}]) +
         {{- end }}

@@ -17,7 +17,8 @@ data:
     servingReadinessProbe: {{- include "fusebox.readinessProbe" true | nindent 6 }}
     {{- end }}
     {{- if eq (include "fusebox.agentVersion" .) .Chart.AppVersion }}
-    warmPostStart: {{- include "fusebox.warmPostStart" . | nindent 6 }}
+    warmPostStart: {{- include "fusebox.installHook" . | nindent 6 }}
+    wrappedPostStart: {{- include "fusebox.installHook" . | nindent 6 }}
     {{- end }}
   {{- $guaranteed := fromYaml (include "fusebox.sidecar" .) }}
   {{- $_ := set (first $guaranteed.spec.template.spec.initContainers) "resources" (fromYaml (include "fusebox.guaranteedResources" .)) }}

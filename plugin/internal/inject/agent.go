@@ -3,6 +3,7 @@ package inject
 import (
 	"cmp"
 	"fmt"
+	"reflect"
 	"regexp"
 	"slices"
 
@@ -41,9 +42,8 @@ func (p *pod) addAgent() {
 		agent[restartRules] = rules
 		add(agent, "args", restartFlag)
 	}
-	if hook := p.settings.chart["warmPostStart"]; hook != nil && every(p.Spec.Containers, startsWarm) {
-		delete(agent, "startupProbe")
-		child(agent, "lifecycle")["postStart"] = hook
+	if every(p.Spec.Containers, startsWarm) {
+		p.replaceStartupProbe(agent, "warmPostStart")
 	}
 	add(p.spec(), "initContainers", agent)
 	addByName(p.spec(), "volumes", p.settings.volumes)
@@ -60,6 +60,22 @@ func removeRestartRule(agent object) {
 	if args := field[[]any](agent, "args"); args != nil {
 		agent["args"] = slices.DeleteFunc(args, func(arg any) bool { return arg == restartFlag })
 	}
+}
+
+// replaceStartupProbe lets the containers start at the same time as the agent, if the chart has a hook under that key.
+// A probe or hook that was adapted by hand stays.
+func (p *pod) replaceStartupProbe(agent object, key string) {
+	hook := p.settings.chart[key]
+	if hook != nil && reflect.DeepEqual(agent["startupProbe"], p.settings.agent["startupProbe"]) &&
+		field[any](agent, "lifecycle", "postStart") == nil {
+		delete(agent, "startupProbe")
+		child(agent, "lifecycle")["postStart"] = hook
+	}
+}
+
+// A container's own probes and hook would count the time in which the agent starts.
+func hasProbeOrHook(c *corev1.Container) bool {
+	return cmp.Or(c.StartupProbe, c.LivenessProbe, c.ReadinessProbe) != nil || c.Lifecycle != nil && c.Lifecycle.PostStart != nil
 }
 
 // fusebox-run --warm waits for the agent by itself, and imports during that wait.

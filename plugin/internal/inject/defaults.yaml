@@ -29,6 +29,8 @@ data:
       timeoutSeconds: 2
     warmPostStart:
       exec: {command: [/fusebox/bin/probe, --install, /var/run/fusebox]}
+    wrappedPostStart:
+      exec: {command: [/fusebox/bin/probe, --install, /var/run/fusebox]}
   sidecar-guaranteed.yaml: |
     spec:
       template:

@@ -100,6 +100,41 @@ func TestLabelsAddedLaterGiveTheSameResultAsAtOnce(t *testing.T) {
 	}
 }
 
+func TestOnlyAWrappedContainerWithoutProbesOrNeighboursStartsWithItsAgent(t *testing.T) {
+	const action = "{exec: {command: [check]}}"
+	for containers, early := range map[string]bool{
+		"{name: app, command: [work]}":                                         true,
+		"{name: app, command: [work], lifecycle: {preStop: " + action + "}}":   true,
+		"{name: app, command: [work], lifecycle: {postStart: " + action + "}}": false,
+		"{name: app, command: [work], startupProbe: " + action + "}":           false,
+		"{name: app, command: [work], livenessProbe: " + action + "}":          false,
+		"{name: app, command: [work], readinessProbe: " + action + "}":         false,
+		"{name: app, command: [work]}, {name: exporter}":                       false,
+		"{name: app}": false,
+	} {
+		target := workload(t, "batch/v1 Job", "parallelism: 2, template: {spec: {containers: ["+containers+"]}}")
+		injectWith(t, target, "training", "plain")
+		agent := agentOf(field[object](target, "spec", "template", "spec"))
+		if has(agent, "startupProbe") == early || has(child(agent, "lifecycle"), "postStart") != early {
+			t.Errorf("%s: got the agent %v", containers, agent)
+		}
+	}
+}
+
+func TestWrappedContainerWaitsForItsAgentUnderAChartWithoutTheHook(t *testing.T) {
+	settings, err := Defaults()
+	if err != nil {
+		t.Fatal(err)
+	}
+	delete(settings.chart, "wrappedPostStart")
+	target := workload(t, "batch/v1 Job", "parallelism: 2, template: {POD}")
+	unknown := func(string) (object, error) { return nil, nil }
+	_, err = (&Injector{Settings: settings, Group: "training", Run: "plain", FindNamespace: unknown}).Inject(target)
+	if text := fmt.Sprint(target); err != nil || !strings.Contains(text, runProgram) || strings.Contains(text, "postStart") {
+		t.Error(err, text)
+	}
+}
+
 func TestAgentOfAnotherVersionGetsNeitherProbeNorWrapper(t *testing.T) {
 	const spec = "parallelism: 2, template: {spec: {" +
 		"containers: [{name: app, command: [work]}], initContainers: [{name: fusebox-agent, image: old}]}}"

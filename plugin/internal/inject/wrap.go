@@ -55,6 +55,9 @@ func (p *pod) wrap() {
 	// The variable also tells fusebox-run that a label has wrapped the command.
 	options := object{"fieldRef": object{"fieldPath": "metadata.annotations['fusebox.dev/run-options']"}}
 	addByName(p.container(application.Name), "env", []any{object{"name": runOptions, "valueFrom": options}})
+	if len(p.Spec.Containers) == 1 && !hasProbeOrHook(application) {
+		p.replaceStartupProbe(agentOf(p.spec()), "wrappedPostStart")
+	}
 	p.changes = append(p.changes, "wrapped the command of "+application.Name)
 	if p.profile() == "" {
 		p.remarks = append(p.remarks, "the command waits for a group, so write a FailureGroup or add --group")

@@ -3,6 +3,7 @@ package main
 import (
 	"errors"
 	"fmt"
+	"os"
 
 	"fusebox.dev/run/internal/options"
 	"fusebox.dev/run/internal/process"
@@ -24,6 +25,11 @@ func runBeforeAgent(o options.Options, file string) int {
 	}
 	signals := process.ForwardedSignals()
 	group, err := findGroup(o, signals)
+	if errors.As(err, new(rendezvous.AsideError)) {
+		log(err.Error())
+		cmd.close()
+		return logFailure(process.Exec(file, o.Command, os.Environ()))
+	}
 	if noAgent := (rendezvous.NoAgentError{}); errors.As(err, &noAgent) {
 		err = fmt.Errorf("this pod's agent has not answered within --wait (%w), so the command does not start: "+
 			"see the log of the container fusebox-agent", noAgent.Unwrap())

@@ -9,8 +9,10 @@ import (
 	"syscall"
 	"testing"
 
+	"fusebox.dev/run/internal/agent"
 	"fusebox.dev/run/internal/agenttest"
 	"fusebox.dev/run/internal/install"
+	"fusebox.dev/run/internal/options"
 	"fusebox.dev/run/internal/testenv"
 )
 
@@ -165,6 +167,16 @@ func TestProgramInstalledBeforeItsAgentWaitsForItAsLongAsForTheGroupAndNeverRuns
 	r := prepare(t, agenttest.RefusingEndpoint(t), "--agent-wait=0s", "--agent-optional", "--wait=300ms", "true")
 	r.Path = installedProgram()
 	if code := r.start(t).exitCode(t); code != 125 || !strings.Contains(r.err.String(), "not answered within --wait") {
+		t.Errorf("%d, %q", code, r.err.String())
+	}
+}
+
+func TestProgramInstalledBeforeItsAgentRunsTheCommandAloneWhenTheOperatorStepsAside(t *testing.T) {
+	fake := agenttest.Start(t)
+	fake.SetBarrier(agent.Answer{Advice: agent.Advice{StepAside: true, Reason: "the workload gets no group"}})
+	r := prepare(t, fake.Endpoint, "--watch-ranks", "--", "sh", "-c", `test -z "$PYTHONPATH" && exit 7`)
+	r.Path, r.Env = installedProgram(), append(r.Env, options.LabelVariable+"=")
+	if code := r.start(t).exitCode(t); code != 7 || !strings.Contains(r.err.String(), "the workload gets no group") {
 		t.Errorf("%d, %q", code, r.err.String())
 	}
 }

@@ -63,6 +63,27 @@ def test_job_is_wrapped_once_with_its_pods_grace_and_keeps_its_arguments(admit: 
     assert pod["spec"]["containers"][0]["args"] == ["$(SCRIPT)"]
 
 
+@pytest.mark.parametrize(
+    ("containers", "early"),
+    [
+        ("command: [work]", True),
+        ("command: [work], lifecycle: {preStop: {sleep: {seconds: 1}}}", True),
+        ("command: [work], lifecycle: {postStart: {sleep: {seconds: 1}}}", False),
+        *[
+            (f"command: [work], {kind}Probe: {{tcpSocket: {{port: 80}}}}", False)
+            for kind in ["startup", "liveness", "readiness"]
+        ],
+        ("command: [work]}, {name: exporter", False),
+        ("args: [work]", False),
+    ],
+)
+def test_only_a_wrapped_container_without_probes_or_neighbours_starts_with_its_agent(
+    admit: Admission, containers: str, early: bool
+) -> None:
+    added = agent(admit(WRAP, f"containers: [{{name: app, {containers}}}]"))
+    assert ("startupProbe" not in added) == ("postStart" in added["lifecycle"]) == early
+
+
 @pytest.mark.parametrize(("period", "grace"), [("null", 30), ("0", 0), ("1000000", 86400)])
 def test_server_is_wrapped_with_a_grace_of_at_most_a_day(admit: Admission, period: str, grace: int) -> None:
     pod = admit("fusebox.dev/group: serving, fusebox.dev/run: plain", f"{APP}, terminationGracePeriodSeconds: {period}")
