@@ -466,6 +466,7 @@
           <java>
             <includes>
               <include>src/main/java/**/*.java</include>
+              <include>src/main/image/*.java</include>
               <include>src/test/java/**/*.java</include>
             </includes>
             <palantirJavaFormat>

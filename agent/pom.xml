@@ -90,6 +90,17 @@
               <outputDirectory>${project.build.directory}/fusebox-agent/lib</outputDirectory>
             </configuration>
           </execution>
+          <execution>
+            <!-- The image's training run issues certificates with these. They stay out of the image. -->
+            <id>training-libraries</id>
+            <phase>package</phase>
+            <goals><goal>copy-dependencies</goal></goals>
+            <configuration>
+              <includeGroupIds>org.bouncycastle</includeGroupIds>
+              <stripVersion>true</stripVersion>
+              <outputDirectory>${project.build.directory}/training</outputDirectory>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>

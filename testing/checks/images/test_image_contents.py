@@ -119,6 +119,21 @@ def test_java_starts_with_its_class_archive_on_an_old_processor(root, image, nam
     assert done.returncode == 0, done.stdout + done.stderr
 
 
+def test_agents_class_archive_covers_the_life_of_a_pod_and_the_training_stays_out_of_the_image(images):
+    image = images["agent"]
+    assert [path for path in image.files if re.search(r"Training|/bc(prov|pkix|util)", path)] == []
+    if MACHINE[image.architecture] != platform.machine():
+        pytest.skip(f"this machine cannot run the Java of an image for {image.architecture}")
+    listing = image.run("/java/bin/java", "-XX:+PrintSharedArchiveAndExit", "@/fusebox/java.args").stdout
+    steps = {
+        "enrolment": "proto.v1.CertificateReply",
+        "operator": "agent.operator.OperatorStream",
+        "fusebox-run": "agent.local.SupervisorRoute$Lease",
+        "lost member": "agent.wire.EvidenceCodec",
+    }
+    assert [step for step, name in steps.items() if f" dev.fusebox.{name} " not in listing] == []
+
+
 @agent_and_operator
 @pytest.mark.parametrize("variable", ["JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"])
 def test_image_starts_in_spite_of_java_options_meant_for_the_application(image, variable):
