@@ -24,6 +24,7 @@ TYPED_SOURCES = {
     "cost measurement": ["testing/measure/cost/run", "testing/measure/cost/flood"],
     "framework measurement": ["testing/measure/frameworks/run", "testing/measure/frameworks/warm"],
     "rank measurement": ["testing/measure/ranks/run"],
+    "start measurement": ["testing/measure/start/run", "testing/controllers/python_image.py"],
     "training measurement": ["testing/measure/training/measured_job.py", "testing/measure/training/comparison.py"],
     "comparison": ["testing/measure/rivals/run"],
     "comparison with JobSet": ["testing/measure/jobset/run"],
@@ -36,6 +37,7 @@ TYPED_SOURCES = {
 }
 MODULE_PATH = "testing/cluster:testing/measure/cost:testing/measure/frameworks:client/python/src"
 MODULE_PATH += ":testing/measure/ranks:testing/measure/rivals:testing/measure/jobset:testing/checks:testing/checks/page"
+MODULE_PATH += ":testing/measure/start"
 
 
 def run(*command, cwd=ROOT, **variables):
