@@ -55,6 +55,8 @@ type warmSetup struct {
 	files map[string]string
 	// early is whether fusebox-run starts before its agent, which drops connections until the test lets it answer.
 	early bool
+	// byAnnotation is whether the options of --warm come from the annotation fusebox.dev/run-options.
+	byAnnotation bool
 }
 
 func startWarm(t *testing.T, setup warmSetup) *warmJob {
@@ -79,7 +81,12 @@ func startWarm(t *testing.T, setup warmSetup) *warmJob {
 		setup.words = []string{"python3", "job.py"}
 	}
 	options := []string{"--warm", "--warm-import", cmp.Or(setup.listed, "library"), "--restarts", "0", "--"}
+	var annotation []string
+	if setup.byAnnotation {
+		annotation, options = []string{"FUSEBOX_RUN_OPTIONS=" + strings.Join(options[:3], " ")}, options[3:]
+	}
 	j.invocation = prepare(t, j.fake.Endpoint, slices.Concat(setup.options, options, setup.words)...)
+	j.Env = append(j.Env, annotation...)
 	if setup.early {
 		j.beforeAgent()
 	}

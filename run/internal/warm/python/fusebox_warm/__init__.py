@@ -10,6 +10,8 @@ after the fork.
 
 from __future__ import annotations
 
+import atexit
+import gc
 import os
 import sys
 
@@ -43,7 +45,7 @@ def start(folder: str) -> None:
     except OSError as error:
         supervisor.log(folder, f"{sys.argv[0]} gets no successor: {error}")
         return
-    recorder.start(journal_path, libraries)
+    _begin_program(journal_path, libraries)
 
 
 def start_early(folder: str, listed: str) -> None:
@@ -56,4 +58,11 @@ def start_early(folder: str, listed: str) -> None:
     inherited = successor.fork(folder, launch, libraries, journal.create(folder))
     if inherited is None:
         os._exit(0)
-    recorder.start(inherited, libraries)
+    _begin_program(inherited, libraries)
+
+
+def _begin_program(journal_path: str, libraries: Libraries) -> None:
+    if libraries.is_launcher:
+        # The next epoch waits for the launcher's exit, most of which is a search for garbage among PyTorch's objects.
+        atexit.register(gc.freeze)
+    recorder.start(journal_path, libraries)

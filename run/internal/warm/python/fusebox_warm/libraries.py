@@ -26,8 +26,9 @@ class Libraries:
             main = entry = word.partition("m")[2] if word.startswith("-") else word
         else:
             main, entry = "", _module_of_script(sys.argv[0])
+        self.is_launcher = f"{entry}.".startswith(_LAUNCHERS)
         # The program's own package or module.
-        self.own = main if f"{entry}.".startswith(_LAUNCHERS) else package_of(entry)
+        self.own = main if self.is_launcher else package_of(entry)
         self._listed = frozenset(listed) - {self.own}
 
     def is_listed(self, name: str) -> bool:

@@ -1,4 +1,4 @@
-"""Lets PyTorch's ranks connect as soon as rank 0 listens.
+"""Lets PyTorch's ranks, and each torchrun, connect as soon as the first one listens.
 
 PyTorch itself waits about a second after a refused connection.
 """
@@ -9,27 +9,48 @@ import os
 import sys
 import time
 
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
 # After this time PyTorch does the waiting, with its own limit and messages.
 _LIMIT_SECONDS = 10
 _FIRST_PAUSE_SECONDS = 0.01
 _LONGEST_PAUSE_SECONDS = 0.1
 
 
-def await_rank_0() -> None:
-    """Makes PyTorch's rendezvous wait for the open port first, if PyTorch is loaded and has the expected function."""
-    module = sys.modules.get("torch.distributed.rendezvous")
-    names = vars(module) if module else {}
-    create = names.get("_create_c10d_store")
-    if create is None:
-        return
+def _is_later_rank(rank: object = None, *_: object, **__: object) -> bool:
+    return bool(rank)
 
+
+def _is_client(_size: object = None, is_master: object = None, *_: object, **__: object) -> bool:
+    return is_master is False
+
+
+# The module, its name for what makes a store, and a test of the arguments after host and port.
+_STORES = (
+    ("torch.distributed.rendezvous", "_create_c10d_store", _is_later_rank),
+    ("torch.distributed.elastic.rendezvous.static_tcp_rendezvous", "TCPStore", _is_client),
+    ("torch.distributed.elastic.rendezvous.c10d_rendezvous_backend", "TCPStore", _is_client),
+)
+
+
+def await_rank_0() -> None:
+    """Makes each rendezvous wait for the open port first, if PyTorch has loaded it and it has the expected names."""
+    for module, name, only_connects in _STORES:
+        names = vars(sys.modules[module]) if module in sys.modules else {}
+        if name in names:
+            names[name] = _when_open(names[name], only_connects)
+
+
+def _when_open(create: Callable[..., object], only_connects: Callable[..., object]) -> Callable[..., object]:
     def create_when_open(*arguments: object, **keywords: object) -> object:
-        host, port, rank = (*arguments, None, None, None)[:3]
-        if isinstance(host, str) and isinstance(port, int) and rank:
+        host, port = (*arguments, None, None)[:2]
+        if isinstance(host, str) and isinstance(port, int) and only_connects(*arguments[2:], **keywords):
             _await_port(host, port)
         return create(*arguments, **keywords)
 
-    names["_create_c10d_store"] = create_when_open
+    return create_when_open
 
 
 def _await_port(host: str, port: int) -> None:
