@@ -1,6 +1,5 @@
-"""Makes the tables of docs/start/comparison.md, and writes them between the page's markers."""
+"""Makes the table of docs/start/comparison.md, and writes it between the page's markers."""
 
-import math
 import re
 import statistics
 from pathlib import Path
@@ -14,28 +13,13 @@ PAGE = PUBLISHED.parents[3] / "docs/start/comparison.md"
 _SECTION = """
 
 The table has the seconds until training goes on, as the median and the range of the
-[runs](../../testing/measure/rivals/results.jsonl). False restarts are counted at a healthy pause of 20 s.
+[runs](../../testing/measure/rivals/results.jsonl). False restarts are counted at a healthy save of 20 s. The culprit
+is named if the tool singles out the faulty host: Fusebox in the group's status, `torchrun` and NVRx in that host's own
+log, and torchft by a quorum without it in the lighthouse's log.
 
-{times}
+{table}
 
 {load}
-
-### Ratios
-
-Fusebox's median is divided by that of the best rival without a false restart. Above 1, the rival is faster.
-
-{ratios}
-
-A job without replicas of its model cannot use torchft. These are the ratios to the other rivals:
-
-{ratios without torchft}
-
-### Whether the culprit is named
-
-A run counts if the tool singles out the faulty host. Fusebox does so in the group's status, and `torchrun` and NVRx in
-that host's own log. For torchft, it counts that the host is missing from a quorum in the lighthouse's log.
-
-{named}
 
 """
 
@@ -57,24 +41,22 @@ def _share(count: int, runs: list[records.Record]) -> str:
     return f"{count} of {len(runs)}" if runs else "–"
 
 
-def _ratio(summary: Summary, setup: Setup, rival: Setup, fault: str) -> str:
-    if not summary.runs(setup, fault):
-        return "–"
-    ours, theirs = summary.median(setup, fault), summary.median(rival, fault)
-    return "no recovery" if math.isinf(ours) else f"{ours / theirs:.2f}"
-
-
-def _ratios(summary: Summary, among: list[Setup]) -> str:
-    ours = [setup for setup in summary.setups if setup.tool == "Fusebox"]
-    rows = [
-        [title, rival.title, *(_ratio(summary, setup, rival, fault) for setup in ours)]
-        for fault, title in FAULTS.items()
-        if (rival := summary.best_rival(fault, among))
+def _named(summary: Summary, setup: Setup) -> str:
+    """The faults after which the tool names the culprit, with a count if it does not always."""
+    by_fault = {title: summary.runs(setup, fault) for fault, title in FAULTS.items()}
+    if all(runs and all(run.named for run in runs) for runs in by_fault.values()):
+        return "always"
+    counts = {title: sum(run.named for run in runs) for title, runs in by_fault.items()}
+    named = [
+        title if count == len(by_fault[title]) else f"{title} ({_share(count, by_fault[title])})"
+        for title, count in counts.items()
+        if count
     ]
-    return _table(["fault", "best rival", *(setup.title for setup in ours)], rows)
+    return ", ".join(named) or "–"
 
 
-def _load(summary: Summary) -> str:
+def load(results: list[records.Record]) -> str:
+    summary = Summary(results)
     timed = [run for run in summary.records if run.seconds is not None and run.fault != "pause"]
     setups = {setup.name: setup for setup in summary.setups}
     shared = [run for run in timed if not setups[run.setup].runs_alone(run.fault)]
@@ -89,28 +71,24 @@ def _load(summary: Summary) -> str:
     )
 
 
-def tables(results: list[records.Record]) -> dict[str, str]:
-    """The generated parts of the page, by the names of their places."""
+def table(results: list[records.Record]) -> str:
     summary = Summary(results)
-    times, named = [], []
-    for setup in summary.setups:
-        restarts = _share(summary.false_restarts(setup), summary.runs(setup, "pause"))
-        cells = [_time(summary, setup, fault) for fault in FAULTS]
-        times.append([setup.title, *cells, restarts, str(lines_changed(setup.program))])
-        if any(by_fault := [summary.runs(setup, fault) for fault in FAULTS]):
-            named.append([setup.title, *(_share(sum(run.named for run in runs), runs) for runs in by_fault)])
-    return {
-        "times": _table(["setup", *FAULTS.values(), "false restarts", "lines changed"], times),
-        "ratios": _ratios(summary, summary.setups),
-        "ratios without torchft": _ratios(summary, [setup for setup in summary.setups if setup.tool != "torchft"]),
-        "named": _table(["culprit named by", *FAULTS.values()], named),
-        "load": _load(summary),
-    }
+    rows = [
+        [
+            setup.title,
+            *(_time(summary, setup, fault) for fault in FAULTS),
+            _share(summary.false_restarts(setup), summary.runs(setup, "pause")),
+            _named(summary, setup),
+            str(lines_changed(setup.program)),
+        ]
+        for setup in summary.setups
+    ]
+    return _table(["setup", *FAULTS.values(), "false restarts", "culprit named", "lines changed"], rows)
 
 
 def filled(page: str, results: list[records.Record]) -> str:
     before, _, after = re.split(r"(?s)(?<=<!-- generated: results -->)(.*?)(?=<!-- end -->)", page)
-    return before + _SECTION.format_map(tables(results)) + after
+    return before + _SECTION.format(table=table(results), load=load(results)) + after
 
 
 def publish(file: Path) -> None:

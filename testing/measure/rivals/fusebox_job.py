@@ -7,37 +7,52 @@ from pathlib import Path
 
 from driver import Cluster, Job
 from driver.host_pods import host_spec
-from driver.manifests import FUSEBOX_RUN, INJECT, TRAINING, batch_job, failure_group, pod_specs
+from driver.manifests import FUSEBOX_API, GROUP, RUN, batch_job, manifest
 from setups import PROGRAMS, RANKS, Setup
+
+# As in deploy/samples/job.yaml.
+_JOB_POLICY = {
+    "backoffLimit": None,
+    "backoffLimitPerIndex": 3,
+    "maxFailedIndexes": 0,
+    "podFailurePolicy": {
+        "rules": [{"action": "Ignore", "onPodConditions": [{"type": "DisruptionTarget", "status": "True"}]}]
+    },
+}
 
 
 class FuseboxJob(ExitStack):
-    def __init__(self, setup: Setup, folder: Path, torch: Path) -> None:
+    def __init__(self, setup: Setup, folder: Path, torch: Path, cluster: Cluster) -> None:
         super().__init__()
-        self._setup, self._folder, self._torch = setup, folder, torch
-        self._configured = not setup.group
+        self._setup, self._folder, self._torch, self._cluster = setup, folder, torch, cluster
+        self._configured = setup.min_members == RANKS
         self._epoch = 0
 
     def start(self) -> None:
-        self._job: Job = self.enter_context(Job(Cluster(), "rivals", self._folder))
-        words = self._setup.words
-        command = [*([FUSEBOX_RUN, *words, "--"] if words else []), "python3", f"/programs/{self._setup.program}"]
+        setup = self._setup
+        unattended = setup.profile == "unattended"
+        self._job: Job = self.enter_context(Job(self._cluster, "rivals", self._folder, unattended=unattended))
+        command = ["python3", f"/programs/{setup.program}"]
         folders = {"/programs": PROGRAMS, "/shared": self._folder}
         spec = host_spec(command, folders, self._torch, {"JOB_FOLDER": "/shared", "JOB_HOST": "$(POD_NAME)"})
         apart = {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": "train"}}}
         spec["affinity"] = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [apart]}}
-        workload = batch_job("train", RANKS, "", {"app": "train"} | (INJECT if words else TRAINING), backoffLimit=6)
-        pod_specs([workload])[0].update(spec)
-        self._job.apply([failure_group("train", minMembers=RANKS), workload] if words else [workload])
+        workload = batch_job("train", RANKS, "", {"app": "train", GROUP: setup.profile, RUN: "torchrun"}, **_JOB_POLICY)
+        template = workload["spec"]["template"]
+        template["spec"].update(spec)
+        if setup.run_options:
+            template["metadata"]["annotations"] = {"fusebox.dev/run-options": setup.run_options}
+        profile = manifest(FUSEBOX_API, "FailureGroupProfile", setup.profile, **setup.profile_spec)
+        self._job.apply([profile, workload] if setup.profile_spec else [workload])
 
     def is_prepared(self) -> bool:
-        if "--warm" in self._setup.words:
+        if "--warm" in self._setup.run_options:
             texts = ["\n".join(line.text for line in self._job.logs.lines(pod=pod)) for pod in self._job.nodes()]
             if not all("is ready, with" in text.rpartition("fusebox-run: rank ")[2] for text in texts):
                 return False
         # With a lower minMembers from the beginning, the job would start before its last pod.
         if not self._configured:
-            self._job.patch_group(**self._setup.group)
+            self._job.patch_group(minMembers=self._setup.min_members)
             self._configured = True
             return False
         return bool(self._job.group_is("Ready") and self._job.group_is("ApplicationProgressing"))

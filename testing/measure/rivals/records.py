@@ -7,8 +7,8 @@ from pathlib import Path
 
 from setups import LIMIT_SECONDS, Setup
 
-# The faults that share a started job. A cut or frozen host does not come back, so those faults are last.
-_SEQUENCES = [["hang", "freeze"], ["pause", "kill", "cut"]]
+# The faults that share a started job. A hung rank or a broken host does not come back, so those faults are last.
+_SEQUENCES = [["hang"], ["freeze"], ["pause", "kill", "cut"]]
 
 
 @dataclass(frozen=True)

@@ -19,10 +19,15 @@ class Setup:
     program: str
     # The faults to measure, each with the time for which the tool is expected to wait. Only the planning uses it.
     idle_seconds: dict[str, float]
-    # A rival's shell command on each host, or the options of fusebox-run. Without options, the labels are used.
+    # A rival's shell command on each host.
     words: list[str] = field(default_factory=list)
-    # What is changed in the spec of Fusebox's group.
-    group: dict[str, object] = field(default_factory=dict)
+    # Fusebox's label fusebox.dev/group, and the spec of the FailureGroupProfile unless that is built in.
+    profile: str = ""
+    profile_spec: dict[str, object] = field(default_factory=dict)
+    # The annotation fusebox.dev/run-options.
+    run_options: str = ""
+    # With fewer than RANKS, the job goes on without a lost host.
+    min_members: int = RANKS
 
     @property
     def title(self) -> str:
@@ -82,17 +87,33 @@ _TUNED_NVRX = _elastic(
 _TUNED_TORCHFT = _torchft(
     f"TORCHFT_TIMEOUT_SEC=1 {_PLAIN_LOG}", "--join_timeout_ms 300 --heartbeat_timeout_ms 1000 --quorum_tick_ms 20"
 )
-_ELASTIC_GROUP = {"minMembers": 2, "detection": {"hang": {"burnAfterSeconds": 22}}}
-_WARM = ["--torchrun", "--watch-ranks", "--warm", "--grace=1s"]
+# The two timeouts are the defaults of a FailureGroup.
+_TUNED_PROFILE: dict[str, object] = {
+    "extends": "training",
+    "detection": {
+        "suspicionTimeoutMilliseconds": 250,
+        "unresponsiveTimeoutMilliseconds": 2000,
+        "hang": {"burnWhenLifelessAfterSeconds": 2},
+    },
+}
 _ONLY_KILL = _idle(LIMIT_SECONDS, LIMIT_SECONDS, LIMIT_SECONDS)
 
 SETUPS = [
-    Setup("fusebox", "Fusebox", "defaults", "plain.py", _ONLY_KILL),
-    Setup("fusebox-elastic", "Fusebox", "two settings", "plain.py", _idle(90, 150, 22), group=_ELASTIC_GROUP),
-    Setup("fusebox-tuned", "Fusebox", "tuned", "plain.py", _idle(3, 3, 22), _WARM, _ELASTIC_GROUP),
+    Setup("fusebox", "Fusebox", "training", "plain.py", _ONLY_KILL, profile="training"),
+    Setup("fusebox-unattended", "Fusebox", "unattended", "plain.py", _idle(40, 40, 120), profile="unattended"),
+    Setup(
+        "fusebox-tuned",
+        "Fusebox",
+        "tuned",
+        "plain.py",
+        _idle(3, 3, 3),
+        profile="tuned",
+        profile_spec=_TUNED_PROFILE,
+        run_options="--warm --grace=1s",
+        min_members=2,
+    ),
     Setup("torchrun", "torchrun", "defaults", "plain.py", _ONLY_KILL, _elastic(_ELASTIC_TORCHRUN, RANKS)),
     Setup("torchrun-long", "torchrun", "timeout 22 s", "one_timeout.py", _idle(22, 22, 22), _TUNED_TORCHRUN),
-    Setup("torchrun-short", "torchrun", "timeout 1 s", "short_timeout.py", {}, _TUNED_TORCHRUN),
     Setup("torchrun-tuned", "torchrun", "tuned", "two_timeouts.py", _idle(1, 1, 1), _TUNED_TORCHRUN),
     Setup("nvrx", "NVRx", "defaults", "plain.py", _ONLY_KILL, _elastic(_NVRX, RANKS + 1)),
     Setup("nvrx-tuned", "NVRx", "tuned", "with_sections.py", _idle(1, 1, 1), _TUNED_NVRX),

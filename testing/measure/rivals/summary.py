@@ -1,4 +1,4 @@
-"""The figures that tables and chart derive from the results."""
+"""The figures that the table derives from the results."""
 
 import difflib
 import math
@@ -37,9 +37,3 @@ class Summary:
     def false_restarts(self, setup: Setup) -> int:
         """A job that does not go on after the pause counts too."""
         return sum(run.restarted or run.seconds is None for run in self.runs(setup, "pause"))
-
-    def best_rival(self, fault: str, among: list[Setup]) -> Setup | None:
-        """The fastest rival that has passed every pause."""
-        rivals = [setup for setup in among if setup.tool != "Fusebox" and self.runs(setup, fault)]
-        safe = [setup for setup in rivals if self.runs(setup, "pause") and not self.false_restarts(setup)]
-        return min(safe, key=lambda setup: self.median(setup, fault), default=None)

@@ -86,8 +86,8 @@ def test_plan_has_only_the_runs_that_the_file_lacks(tmp_path):
 
 
 def test_plan_gives_short_recoveries_other_jobs_than_long_waits():
-    jobs = records.plan([BY_NAME["fusebox-tuned"]], [*FAULTS, "pause"], 1, [])
-    assert sorted(faults for _, faults in jobs) == [["freeze"], ["hang"], ["kill", "cut"], ["pause"]]
+    jobs = records.plan([BY_NAME["fusebox-unattended"]], [*FAULTS, "pause"], 1, [])
+    assert sorted(faults for _, faults in jobs) == [["freeze"], ["hang"], ["kill"], ["pause", "cut"]]
 
 
 def test_plan_confirms_a_timeout_above_the_limit_once():
@@ -95,16 +95,28 @@ def test_plan_confirms_a_timeout_above_the_limit_once():
     assert [faults for _, faults in jobs] == [["cut"], ["kill"], ["kill"]]
 
 
-def test_ratio_ignores_rivals_with_a_false_restart_or_without_a_pause():
-    times = {"fusebox": 6, "torchrun": 4, "nvrx": 2, "torchft": 1}
-    results = [Record(setup, "kill", seconds) for setup, seconds in times.items()]
-    results += [Record("torchrun", "pause", 20), Record("nvrx", "pause", 20), Record("nvrx", "pause", 4, 3, True)]
-    assert comparison_page.tables(results)["ratios"].endswith("| killed process | torchrun, defaults | 1.50 |")
+def test_false_restart_is_a_new_process_or_no_step_after_the_save():
+    results = [Record("nvrx", "pause", 20), Record("nvrx", "pause", 4, 3, True), Record("nvrx", "pause", None)]
+    assert "| 2 of 3 |" in comparison_page.table(results)
+
+
+@pytest.mark.parametrize(
+    ("runs", "expected"),
+    [
+        ([(fault, True) for fault in FAULTS], "always"),
+        ([("kill", True)], "killed process"),
+        ([("kill", True), ("cut", False), ("hang", True), ("hang", False)], "killed process, hang (1 of 2)"),
+        ([("kill", False)], "–"),
+    ],
+)
+def test_culprit_column_lists_the_faults_after_which_it_is_named(runs, expected):
+    results = [Record("nvrx", fault, 1, named=named) for fault, named in runs]
+    assert comparison_page.table(results).endswith(f"| {expected} | 0 |")
 
 
 def test_run_without_recovery_counts_in_median_and_range():
     results = [Record("fusebox", "kill", seconds) for seconds in (1, None, 3)]
-    assert "| 3.0 (1.0–over 180) |" in comparison_page.tables(results)["times"]
+    assert "| 3.0 (1.0–over 180) |" in comparison_page.table(results)
 
 
 def test_publishing_again_replaces_the_earlier_figures():

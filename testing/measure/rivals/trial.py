@@ -49,8 +49,6 @@ class Trial:
                 yield record
                 if record.seconds is None:
                     return
-                # A hung process that the tool has only left out goes on now.
-                (self._folder / "taken-order").unlink(missing_ok=True)
 
     def _measure(self, fault: str) -> Record:
         # No restart is expected at a pause, so its slot lies beyond the limit.

@@ -14,7 +14,7 @@ PROCESS = uuid.uuid4().hex[:8]
 STEPS, SAVE_EVERY = 20_000, 5
 # The sleep in each step stands for a GPU.
 DEVICE_SECONDS = 0.2
-PAUSE_SECONDS = 20
+HANG_SECONDS, LONG_SAVE_SECONDS = 3600, 20
 
 
 def log(what: str, **facts: float) -> None:
@@ -30,6 +30,15 @@ def take_order(name: str) -> bool:
         return False
     log("fault")
     return True
+
+
+def write_slowly(path: Path) -> None:
+    """Writes 10 MB a second, as to a slow file server. Each block replaces the last, to spare the disk."""
+    end = time.monotonic() + LONG_SAVE_SECONDS
+    with open(path, "wb", buffering=0) as file:
+        while time.monotonic() < end:
+            os.pwrite(file.fileno(), bytes(1_000_000), 0)
+            time.sleep(0.1)
 
 
 class Model:
@@ -52,8 +61,7 @@ class Model:
         if take_order(f"kill-{HOST}"):
             os.kill(os.getpid(), signal.SIGKILL)
         if take_order(f"hang-{HOST}"):
-            while (FOLDER / "taken-order").exists():
-                time.sleep(0.5)
+            time.sleep(HANG_SECONDS)
         time.sleep(DEVICE_SECONDS)
         data = torch.randn(32, 64)
         return data.T @ (data @ self.weights - data.sum(1)) / len(data)
@@ -65,7 +73,7 @@ class Model:
 
     def save(self) -> None:
         if take_order("pause"):
-            time.sleep(PAUSE_SECONDS)
+            write_slowly(FOLDER / "checkpoint.new")
         torch.save(self.state_dict(), FOLDER / "checkpoint.new")
         (FOLDER / "checkpoint.new").replace(FOLDER / "checkpoint")
         log("saved")
