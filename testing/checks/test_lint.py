@@ -23,6 +23,7 @@ TYPED_SOURCES = {
     "web demo": ["testing/checks/demo/demo_picture.py", "testing/checks/page/headless_browser.py"],
     "cost measurement": ["testing/measure/cost/run", "testing/measure/cost/flood"],
     "framework measurement": ["testing/measure/frameworks/run", "testing/measure/frameworks/warm"],
+    "warm measurement": ["testing/measure/warm/run", "testing/measure/warm/torchrun_job.py"],
     "rank measurement": ["testing/measure/ranks/run"],
     "start measurement": ["testing/measure/start/run", "testing/controllers/python_image.py"],
     "training measurement": ["testing/measure/training/measured_job.py", "testing/measure/training/comparison.py"],
