@@ -2720,15 +2720,17 @@ spec:
         - {name: agents, containerPort: 7443}
         - {name: metrics, containerPort: 9090}
         - {name: probes, containerPort: 8081}
+        # On a full node, the operator needs minutes to start and seconds to answer. A restart would only repeat that.
         startupProbe:
           httpGet: {path: /healthz, port: probes}
           periodSeconds: 1
-          failureThreshold: 60
+          timeoutSeconds: 10
+          failureThreshold: 600
         livenessProbe:
           httpGet: {path: /healthz, port: probes}
           periodSeconds: 10
-          timeoutSeconds: 3
-          failureThreshold: 3
+          timeoutSeconds: 10
+          failureThreshold: 6
         readinessProbe:
           httpGet: {path: /readyz, port: probes}
           periodSeconds: 2
