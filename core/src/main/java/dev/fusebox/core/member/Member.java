@@ -249,7 +249,7 @@ public final class Member {
             case Input.TimerFired fired -> {}
             case Input.Received received -> receiver.received(received.from(), received.message(), nowNanos, atNanos);
             case Input.Malformed malformed -> out.count(MetricCounter.DROPPED_MALFORMED);
-            case Input.StreamOpened opened -> peers.find(opened.peer()).ifPresent(p -> peers.opened(p, nowNanos));
+            case Input.StreamOpened opened -> peers.opened(opened.peer(), nowNanos);
             case Input.StreamClosed closed -> receiver.closed(closed.peer(), nowNanos);
             case Input.FreshProbeReceived probe -> receiver.freshProbe(probe.callToken(), probe.query(), nowNanos);
             case Input.FreshProbeAnswered answer -> receiver.answered(answer.subject(), answer.reply(), nowNanos);

@@ -138,7 +138,7 @@ final class MessageReceiver {
     }
 
     void closed(MemberId from, long nowNanos) {
-        peers.find(from).ifPresent(peer -> peers.closed(peer, nowNanos));
+        peers.closed(from, nowNanos);
         forEachMonitor(from, w -> w.streamBroken(nowNanos));
     }
 

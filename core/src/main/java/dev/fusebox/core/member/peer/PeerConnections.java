@@ -21,6 +21,7 @@ import dev.fusebox.core.time.Nanos;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,6 +55,9 @@ public final class PeerConnections {
     private final OwnState self;
     private final EffectCollector out;
     private final Map<MemberId, Peer> peers = new HashMap<>();
+
+    /** Members that dialled this one before it had the roster that makes them peers. Their Hello is lost. */
+    private final Set<MemberId> dialledEarly = new HashSet<>();
 
     /** The peers, sorted by id. */
     private List<Peer> sorted = List.of();
@@ -89,6 +93,10 @@ public final class PeerConnections {
             }
         }
         for (RosterMember member : members) {
+            if (dialledEarly.remove(member.id())) {
+                // The peer dials again at once, and not only when its handshake has timed out.
+                out.add(new Effect.Drop(member.id()));
+            }
             if (!member.id().equals(self.id())) {
                 Peer peer = peers.computeIfAbsent(
                         member.id(), id -> new Peer(id, member.address(), ++lastLinkId, lastHeartbeat, nowNanos));
@@ -163,6 +171,11 @@ public final class PeerConnections {
 
     private record EvidenceTopic(GroupEpoch groupEpoch, MemberId observer, MemberId subject) {}
 
+    /** Handles a new stream, which in a large group can come from a member that is no peer yet. */
+    public void opened(MemberId from, long nowNanos) {
+        find(from).ifPresentOrElse(peer -> opened(peer, nowNanos), () -> dialledEarly.add(from));
+    }
+
     /** Sends the Hello on a new stream. */
     public void opened(Peer peer, long nowNanos) {
         peer.stream = Peer.Stream.OPEN;
@@ -185,6 +198,12 @@ public final class PeerConnections {
             out.count(MetricCounter.RETRANSMISSIONS);
             send(peer.id, reliable(message));
         }
+    }
+
+    /** Handles a closed stream of any member. */
+    public void closed(MemberId from, long nowNanos) {
+        dialledEarly.remove(from);
+        find(from).ifPresent(peer -> closed(peer, nowNanos));
     }
 
     /** Handles a stream that the peer or the network has closed. */
