@@ -19,7 +19,14 @@ public final class PrintableText {
 
     /** Returns whether the text has no character that {@link #of} would replace. */
     public static boolean isPlain(String text) {
-        return text.codePoints().noneMatch(PrintableText::isControl);
+        // A loop for ASCII, because a coordinator checks several texts of each rank in every second of a pause.
+        for (int i = 0; i < text.length(); i++) {
+            char character = text.charAt(i);
+            if (character < ' ' || character > '~') {
+                return text.codePoints().noneMatch(PrintableText::isControl);
+            }
+        }
+        return true;
     }
 
     private static boolean isControl(int character) {

@@ -67,6 +67,7 @@ final class HangProtocol {
     private Optional<Received> reported = Optional.empty();
     private long relayedMillis;
     private long evaluatedMillis;
+    private long evaluations;
 
     private record Received(Activity activity, long atMillis) {}
 
@@ -187,13 +188,25 @@ final class HangProtocol {
             // During steady progress, the evaluation at this member's next sample is soon enough.
             boolean urgent = progress.state() != Progress.State.PROGRESSING
                     || reported.filter(r -> r.activity().isIdle()).isPresent();
-            // An evaluation reads every rank, which is too much for each message of a large group.
-            if (urgent && (members.isMesh() || nowMillis - evaluatedMillis >= RELAY_MILLIS)) {
+            if (urgent && (members.isMesh() || nowMillis - evaluatedMillis >= evaluationGapMillis())) {
                 evaluate(nowMillis);
             }
         } else if (nowMillis - relayedMillis >= RELAY_MILLIS) {
             relay(nowMillis);
         }
+    }
+
+    /**
+     * Returns the least time between two evaluations of a large group's reports. An evaluation reads every rank, so the
+     * time grows with the group: from about 500 members on, only this member's own samples cause one.
+     */
+    private long evaluationGapMillis() {
+        return Math.max(RELAY_MILLIS, 2L * fuse.roster().size());
+    }
+
+    /** Returns how often this member has evaluated the reports as the coordinator. */
+    long evaluations() {
+        return evaluations;
     }
 
     /** Ends a reported hang, because the epoch is over. Its pause is not learnt. */
@@ -262,6 +275,7 @@ final class HangProtocol {
 
     private void evaluate(long nowMillis) {
         evaluatedMillis = nowMillis;
+        evaluations++;
         Progress found = detector.evaluate(fuse.roster(), members::hasLeft, nowMillis);
         if (found.state() == Progress.State.NO_TRAFFIC && !own.hasEvidence()) {
             found = found.in(blindState);
