@@ -73,6 +73,7 @@ final class ReportBuilder {
                 .setExitQuestions(true)
                 .setReadinessAndRanks(true)
                 .setHardLeases(true)
+                .setRingSeeds(true)
                 .setRunAdvice(true);
         List<GroupReport> reports = new ArrayList<>();
         agent.views().forEach(view -> reports.add(group(view, nowNanos)));
@@ -93,6 +94,7 @@ final class ReportBuilder {
         GroupReport.Builder report = GroupReport.newBuilder()
                 .setGroupEpoch(GroupCodec.encode(view.groupEpoch()))
                 .setRevision(view.revision())
+                .setRingSeed(view.ringSeed())
                 .setFuse(GroupCodec.encode(view.fuse()));
         view.cause().ifPresent(cause -> {
             report.setCause(GroupCodec.encode(cause));

@@ -30,7 +30,8 @@ public final class TlsPinning {
                         members,
                         fresh.detection(),
                         fresh.fate(),
-                        fresh.burnOnLeave());
+                        fresh.burnOnLeave(),
+                        fresh.ringSeed());
     }
 
     private static boolean hadTls(MemberId id, List<Roster> known) {

@@ -29,6 +29,7 @@ public final class RosterCodec {
                             case NOTIFY -> dev.fusebox.proto.v1.Fate.NOTIFY;
                         })
                 .setBurnOnLeave(roster.burnOnLeave())
+                .setRingSeed(roster.ringSeed())
                 .build();
     }
 
@@ -50,7 +51,8 @@ public final class RosterCodec {
                 members,
                 decode(wire.getDetection()),
                 fate,
-                wire.getBurnOnLeave());
+                wire.getBurnOnLeave(),
+                FieldValidator.counter("ring seed", wire.getRingSeed()));
     }
 
     private static dev.fusebox.proto.v1.RosterMember encode(RosterMember member) {

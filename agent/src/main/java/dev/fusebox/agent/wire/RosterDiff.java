@@ -47,6 +47,7 @@ public record RosterDiff(long baseEpoch, long baseRevision, Roster changed, Set<
                 members,
                 changed.detection(),
                 changed.fate(),
-                changed.burnOnLeave()));
+                changed.burnOnLeave(),
+                changed.ringSeed()));
     }
 }

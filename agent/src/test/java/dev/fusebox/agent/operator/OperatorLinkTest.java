@@ -451,6 +451,26 @@ class OperatorLinkTest {
     }
 
     @Test
+    void agentTakesTheRingSeedFromEachRosterAndDiff() throws Exception {
+        attach(operator.address());
+        assertThat(operator.next().getHello().getRingSeeds()).isTrue();
+        StreamObserver<OperatorMessage> down = operator.awaitAttached();
+        down.onNext(OperatorMessage.newBuilder()
+                .setRoster(roster(1, "b", "c").setRingSeed(5))
+                .build());
+        assertThat(((Input.RosterReceived) nextInput()).roster().ringSeed()).isEqualTo(5);
+
+        for (int revision = 2; revision <= 3; revision++) {
+            long seed = revision == 2 ? 5 : 0;
+            RosterDiff.Builder diff =
+                    RosterDiff.newBuilder().setChanged(roster(revision).setRingSeed(seed));
+            diff.setBaseEpoch(2).setBaseRevision(revision - 1).setSize(2);
+            down.onNext(OperatorMessage.newBuilder().setRosterDiff(diff).build());
+            assertThat(((Input.RosterReceived) nextInput()).roster().ringSeed()).isEqualTo(seed);
+        }
+    }
+
+    @Test
     void agentLeavesAGroupThatOutgrowsItsLimitsAndReportsItRefusedUntilItFits() throws Exception {
         IntStream.range(1, AgentLimits.MAX_GROUPS).forEach(i -> groups.add("team/g" + i));
         attach(operator.address());

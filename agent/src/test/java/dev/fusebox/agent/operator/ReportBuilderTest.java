@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.core.cut.Verdict;
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.hang.Progress;
 import dev.fusebox.core.member.Contact;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.Notice;
@@ -48,6 +49,13 @@ class ReportBuilderTest {
         Notice notice = new Notice.LinkDegraded(EPOCH, B.id(), blind);
 
         assertThat(ReportBuilder.member(EPOCH, view, false)).isEqualTo(ReportBuilder.member(notice, id -> false));
+    }
+
+    @Test
+    void groupReportIncludesTheRingSeed() {
+        GroupView view = new GroupView(EPOCH, 1, FuseState.INTACT, Optional.empty(), List.of(), Progress.UNKNOWN, 5);
+
+        assertThat(new ReportBuilder().group(view, 0).getRingSeed()).isEqualTo(5);
     }
 
     @Test

@@ -19,7 +19,7 @@ class TlsPinningTest {
                 .map(i -> new RosterMember(
                         new MemberId("" + (char) ('a' + i)), "pod-" + i, addresses[i], "n" + i, "", 1, 7))
                 .toList();
-        return new Roster(new GroupEpoch("g", 1), revision, members, DetectionSettings.DEFAULTS, Fate.NOTIFY, false);
+        return new Roster(new GroupEpoch("g", 1), revision, members, DetectionSettings.DEFAULTS, Fate.NOTIFY, false, 3);
     }
 
     private static List<String> addresses(Roster roster) {
@@ -33,6 +33,7 @@ class TlsPinningTest {
         Roster kept = TlsPinning.pin(fresh, List.of(before));
         assertThat(addresses(kept)).containsExactly("tls:10.0.0.9:7946", "10.0.0.2:7946", "10.0.0.3:7946");
         assertThat(kept.revision()).isEqualTo(2);
+        assertThat(kept.ringSeed()).isEqualTo(3);
         assertThat(kept.members()).extracting(RosterMember::rankOrder).containsOnly(7L);
     }
 

@@ -39,7 +39,8 @@ class StateFileTest {
                     new RosterMember(new MemberId("b"), "", "10.0.0.2:7946", "", "", 2)),
             new DetectionSettings(DetectorKind.PHI_ACCRUAL, 1_000, 100, 9_000, 4, 0, 500, 20, true),
             Fate.NOTIFY,
-            true);
+            true,
+            7);
     private static final PersistedState STATE = new PersistedState(
             5,
             8,

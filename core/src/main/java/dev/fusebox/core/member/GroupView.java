@@ -6,6 +6,7 @@ import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.hang.Progress;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
+import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.RosterMember;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.Optional;
  * A snapshot of one group as a member sees it, for display, the local API and metrics.
  *
  * @param cause present when burnt
+ * @param ringSeed that of the roster
  */
 public record GroupView(
         GroupEpoch groupEpoch,
@@ -21,20 +23,21 @@ public record GroupView(
         FuseState fuse,
         Optional<BurnCause> cause,
         List<MemberView> members,
-        Progress progress) {
+        Progress progress,
+        long ringSeed) {
     public GroupView {
         members = List.copyOf(members);
     }
 
-    /** Creates a view of a group whose progress is unknown. */
+    /** Creates a view of a group whose progress is unknown, and whose roster has no ring seed. */
     public GroupView(
             GroupEpoch groupEpoch, long revision, FuseState fuse, Optional<BurnCause> cause, List<MemberView> members) {
-        this(groupEpoch, revision, fuse, cause, members, Progress.UNKNOWN);
+        this(groupEpoch, revision, fuse, cause, members, Progress.UNKNOWN, Roster.NO_RING_SEED);
     }
 
     /** Returns a copy with that progress. */
     public GroupView with(Progress known) {
-        return new GroupView(groupEpoch, revision, fuse, cause, members, known);
+        return new GroupView(groupEpoch, revision, fuse, cause, members, known, ringSeed);
     }
 
     /** The state of a member. */

@@ -2,6 +2,7 @@ package dev.fusebox.core.overlay;
 
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
+import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.RosterMember;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -46,6 +47,12 @@ public final class WatchGraph {
      */
     public WatchGraph(GroupEpoch groupEpoch, Collection<RosterMember> members, int rings) {
         this(new ObserverRings(groupEpoch, members, rings), member -> true);
+    }
+
+    /** Returns the graph of the roster's members, all taking part. */
+    public static WatchGraph of(Roster roster) {
+        return new WatchGraph(
+                roster.ringEpoch(), roster.members(), roster.detection().observersPerMember());
     }
 
     private WatchGraph(ObserverRings rings, Predicate<MemberId> takesPart) {

@@ -24,15 +24,30 @@ public final class Roster {
     /** The number returned for an id that is not in the roster. */
     public static final int NOT_FOUND = -1;
 
+    /** The ring seed of a roster whose rings are hashed with its epoch, as all agents up to 0.3.0 do. */
+    public static final long NO_RING_SEED = 0;
+
     private final GroupEpoch groupEpoch;
     private final long revision;
     private final List<RosterMember> members;
     private final DetectionSettings detection;
     private final Fate fate;
     private final boolean burnOnLeave;
+    private final long ringSeed;
     private final List<RosterMember> byNumber;
     private final Map<MemberId, Integer> numbers;
     private final Map<MemberId, String> nodes;
+
+    /** Creates a roster without a ring seed. */
+    public Roster(
+            GroupEpoch groupEpoch,
+            long revision,
+            List<RosterMember> members,
+            DetectionSettings detection,
+            Fate fate,
+            boolean burnOnLeave) {
+        this(groupEpoch, revision, members, detection, fate, burnOnLeave, NO_RING_SEED);
+    }
 
     /**
      * Creates a roster.
@@ -43,6 +58,7 @@ public final class Roster {
      * @param detection how members are watched
      * @param fate what a failure means
      * @param burnOnLeave whether a planned leave burns the fuse
+     * @param ringSeed from 1, or {@link #NO_RING_SEED}
      */
     public Roster(
             GroupEpoch groupEpoch,
@@ -50,7 +66,11 @@ public final class Roster {
             List<RosterMember> members,
             DetectionSettings detection,
             Fate fate,
-            boolean burnOnLeave) {
+            boolean burnOnLeave,
+            long ringSeed) {
+        if (ringSeed < 0) {
+            throw new IllegalArgumentException("a roster's ring seed is at least 0, not " + ringSeed);
+        }
         if (revision < 1) {
             throw new IllegalArgumentException("a roster's revision is at least 1, not " + revision);
         }
@@ -64,6 +84,7 @@ public final class Roster {
         this.detection = detection;
         this.fate = fate;
         this.burnOnLeave = burnOnLeave;
+        this.ringSeed = ringSeed;
         List<RosterMember> sorted = new ArrayList<>(this.members);
         sorted.sort(Comparator.comparing(RosterMember::id));
         this.byNumber = List.copyOf(sorted);
@@ -101,6 +122,16 @@ public final class Roster {
 
     public boolean burnOnLeave() {
         return burnOnLeave;
+    }
+
+    /** Returns the number that orders the rings in place of the epoch, or {@link #NO_RING_SEED}. */
+    public long ringSeed() {
+        return ringSeed;
+    }
+
+    /** Returns the epoch whose rings this roster has. */
+    public GroupEpoch ringEpoch() {
+        return ringSeed == NO_RING_SEED ? groupEpoch : new GroupEpoch(groupEpoch.group(), ringSeed);
     }
 
     /** Returns the number of members. */
@@ -150,12 +181,13 @@ public final class Roster {
                         && members.equals(roster.members)
                         && detection.equals(roster.detection)
                         && fate == roster.fate
-                        && burnOnLeave == roster.burnOnLeave);
+                        && burnOnLeave == roster.burnOnLeave
+                        && ringSeed == roster.ringSeed);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(groupEpoch, revision, members, detection, fate, burnOnLeave);
+        return Objects.hash(groupEpoch, revision, members, detection, fate, burnOnLeave, ringSeed);
     }
 
     @Override

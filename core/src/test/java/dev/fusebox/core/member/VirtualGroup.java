@@ -130,6 +130,7 @@ final class VirtualGroup {
         /** Number of connections that probes opened to this host. */
         int probeConnections;
 
+        int dials;
         int wakeUps;
         long nextToken;
         long timerAtNanos = Nanos.NEVER;
@@ -410,7 +411,10 @@ final class VirtualGroup {
                     later(() -> node(call.caller).give(new Input.FreshProbeAnswered(node.id, answer.reply())));
                 }
             }
-            case Effect.Dial dial -> dial(node, dial.peer());
+            case Effect.Dial dial -> {
+                node.dials++;
+                dial(node, dial.peer());
+            }
             case Effect.Drop drop -> hangUp(new Path(node.id, drop.peer()));
             case Effect.Persist persist -> node.kept = persist.state();
             case Effect.Notify tell -> toldTo(node.id).add(new Told(nowNanos, tell.notice()));

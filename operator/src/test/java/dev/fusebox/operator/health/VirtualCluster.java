@@ -41,6 +41,7 @@ public final class VirtualCluster {
     GroupController controller;
     boolean apiServer = true;
     boolean agentsKnowReadinessAndRanks;
+    boolean agentsKnowRingSeeds;
     long nowNanos = 1_000_000_000L;
 
     public VirtualCluster() {
@@ -88,6 +89,7 @@ public final class VirtualCluster {
         AgentHello.Builder hello = AgentHello.newBuilder()
                 .setMember(uid(number))
                 .setNamespace("shop")
+                .setRingSeeds(agentsKnowRingSeeds)
                 .setReadinessAndRanks(agentsKnowReadinessAndRanks);
         for (GroupReport report : known) {
             hello.addGroups(report);

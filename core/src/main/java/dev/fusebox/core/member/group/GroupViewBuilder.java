@@ -4,6 +4,7 @@ import dev.fusebox.core.cut.Verdict;
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.EpochFuse;
+import dev.fusebox.core.hang.Progress;
 import dev.fusebox.core.member.Contact;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.GroupView.MemberState;
@@ -25,7 +26,14 @@ record GroupViewBuilder(
         List<MemberView> all = members.roster().members().stream()
                 .map(member -> view(member, nowNanos))
                 .toList();
-        return new GroupView(fuse.groupEpoch(), members.roster().revision(), fuse.state(), fuse.cause(), all);
+        return new GroupView(
+                fuse.groupEpoch(),
+                members.roster().revision(),
+                fuse.state(),
+                fuse.cause(),
+                all,
+                Progress.UNKNOWN,
+                members.roster().ringSeed());
     }
 
     List<ObserverView.Subject> subjects(long nowNanos) {

@@ -50,6 +50,12 @@ public final class MembershipView {
     /** Contacts that stay contacts when they or this member leave, so that the leaves of others still have a path. */
     private final Set<MemberId> keptContacts = new HashSet<>();
 
+    /** Contacts from before a revision changed the rings. Each keeps its stream until it acknowledges that revision. */
+    private final Set<MemberId> formerContacts = new HashSet<>();
+
+    /** The latest contacts in a large group. */
+    private List<MemberId> lastNearby;
+
     private Optional<Topology> topology = Optional.empty();
     private long changes;
     private boolean ownLeave;
@@ -69,8 +75,9 @@ public final class MembershipView {
         this.self = self;
         this.fuse = fuse;
         this.roster = fuse.roster();
-        this.fullGraph = graphOf(roster);
+        this.fullGraph = WatchGraph.of(roster);
         this.fixedContacts = contactsIn(fullGraph, self);
+        this.lastNearby = fixedContacts.stream().sorted().toList();
         this.sinceNanos = new long[roster.size()];
         Arrays.fill(sinceNanos, nowNanos);
         acknowledge(self, roster.revision());
@@ -89,8 +96,12 @@ public final class MembershipView {
             sinceNanos[number] = before == Roster.NOT_FOUND ? nowNanos : sinceBefore[before];
             joined.set(number, before != Roster.NOT_FOUND && joinedBefore.get(before));
         }
+        if (!newer.ringEpoch().equals(roster.ringEpoch())) {
+            formerContacts.addAll(lastNearby);
+        }
+        formerContacts.removeIf(member -> !newer.contains(member));
         roster = newer;
-        fullGraph = graphOf(newer);
+        fullGraph = WatchGraph.of(newer);
         witnesses = Optional.empty();
         fixedContacts = contactsIn(fullGraph, self);
         movedOn.removeIf(member -> !newer.contains(member));
@@ -187,6 +198,9 @@ public final class MembershipView {
         }
         if (revision >= roster.revision()) {
             upToDate.set(number);
+            if (formerContacts.remove(member)) {
+                changed();
+            }
         }
         boolean first = !joined.get(number);
         joined.set(number);
@@ -309,6 +323,7 @@ public final class MembershipView {
         }
         Set<MemberId> receivers = neighbours();
         contacts().stream().filter(this::hasLeft).forEach(receivers::add);
+        receivers.addAll(formerContacts);
         return receivers;
     }
 
@@ -364,11 +379,6 @@ public final class MembershipView {
         return topology.get();
     }
 
-    private static WatchGraph graphOf(Roster roster) {
-        return new WatchGraph(
-                roster.groupEpoch(), roster.members(), roster.detection().observersPerMember());
-    }
-
     private Topology computeTopology() {
         WatchGraph graph =
                 fullGraph.among(id -> roster.member(id).filter(this::takesPart).isPresent());
@@ -379,7 +389,18 @@ public final class MembershipView {
         List<MemberId> others = allPeers.stream().filter(m -> !fuse.hasLeft(m)).toList();
         Set<MemberId> subjects = new TreeSet<>(graph.subjectsOf(self));
         subjects.removeIf(member -> !hasJoined(member) || (ownLeave && !isFixedContact(member)));
-        return new Topology(graph, others, graph.observersOf(self), subjects, isMesh() ? allPeers : nearby(graph));
+        if (isMesh()) {
+            return new Topology(graph, others, graph.observersOf(self), subjects, allPeers);
+        }
+        if (fuse.isBurnt() && !movedOn.isEmpty()) {
+            // The next epoch's roster is on its way, and may need the same streams. New ones would last only until
+            // then.
+            lastNearby = lastNearby.stream().filter(this::contains).toList();
+            subjects.retainAll(lastNearby);
+        } else {
+            lastNearby = nearby(graph);
+        }
+        return new Topology(graph, others, graph.observersOf(self), subjects, lastNearby);
     }
 
     /**
@@ -399,6 +420,7 @@ public final class MembershipView {
     private List<MemberId> nearby(WatchGraph graph) {
         keptContacts.removeIf(member -> !contains(member) || !(ownLeave || hasLeft(member)));
         Set<MemberId> near = new TreeSet<>(keptContacts);
+        near.addAll(formerContacts);
         if (!ownLeave) {
             near.addAll(contactsIn(graph, self));
             keptContacts.addAll(graph.observersOf(self));

@@ -102,8 +102,7 @@ public final class AccuracyInvariant implements Invariant, RunListener {
      * without a verdict.
      */
     private boolean excused(Roster roster, Set<MemberId> before, MemberId subject, long atNanos) {
-        WatchGraph everyone = new WatchGraph(
-                roster.groupEpoch(), roster.members(), roster.detection().observersPerMember());
+        WatchGraph everyone = WatchGraph.of(roster);
         Map<MemberId, String> nodes = new HashMap<>();
         roster.members().forEach((RosterMember m) -> nodes.put(m.id(), m.node()));
         return enoughFaulty(subject, everyone.observersOf(subject), nodes, atNanos)

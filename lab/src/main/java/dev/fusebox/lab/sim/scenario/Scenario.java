@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param startWithinNanos the period over which the members' starts are spread
  * @param faults in the order of the file
  * @param job the members' application, for hang detection
+ * @param ringSeedUntilNanos until when rosters have a ring seed. A revision then drops it, as when an older agent joins
  */
 public record Scenario(
         String name,
@@ -28,12 +29,29 @@ public record Scenario(
         Fate fate,
         NetworkSettings network,
         List<Fault> faults,
-        Optional<Job> job) {
+        Optional<Job> job,
+        long ringSeedUntilNanos) {
     /** The default start period, in which the members start almost simultaneously. */
     public static final long TOGETHER_NANOS = 20_000_000L;
 
     public Scenario {
         faults = List.copyOf(faults);
+    }
+
+    /** Creates a scenario in which each epoch has rings of its own. */
+    public Scenario(
+            String name,
+            int members,
+            int nodes,
+            int zones,
+            long durationNanos,
+            long startWithinNanos,
+            DetectionSettings detection,
+            Fate fate,
+            NetworkSettings network,
+            List<Fault> faults,
+            Optional<Job> job) {
+        this(name, members, nodes, zones, durationNanos, startWithinNanos, detection, fate, network, faults, job, 0);
     }
 
     /** Returns the number of members, including those that join later. */

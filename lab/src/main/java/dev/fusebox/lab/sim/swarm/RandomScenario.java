@@ -77,7 +77,17 @@ public final class RandomScenario {
                 Fate.NOTIFY,
                 network,
                 faults,
-                Optional.empty());
+                Optional.empty(),
+                ringSeedUntilNanos());
+    }
+
+    /** Draws no ring seed, one for the whole run, or one that ends among the faults. */
+    private long ringSeedUntilNanos() {
+        return switch (random.nextInt(3)) {
+            case 0 -> 0;
+            case 1 -> Long.MAX_VALUE;
+            default -> FIRST_FAULT + random.upTo(LAST_FAULT - FIRST_FAULT);
+        };
     }
 
     private NetworkSettings network() {

@@ -40,6 +40,9 @@ final class SimOperator {
     /** The smallest group size. */
     private static final int MIN_MEMBERS = 2;
 
+    /** Higher than any epoch of a run, so that the rings change when it is dropped. */
+    private static final long RING_SEED = 1_000_000;
+
     private final World world;
     private final OperatorStreams operatorStreams;
     private final Scenario scenario;
@@ -90,6 +93,9 @@ final class SimOperator {
             inRoster.put(i, 1L);
         }
         publish(1, 1);
+        if (ringSeed() != Roster.NO_RING_SEED && scenario.ringSeedUntilNanos() < scenario.durationNanos()) {
+            world.events.add(scenario.ringSeedUntilNanos(), EventKind.OPERATOR, 0, 0, 0);
+        }
     }
 
     /** Handles a message from an agent. */
@@ -189,6 +195,11 @@ final class SimOperator {
     /** Polls the founders, then forms the next epoch or admits waiting members, if that is due. */
     void check() {
         pollFounders();
+        if (!burnt
+                && !operatorStreams.isDown()
+                && roster.filter(r -> r.ringSeed() != ringSeed()).isPresent()) {
+            publish(epoch(), revision() + 1);
+        }
         if (operatorStreams.isDown() || ready.isEmpty() || world.now() < checkAtNanos) {
             return;
         }
@@ -285,7 +296,8 @@ final class SimOperator {
                 members,
                 scenario.detection(),
                 scenario.fate(),
-                false);
+                false,
+                ringSeed());
         roster = Optional.of(made);
         madeNanos = revision == 1 ? world.now() : madeNanos;
         if (revision == 1) {
@@ -307,6 +319,10 @@ final class SimOperator {
                 "n" + node,
                 "z" + node % scenario.zones(),
                 since);
+    }
+
+    private long ringSeed() {
+        return world.now() < scenario.ringSeedUntilNanos() ? RING_SEED : Roster.NO_RING_SEED;
     }
 
     private long epoch() {

@@ -89,6 +89,7 @@ public final class AgentNotifier {
         EpochMembers members = epoch.members();
         members.allow(epoch.spec(), now.pods().withoutRestart());
         members.chooseHardLease(agentStates::predatesHardLeases);
+        members.dropRingSeedFor(agentStates::predatesRingSeeds);
         boolean matters =
                 switch (epoch.fuse()) {
                     case FORMING, INTACT -> true;

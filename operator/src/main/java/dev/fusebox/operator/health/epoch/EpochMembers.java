@@ -39,6 +39,12 @@ public final class EpochMembers {
     /** A higher revision comes from a broken agent, and would leave no room for later ones. */
     private static final long MAX_ADOPTED_REVISION = 1L << 52;
 
+    /** Agents in a group of at most this size are all connected, whatever their rings. */
+    private static final int MESH_SIZE = 64;
+
+    /** Every epoch of a large group has the rings of the first, so that a restart keeps its connections. */
+    private static final long RING_SEED = 1;
+
     private final long epoch;
     private final GroupSpec spec;
     private final Map<String, PodFact> pods = new TreeMap<>();
@@ -61,6 +67,7 @@ public final class EpochMembers {
     private Optional<Blame> blame = Optional.empty();
     private int longestGraceMilliseconds;
     private int hardLeaseMilliseconds;
+    private long ringSeed;
     private boolean spared;
     private boolean controllerRanks;
     private long revision;
@@ -82,6 +89,7 @@ public final class EpochMembers {
         EpochMembers first = new EpochMembers(epoch, spec);
         first.revision = 1;
         members.forEach(first::put);
+        first.ringSeed = members.size() > MESH_SIZE ? RING_SEED : 0;
         return first;
     }
 
@@ -97,7 +105,7 @@ public final class EpochMembers {
 
     /**
      * Restores an epoch with those candidates whose agents report it. Keeps the detection settings that most of these
-     * report, because the spec may have changed since the epoch began.
+     * report, because the spec may have changed since the epoch began. Keeps the ring seed if all report it.
      */
     static EpochMembers reported(
             long epoch, GroupSpec spec, List<PodFact> candidates, Function<String, Optional<GroupReport>> report) {
@@ -111,6 +119,11 @@ public final class EpochMembers {
                 .max()
                 .orElse(1);
         EpochMembers restored = restored(epoch, spec, inEpoch, revision);
+        Set<Long> seeds = inEpoch.stream()
+                .flatMap(p -> report.apply(p.uid()).stream())
+                .map(GroupReport::getRingSeed)
+                .collect(Collectors.toSet());
+        restored.ringSeed = seeds.equals(Set.of(RING_SEED)) ? RING_SEED : 0;
         restored.unreported.addAll(PodUids.uids(candidates));
         restored.unreported.removeAll(restored.uids());
         inEpoch.stream()
@@ -286,6 +299,17 @@ public final class EpochMembers {
         hardLeaseMilliseconds = length;
     }
 
+    /**
+     * Drops the ring seed for the rest of the epoch if a member's agent would ignore it. Call before rosters are sent, so
+     * that all members compute the same rings from a revision.
+     */
+    void dropRingSeedFor(Predicate<String> predatesRingSeeds) {
+        if (ringSeed != 0 && uids().stream().anyMatch(predatesRingSeeds)) {
+            ringSeed = 0;
+            revision += sentRevision.isEmpty() ? 0 : 1;
+        }
+    }
+
     /** Forbids all restarts, because the fuse burnt only since a member completed its work. */
     public void spare() {
         if (!spared) {
@@ -319,6 +343,7 @@ public final class EpochMembers {
                 .setBurnOnLeave(wanted.burnOnLeave())
                 .setLongestGraceMilliseconds(longestGraceMilliseconds)
                 .setHardLeaseMilliseconds(hardLeaseMilliseconds)
+                .setRingSeed(ringSeed)
                 .setRestartRule(restartRule(wanted.remediation(), receiverExcluded));
         spec.application().ifPresent(roster::setApplication);
         firstError.ifPresent(roster::setFirstError);

@@ -72,6 +72,7 @@ public final class AgentStates {
         boolean readinessAndRanks;
         boolean runAdvice;
         boolean hardLeases;
+        boolean ringSeeds;
         String version = "";
         Set<String> refusedGroups = Set.of();
         /**
@@ -163,6 +164,7 @@ public final class AgentStates {
         agent.peerTls = hello.getPeerTls();
         agent.readinessAndRanks = hello.getReadinessAndRanks();
         agent.hardLeases = hello.getHardLeases();
+        agent.ringSeeds = hello.getRingSeeds();
         agent.version = VERSION.matcher(hello.getAgentVersion()).matches() ? hello.getAgentVersion() : "unknown";
         agent.runAdvice = hello.getRunAdvice();
         forgetArrival(hello.getMember());
@@ -200,6 +202,11 @@ public final class AgentStates {
     /** Returns whether the agent is known to be of a release that is no witness for a hard lease. */
     public boolean predatesHardLeases(String uid) {
         return agent(uid).filter(agent -> !agent.hardLeases).isPresent();
+    }
+
+    /** Returns whether the agent is known to be of a release that ignores a ring seed. */
+    public boolean predatesRingSeeds(String uid) {
+        return agent(uid).filter(agent -> !agent.ringSeeds).isPresent();
     }
 
     /** Returns the version that the agent has named in its latest hello. */

@@ -15,6 +15,7 @@ import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.fuse.Trigger;
+import dev.fusebox.core.hang.Progress;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.GroupView.MemberState;
 import dev.fusebox.core.member.GroupView.MemberView;
@@ -227,7 +228,9 @@ final class SwarmAgent implements AgentInfo, OperatorCommandListener {
                         r.revision(),
                         fuse,
                         cause,
-                        r.members().stream().map(m -> view(m, r)).toList()))
+                        r.members().stream().map(m -> view(m, r)).toList(),
+                        Progress.UNKNOWN,
+                        r.ringSeed()))
                 .stream()
                 .toList();
     }

@@ -180,7 +180,7 @@ public final class SwarmGroup {
                 .flatMap(agent -> agent.roster().stream())
                 .findFirst()
                 .ifPresent(roster -> {
-                    WatchGraph graph = new WatchGraph(roster.groupEpoch(), roster.members(), SwarmAgent.OBSERVERS);
+                    WatchGraph graph = new WatchGraph(roster.ringEpoch(), roster.members(), SwarmAgent.OBSERVERS);
                     subjects.forEach(subject -> graph.observersOf(subject).stream()
                             .map(agents::get)
                             .forEach(observer -> observer.suspect(subject)));
