@@ -4,6 +4,7 @@ import dev.fusebox.proto.v1.OperatorIngestGrpc;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.Refusal;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.Server;
 import io.grpc.ServerCall;
 import io.grpc.ServerCredentials;
@@ -64,6 +65,7 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
     private final AgentAttachGate admission;
     private final Consumer<String> quarantined;
     private final AgentQuarantine quarantine = new AgentQuarantine();
+    private final RosterDiffs rosterDiffs = new RosterDiffs();
     private final LongSupplier clock;
     private final ExecutorService executor = Executors.newFixedThreadPool(2, run -> {
         Thread thread = new Thread(run, "agents");
@@ -155,10 +157,11 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
     }
 
     private ServerServiceDefinition service() {
+        MethodDescriptor<AgentGrpcMethods.Incoming, OperatorMessage> method = AgentGrpcMethods.attach();
         return ServerServiceDefinition.builder(ServiceDescriptor.newBuilder(OperatorIngestGrpc.SERVICE_NAME)
-                        .addMethod(AgentGrpcMethods.ATTACH)
+                        .addMethod(method)
                         .build())
-                .addMethod(AgentGrpcMethods.ATTACH, this::attach)
+                .addMethod(method, this::attach)
                 .build();
     }
 
@@ -172,7 +175,7 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
 
     private StreamObserver<AgentGrpcMethods.Incoming> attach(
             CallerIdentity caller, ServerCallStreamObserver<OperatorMessage> stream) {
-        AgentSendQueue sendQueue = new AgentSendQueue(stream);
+        AgentSendQueue sendQueue = new AgentSendQueue(stream, rosterDiffs);
         stream.setOnReadyHandler(sendQueue::drain);
         return new AgentSession(this, sendQueue, caller, clock);
     }

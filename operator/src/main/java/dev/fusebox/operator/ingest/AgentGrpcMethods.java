@@ -4,10 +4,13 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.OperatorIngestGrpc;
 import dev.fusebox.proto.v1.OperatorMessage;
+import io.grpc.Drainable;
 import io.grpc.KnownLength;
 import io.grpc.MethodDescriptor;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 
 /**
@@ -27,11 +30,49 @@ final class AgentGrpcMethods {
         record Unreadable(DropReason why) implements Incoming {}
     }
 
-    static final MethodDescriptor<Incoming, OperatorMessage> ATTACH = OperatorIngestGrpc.getAttachMethod().toBuilder(
-                    new Reader(), OperatorIngestGrpc.getAttachMethod().getResponseMarshaller())
-            .build();
-
     private AgentGrpcMethods() {}
+
+    /** Returns the method for one server. */
+    static MethodDescriptor<Incoming, OperatorMessage> attach() {
+        return OperatorIngestGrpc.getAttachMethod().toBuilder(new Reader(), new Writer())
+                .build();
+    }
+
+    /** Serialises a message once for all the streams that get it in a row, such as a roster of 1000 members. */
+    private static final class Writer implements MethodDescriptor.Marshaller<OperatorMessage> {
+        private OperatorMessage last = OperatorMessage.getDefaultInstance();
+        private byte[] bytes = {};
+
+        @Override
+        @SuppressWarnings("ReferenceEquality") // equals costs as much as serialising.
+        public synchronized InputStream stream(OperatorMessage message) {
+            if (message != last) {
+                bytes = message.toByteArray();
+                last = message;
+            }
+            return new Bytes(bytes);
+        }
+
+        @Override
+        public OperatorMessage parse(InputStream stream) {
+            throw new UnsupportedOperationException("the operator only writes these");
+        }
+    }
+
+    /** Lets gRPC copy the bytes without a buffer in between. */
+    private static final class Bytes extends ByteArrayInputStream implements Drainable, KnownLength {
+        Bytes(byte[] bytes) {
+            super(bytes);
+        }
+
+        @Override
+        public int drainTo(OutputStream target) throws IOException {
+            int length = count - pos;
+            target.write(buf, pos, length);
+            pos = count;
+            return length;
+        }
+    }
 
     private static final class Reader implements MethodDescriptor.Marshaller<Incoming> {
         @Override

@@ -17,16 +17,18 @@ final class AgentSendQueue {
 
     private final ServerCallStreamObserver<OperatorMessage> stream;
     private final Map<String, OperatorMessage> waiting = new LinkedHashMap<>();
+    private final RosterDiffs diffs;
     private UnaryOperator<OperatorMessage> encoder = UnaryOperator.identity();
     private boolean closed;
 
-    AgentSendQueue(ServerCallStreamObserver<OperatorMessage> stream) {
+    AgentSendQueue(ServerCallStreamObserver<OperatorMessage> stream, RosterDiffs diffs) {
         this.stream = stream;
+        this.diffs = diffs;
     }
 
     /** Sends later rosters as differences. These are made on writing, because a queued roster may still be replaced. */
     synchronized void enableRosterDiffs() {
-        encoder = new RosterDiffEncoder()::encode;
+        encoder = new RosterDiffEncoder(diffs)::encode;
     }
 
     synchronized void offer(OperatorMessage message) {

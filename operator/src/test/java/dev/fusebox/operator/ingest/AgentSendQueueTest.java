@@ -21,7 +21,7 @@ class AgentSendQueueTest {
     private static final String GROUP = "shop/cart";
 
     private final TestingStream stream = new TestingStream();
-    private final AgentSendQueue queue = new AgentSendQueue(stream);
+    private final AgentSendQueue queue = new AgentSendQueue(stream, new RosterDiffs());
 
     /** Returns a roster with one member for each letter. */
     static OperatorMessage lettered(long revision, String members) {
@@ -38,6 +38,21 @@ class AgentSendQueueTest {
     void sendTheFirstRoster() {
         queue.enableRosterDiffs();
         queue.offer(lettered(1, "bcdfg"));
+    }
+
+    @Test
+    void streamsWithTheSameRosterShareOneDifferenceAndASlowStreamGetsItsOwn() {
+        RosterDiffs diffs = new RosterDiffs();
+        RosterDiffEncoder one = new RosterDiffEncoder(diffs);
+        RosterDiffEncoder other = new RosterDiffEncoder(diffs);
+        RosterDiffEncoder slow = new RosterDiffEncoder(diffs);
+        OperatorMessage first = lettered(1, "abcde");
+        OperatorMessage second = lettered(2, "abcd");
+        OperatorMessage third = lettered(3, "abc");
+        List.of(one, other, slow).forEach(encoder -> encoder.encode(first));
+        assertThat(one.encode(second)).isSameAs(other.encode(second));
+        assertThat(one.encode(third).getRosterDiff().getRemovedList()).containsExactly("d");
+        assertThat(slow.encode(third).getRosterDiff().getRemovedList()).containsExactly("d", "e");
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.fusebox.harness.audit.OperatorAction;
 import dev.fusebox.operator.ingest.MessageCheck;
 import dev.fusebox.operator.ingest.RedundantReports;
 import dev.fusebox.operator.ingest.RosterDiffEncoder;
+import dev.fusebox.operator.ingest.RosterDiffs;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.OrderResult;
@@ -29,7 +30,7 @@ final class AgentStream extends ClientCall<AgentMessage, OperatorMessage> {
     private final World world;
     private final SimProcess agent;
     private final Replica replica;
-    private final RosterDiffEncoder diffs = new RosterDiffEncoder();
+    private final RosterDiffEncoder diffs = new RosterDiffEncoder(new RosterDiffs());
     private final RedundantReports redundant = new RedundantReports();
     private final List<Runnable> inTransit = new ArrayList<>();
     private final int keepAliveSeconds;
