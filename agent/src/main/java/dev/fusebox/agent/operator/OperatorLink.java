@@ -75,6 +75,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     private String attemptTarget = "";
     private final AttachmentLog attachment = new AttachmentLog(LOG);
     private boolean begun;
+    private boolean leaving;
     private boolean answersExits;
     private boolean predatesHardLeases;
     private ApplicationState reportedApplication = ApplicationState.APPLICATION_UNKNOWN;
@@ -284,6 +285,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
                     pod.removed(removed.group());
                 }
             }
+            case OperatorCodec.FactsReported reported -> reported.facts().forEach(this::apply);
             case OperatorCodec.RestartOrdered ordered -> pod.order(ordered.order());
             case OperatorCodec.AtBarrier waiting -> pod.barrier(waiting.status());
             case OperatorCodec.Advised advised -> pod.advise(advised.advice());
@@ -303,6 +305,17 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
                 refused = Optional.of(refusal);
                 stream.cancel("refused");
             }
+        }
+    }
+
+    /** The operator tells the other members of this pod's leave at once, unless this agent confirms that it does. */
+    private void apply(Input.FactReported fact) {
+        inputs.accept(fact);
+        if (!leaving
+                && fact.fact() == Input.FactReported.Fact.POD_LEFT
+                && fact.subject().value().equals(agent.self().getMember())) {
+            leaving = true;
+            idle();
         }
     }
 
@@ -442,6 +455,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
                 .addAllFirstSteps(steps.report(agent.steps(), clock.getAsLong()))
                 .addAllLastAnswers(lastAnswers.report(agent.lastAnswers(), clock.getAsLong()))
                 .addAllRefusedGroups(rosters.refused())
+                .setLeaving(leaving)
                 .setSupervisors(reportedSupervisors);
     }
 

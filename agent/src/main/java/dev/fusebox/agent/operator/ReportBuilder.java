@@ -70,6 +70,7 @@ final class ReportBuilder {
                 .setApplication(agent.application())
                 .setRosterDiffs(true)
                 .setAcks(true)
+                .setLeaveLists(true)
                 .setExitQuestions(true)
                 .setReadinessAndRanks(true)
                 .setHardLeases(true)

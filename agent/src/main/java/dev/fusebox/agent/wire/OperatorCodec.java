@@ -17,6 +17,7 @@ import dev.fusebox.proto.v1.ReportedFact;
 import dev.fusebox.proto.v1.RunAdvice;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Decodes messages from the operator. */
 public final class OperatorCodec {
@@ -33,6 +34,13 @@ public final class OperatorCodec {
 
     /** An input for the member. */
     public record MemberInput(Input input) implements Command {}
+
+    /** The same fact about one member or several. */
+    public record FactsReported(List<Input.FactReported> facts) implements Command {
+        public FactsReported {
+            facts = List.copyOf(facts);
+        }
+    }
 
     /** A roster for the member, and the rules in it for this pod. */
     public record RosterPushed(Roster roster, PodRules rules) implements Command {}
@@ -94,7 +102,7 @@ public final class OperatorCodec {
                                     FieldValidator.text(
                                             "group", wire.getGroupRemoved().getGroup(), GroupEpoch.MAX_NAME_LENGTH),
                                     reason(wire.getGroupRemoved().getReason())));
-                        case FACT -> new MemberInput(fact(wire.getFact()));
+                        case FACT -> facts(wire.getFact());
                         case REFUSAL ->
                             new Refused(
                                     FieldValidator.text(
@@ -172,7 +180,7 @@ public final class OperatorCodec {
                 .toList());
     }
 
-    private static Input fact(ReportedFact wire) {
+    private static FactsReported facts(ReportedFact wire) {
         Fact fact =
                 switch (wire.getKind()) {
                     case POD_LEFT -> Fact.POD_LEFT;
@@ -182,10 +190,11 @@ public final class OperatorCodec {
                     case NODE_GONE -> Fact.NODE_GONE;
                     case KIND_UNSPECIFIED, UNRECOGNIZED -> throw FieldValidator.unknown("fact");
                 };
-        return new Input.FactReported(
-                GroupCodec.decode(wire.getGroupEpoch()),
-                FieldValidator.member(wire.getMember()),
-                fact,
-                FieldValidator.text("detail", wire.getDetail(), FieldValidator.MAX_TEXT_LENGTH));
+        GroupEpoch groupEpoch = GroupCodec.decode(wire.getGroupEpoch());
+        String detail = FieldValidator.text("detail", wire.getDetail(), FieldValidator.MAX_TEXT_LENGTH);
+        FieldValidator.inRange("other members", wire.getOtherMembersCount(), 0, Roster.MAX_MEMBERS);
+        return new FactsReported(Stream.concat(Stream.of(wire.getMember()), wire.getOtherMembersList().stream())
+                .map(member -> new Input.FactReported(groupEpoch, FieldValidator.member(member), fact, detail))
+                .toList());
     }
 }

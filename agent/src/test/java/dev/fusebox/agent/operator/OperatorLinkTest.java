@@ -30,6 +30,7 @@ import dev.fusebox.proto.v1.IdleSummary;
 import dev.fusebox.proto.v1.MemberReport;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.Refusal;
+import dev.fusebox.proto.v1.ReportedFact;
 import dev.fusebox.proto.v1.RestartOrder;
 import dev.fusebox.proto.v1.Roster;
 import dev.fusebox.proto.v1.RosterDiff;
@@ -202,6 +203,28 @@ class OperatorLinkTest {
         assertThat(member.getState()).isEqualTo(MemberReport.State.SUSPECTED);
         GroupReport group = nextOf(AgentMessage.BodyCase.GROUP).getGroup();
         assertThat(group.getRevision()).isEqualTo(3);
+    }
+
+    @Test
+    void listOfLeavesGivesOneInputForEachAndTheOwnLeaveIsConfirmed() throws Exception {
+        attach(operator.address());
+        assertThat(operator.next().getHello().getLeaveLists()).isTrue();
+        ReportedFact.Builder fact = ReportedFact.newBuilder()
+                .setKind(ReportedFact.Kind.POD_LEFT)
+                .setMember("peer")
+                .addOtherMembers("self");
+        fact.getGroupEpochBuilder().setGroup(G.group()).setEpoch(G.epoch());
+        operator.awaitAttached()
+                .onNext(OperatorMessage.newBuilder().setFact(fact).build());
+
+        assertThat(List.of(nextInput(), nextInput()))
+                .containsExactly(
+                        new Input.FactReported(G, PEER, Input.FactReported.Fact.POD_LEFT, ""),
+                        new Input.FactReported(G, new MemberId("self"), Input.FactReported.Fact.POD_LEFT, ""));
+        // A periodic summary may have been sent before the fact arrived.
+        boolean confirmed = nextOf(AgentMessage.BodyCase.IDLE).getIdle().getLeaving()
+                || nextOf(AgentMessage.BodyCase.IDLE).getIdle().getLeaving();
+        assertThat(confirmed).isTrue();
     }
 
     private AgentMessage nextOf(AgentMessage.BodyCase wanted) throws InterruptedException {

@@ -6,6 +6,7 @@ import dev.fusebox.operator.health.barrier.CommandBarrier;
 import dev.fusebox.operator.health.barrier.CommandDeadlines;
 import dev.fusebox.operator.health.epoch.AgentNotifier;
 import dev.fusebox.operator.health.epoch.CurrentEpoch;
+import dev.fusebox.operator.health.epoch.EarlyLeaves;
 import dev.fusebox.operator.health.epoch.EpochFormation;
 import dev.fusebox.operator.health.epoch.EpochTakeover;
 import dev.fusebox.operator.health.epoch.RosterReviser;
@@ -288,6 +289,39 @@ public final class GroupController {
     public void reattached(String uid) {
         notifier.reattached(uid);
         formation.reattached(uid);
+    }
+
+    /** See {@link AgentNotifier#aheadOfEvaluation}. */
+    public Optional<List<AgentPush>> aheadOfEvaluation(PodFact pod) {
+        return notifier.aheadOfEvaluation(pod);
+    }
+
+    public EarlyLeaves earlyLeaves() {
+        return notifier.earlyLeaves();
+    }
+
+    /** Returns whether input about that many pods since the last evaluation could move the group to another phase. */
+    public boolean mayMoveOn(int changedPods) {
+        return switch (epoch.phase()) {
+            case GATHERING -> changedPods >= formation.lacking();
+            case INTACT, AWAITING_RESUME -> false;
+            case TAKING_OVER, FORMING, REPLACING_PODS -> true;
+        };
+    }
+
+    /** Returns whether an epoch is under way. */
+    public boolean hasEpoch() {
+        return epoch.phase().hasEpoch();
+    }
+
+    /** Returns whether the members depend on the pod: it is a member of an epoch that is under way. */
+    public boolean dependsOn(String uid) {
+        return hasEpoch() && epoch.members().uids().contains(uid);
+    }
+
+    /** Returns the number of members of the current epoch, or of the last one. */
+    public int memberCount() {
+        return epoch.members().uids().size();
     }
 
     /** Returns the group's state as of the last evaluation. */

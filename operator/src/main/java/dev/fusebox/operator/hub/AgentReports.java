@@ -9,7 +9,9 @@ import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.CommandFailure;
 import dev.fusebox.proto.v1.ContactRequest;
 import dev.fusebox.proto.v1.FirstStep;
+import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupEpoch;
+import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.IdleSummary;
 import dev.fusebox.proto.v1.LastAnswer;
 import dev.fusebox.proto.v1.OperatorMessage;
@@ -31,15 +33,19 @@ record AgentReports(
     void record(String uid, AgentMessage message, long nowNanos) {
         agentStates.onContact(uid, nowNanos);
         switch (message.getBodyCase()) {
-            case GROUP ->
-                record(uid, message.getGroup().getGroupEpoch(), () -> agentStates.report(uid, message.getGroup()));
+            case GROUP -> {
+                GroupReport report = message.getGroup();
+                boolean burnt = report.getFuse() == FuseState.BURNT;
+                record(uid, report.getGroupEpoch(), () -> agentStates.report(uid, report))
+                        .ifPresent(group -> groups.reported(
+                                group, uid, !burnt || !group.controller().hasEpoch()));
+            }
             case MEMBER ->
-                record(uid, message.getMember().getGroupEpoch(), () -> agentStates.report(uid, message.getMember()));
+                record(uid, message.getMember().getGroupEpoch(), () -> agentStates.report(uid, message.getMember()))
+                        .ifPresent(groups::reported);
             case EVIDENCE ->
-                record(
-                        uid,
-                        message.getEvidence().getGroupEpoch(),
-                        () -> agentStates.report(uid, message.getEvidence()));
+                record(uid, message.getEvidence().getGroupEpoch(), () -> agentStates.report(uid, message.getEvidence()))
+                        .ifPresent(groups::reported);
             case IDLE -> {
                 agentStates.refusedGroups(uid, message.getIdle().getRefusedGroupsList());
                 message.getIdle().getProgressList().forEach(report -> groups.get(
@@ -54,7 +60,11 @@ record AgentReports(
                 boolean supervisorsChanged = message.getIdle().hasSupervisors()
                         && agentStates.supervisors(uid, message.getIdle().getSupervisors());
                 if (agentStates.application(uid, message.getIdle().getApplication()) || supervisorsChanged) {
-                    groups.agentChanged(uid);
+                    groups.agentStateChanged(uid);
+                }
+                if (message.getIdle().getLeaving()) {
+                    groups.of(uid)
+                            .forEach(group -> group.controller().earlyLeaves().confirmed(uid));
                 }
             }
             case PROBED -> {
@@ -111,15 +121,18 @@ record AgentReports(
                         group.controller().epoch() >= failure.getGroupEpoch().getEpoch())
                 .ifPresent(group -> facts.pod(uid).filter(group.spec()::selects).ifPresent(pod -> {
                     group.controller().commandFailed(pod, failure, nowNanos);
-                    groups.reported(group);
+                    groups.reported(
+                            group, uid, !pod.live() && !group.controller().hasEpoch());
                 }));
     }
 
     /**
      * Applies a report if its group and epoch are valid. Only a hello may name an epoch unknown to this operator,
      * because after a status is lost it is the only record of that epoch.
+     *
+     * @return the group, if the report was applied
      */
-    private void record(String uid, GroupEpoch about, BooleanSupplier report) {
+    private Optional<ManagedGroup> record(String uid, GroupEpoch about, BooleanSupplier report) {
         Optional<ManagedGroup> group = groups.get(about.getGroup());
         // Without the API server no group may be known yet. A group named in the hello may still exist, and its burn
         // must not be lost.
@@ -133,9 +146,10 @@ record AgentReports(
             effects.accept(new HubEffect.Dropped(
                     uid, known == 0 && group.isEmpty() ? DropReason.UNKNOWN_GROUP : DropReason.WRONG_EPOCH));
         } else if (report.getAsBoolean()) {
-            group.ifPresent(groups::reported);
+            return group;
         } else {
             effects.accept(new HubEffect.Dropped(uid, DropReason.STALE));
         }
+        return Optional.empty();
     }
 }

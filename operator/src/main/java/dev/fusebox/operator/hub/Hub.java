@@ -1,15 +1,12 @@
 package dev.fusebox.operator.hub;
 
-import dev.fusebox.operator.forecast.ProtectionTracker;
 import dev.fusebox.operator.health.GroupController;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.health.model.AgentPush;
-import dev.fusebox.operator.health.model.BoundedMap;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.Moment;
-import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.suspicion.ProbeAssignments;
 import dev.fusebox.operator.history.FailureHistory;
 import dev.fusebox.operator.repair.Job;
@@ -18,12 +15,12 @@ import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.operator.roster.WorkloadGap;
 import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.proto.v1.AgentHello;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,8 +50,6 @@ public final class Hub {
      */
     private static final long RETURN_NANOS = 35_000_000_000L;
 
-    private static final int MAX_GROUPS_WITH_GAPS = 10_000;
-
     private final AgentStates agentStates = new AgentStates();
     private final ClusterFacts facts = new ClusterFacts();
     private final AgentPods agentPods = new AgentPods();
@@ -69,14 +64,15 @@ public final class Hub {
     private final RepairPlanner planner;
     private final SizeLimits sizeLimits = new SizeLimits();
     private final FailureHistory history = new FailureHistory();
-    private final Grants grants;
+    private final Forecasts forecasts;
 
-    /** By the UID of a created group. They can arrive before the group does. */
-    private final Map<String, List<WorkloadGap>> gaps = new BoundedMap<>(MAX_GROUPS_WITH_GAPS);
+    /** Deleted pods whose last state no evaluation has seen yet. */
+    private final Set<String> keptPods = new LinkedHashSet<>();
 
     private Moment now;
     private long termBeganNanos;
     private long epochStoredNanos;
+    private long evaluatedPods;
 
     /** Whether a group has a case, or has never been judged. */
     private boolean reviewWanted;
@@ -96,7 +92,6 @@ public final class Hub {
      */
     public Hub(Grants grants, Moment start, Consumer<HubEffect> effects) {
         this.effects = effects;
-        this.grants = grants;
         this.now = start;
         this.epochStoredNanos = start.nanos();
         this.tickAtNanos = start.nanos() + TICK_NANOS;
@@ -104,6 +99,7 @@ public final class Hub {
         this.reports = new AgentReports(agentStates, facts, groups, exits, effects);
         this.advisor = new RunAdvisor(agentStates, facts, groups, effects);
         this.planner = new RepairPlanner(facts, agentStates, grants, this::emit);
+        this.forecasts = new Forecasts(facts, agentStates, grants, planner);
     }
 
     /** Records a fact. The groups that it concerns are evaluated by the next {@link #advance}. */
@@ -137,9 +133,12 @@ public final class Hub {
             loopLag.turned(now.nanos() - tickAtNanos, now.nanos());
             tickAtNanos = now.nanos() + TICK_NANOS;
             schedule.next();
-            groups.tick(schedule, now.nanos());
+            send(groups.tick(schedule, now.nanos()));
         }
-        evaluateDirty();
+        boolean evaluated = evaluateDirty();
+        if ((evaluated || tick) && keptPods.removeIf(this::removePod)) {
+            evaluateDirty();
+        }
         send(probeAssignments.due(agentStates::isAttached));
         if (tick) {
             attached = agentStates.attachedCount();
@@ -243,6 +242,11 @@ public final class Hub {
         return agentStates.connection(uid).isPresent();
     }
 
+    /** Returns the sum of the groups' sizes over all evaluations, which measures their work. On the hub's thread. */
+    long evaluatedPods() {
+        return evaluatedPods;
+    }
+
     private void onGroup(HubInput.OfGroup input) {
         switch (input) {
             case HubInput.GroupRead read -> {
@@ -263,14 +267,18 @@ public final class Hub {
                     send(groups.remove(key));
                     probeAssignments.remove(key);
                     history.groupDeleted(key, now);
-                    gaps.remove(uid);
+                    forecasts.groupDeleted(uid);
                 });
             case HubInput.WorkloadRead read ->
                 groups.get(read.key(), read.uid()).ifPresent(group -> {
                     group.controller().workload(read.state());
                     groups.markDirty(group);
                 });
-            case HubInput.GapsRead read -> gapsRead(read);
+            case HubInput.GapsRead read -> {
+                if (forecasts.gapsRead(read.uid(), read.gaps())) {
+                    groups.get(read.key(), read.uid()).ifPresent(groups::markDirty);
+                }
+            }
             case HubInput.EpochStored stored ->
                 groups.get(stored.key(), stored.uid()).ifPresent(group -> {
                     boolean waited = !group.controller().isConfirmed();
@@ -278,15 +286,12 @@ public final class Hub {
                     if (waited && group.controller().isConfirmed()) {
                         epochStoredNanos = now.nanos();
                     }
-                    groups.markDirty(group);
+                    if (waited
+                            || !group.controller().isConfirmed()
+                            || group.wave().deferredPods() == 0) {
+                        groups.markDirty(group);
+                    }
                 });
-        }
-    }
-
-    private void gapsRead(HubInput.GapsRead read) {
-        if (!read.gaps().equals(gaps.getOrDefault(read.uid(), List.of()))) {
-            gaps.put(read.uid(), read.gaps());
-            groups.get(read.key(), read.uid()).ifPresent(groups::markDirty);
         }
     }
 
@@ -294,12 +299,11 @@ public final class Hub {
         switch (input) {
             case HubInput.PodChanged(PodFact pod) -> podChanged(pod);
             case HubInput.RulesRead read -> read.byPod().forEach(advisor::rulesRead);
-            case HubInput.PodDeleted(String uid) ->
-                facts.podGone(uid).ifPresent(pod -> {
-                    agentPods.remove(pod);
-                    send(groups.podGone(uid));
-                    forgetAgent(uid);
-                });
+            case HubInput.PodDeleted(String uid) -> {
+                if (!removePod(uid)) {
+                    keptPods.add(uid);
+                }
+            }
             case HubInput.NodeChanged(NodeFact node) -> markGroupsOf(facts.node(node));
             case HubInput.NodeDeleted(String name) -> markGroupsOf(facts.nodeGone(name));
             case HubInput.LeaseSeen lease ->
@@ -311,13 +315,26 @@ public final class Hub {
         }
     }
 
+    /** Forgets a deleted pod. Returns false if an evaluation has to see it first. */
+    private boolean removePod(String uid) {
+        if (facts.pod(uid).filter(groups::mustKeep).isPresent()) {
+            return false;
+        }
+        facts.podGone(uid).ifPresent(pod -> {
+            agentPods.remove(pod);
+            send(groups.podGone(pod));
+            forgetAgent(uid);
+        });
+        return true;
+    }
+
     private void podChanged(PodFact pod) {
         boolean wasEvicted = facts.pod(pod.uid()).filter(PodFact::evicted).isPresent();
         if (facts.pod(pod)) {
             agentPods.put(pod);
             exits.podChanged(pod);
             advisor.podChanged(pod);
-            groups.podChanged(pod);
+            send(groups.podChanged(pod));
         }
         if (!wasEvicted && pod.evicted()) {
             planner.onEviction(pod, now);
@@ -334,7 +351,9 @@ public final class Hub {
             case HubInput.AgentAttached(AgentHello hello) -> agentAttached(hello);
             case HubInput.AgentDetached(String uid) -> {
                 agentStates.detached(uid, now.nanos());
-                groups.agentChanged(uid);
+                groups.of(uid)
+                        .forEach(group -> send(group.controller().earlyLeaves().detached(uid)));
+                groups.agentStateChanged(uid);
                 if (facts.pod(uid).isEmpty()) {
                     // No deletion of a pod would ever remove this state.
                     forgetAgent(uid);
@@ -355,7 +374,7 @@ public final class Hub {
         agentStates.attached(hello, now.nanos());
         sizeLimits.forget(uid);
         groups.of(uid).forEach(group -> group.controller().reattached(uid));
-        groups.agentChanged(uid);
+        groups.agentStateChanged(uid);
         send(groups.dismissals(hello));
         probeAssignments.reattached(uid);
         exits.attached(hello);
@@ -374,20 +393,24 @@ public final class Hub {
         podUids.forEach(uid -> groups.of(uid).forEach(groups::markDirty));
     }
 
-    private void evaluateDirty() {
-        for (ManagedGroup group : groups.drainDirty()) {
+    /** Returns whether there was a group to evaluate. */
+    private boolean evaluateDirty() {
+        List<ManagedGroup> dirty = groups.drainDirty();
+        for (ManagedGroup group : dirty) {
             try {
                 evaluate(group);
             } catch (RuntimeException defect) {
                 effects.accept(new HubEffect.Defect(defect));
             }
         }
+        return !dirty.isEmpty();
     }
 
     private void evaluate(ManagedGroup group) {
         GroupController controller = group.controller();
         controller.apiServerStored(epochStoredNanos);
         List<PodFact> pods = group.pods(facts);
+        evaluatedPods += group.size();
         controller.deadlines().leading(now.leading());
         controller.nodes(facts::isNodeReady);
         controller.crashes().nodes(facts::node);
@@ -405,24 +428,10 @@ public final class Hub {
                 controller.isConfirmed() && state.awaitsAgents() && now.nanos() - termBeganNanos < RETURN_NANOS;
         if (returning || !group.isJudged()) {
             group.postpone();
-        } else if (group.publishIfDue(state.with(protection(group, state)), now.nanos())) {
+        } else if (group.publishIfDue(state.with(forecasts.update(group, state)), now.nanos())) {
             effects.accept(new HubEffect.WriteStatus(state.key()));
         }
         history.evaluated(state, pods, controller.isConfirmed(), now);
-    }
-
-    private Protection protection(ManagedGroup group, GroupState state) {
-        GroupSpec spec = group.spec();
-        return group.protection()
-                .update(
-                        spec,
-                        state,
-                        new ProtectionTracker.Surroundings(
-                                facts,
-                                agentStates,
-                                grants,
-                                planner.forbidden(spec),
-                                gaps.getOrDefault(spec.uid(), List.of())));
     }
 
     /** Judges all cases, and begins the next job. */

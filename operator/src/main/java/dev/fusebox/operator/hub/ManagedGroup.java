@@ -37,6 +37,7 @@ final class ManagedGroup {
     private final GroupPlanner planner = new GroupPlanner();
     private final ProtectionTracker protection = new ProtectionTracker();
     private final StatusDebounce debounce = new StatusDebounce();
+    private final PodWave wave = new PodWave();
     /** UIDs of the pods that the group selects or once selected, kept until the pods are deleted. */
     private final Set<String> pods = new LinkedHashSet<>();
 
@@ -130,6 +131,15 @@ final class ManagedGroup {
                 controller.renewal(),
                 controller.unkillable(),
                 planner));
+    }
+
+    PodWave wave() {
+        return wave;
+    }
+
+    /** Returns the size on which the cost of an evaluation depends. A burnt epoch keeps the members that are gone. */
+    int size() {
+        return Math.max(pods.size(), controller.memberCount());
     }
 
     ProtectionTracker protection() {

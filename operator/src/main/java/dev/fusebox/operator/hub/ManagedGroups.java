@@ -12,6 +12,7 @@ import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.GroupRemoved;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -150,29 +151,76 @@ final class ManagedGroups {
         return byPod.size();
     }
 
-    /** Offers a new or changed pod to the groups of its namespace, and marks those that track it. */
-    void podChanged(PodFact pod) {
+    /**
+     * Offers a new or changed pod to the groups of its namespace, and marks those that track it. Returns the messages
+     * that cannot wait for a deferred evaluation.
+     */
+    List<AgentPush> podChanged(PodFact pod) {
+        List<AgentPush> pushes = new ArrayList<>();
         for (ManagedGroup group : byNamespace.get(pod.namespace())) {
             if (group.concerns(pod)) {
                 byPod.add(pod.uid(), group);
-                dirty.add(group);
+                group.wave().podChanged();
+                Optional<List<AgentPush>> ahead =
+                        isInWave(group) ? group.controller().aheadOfEvaluation(pod) : Optional.empty();
+                ahead.ifPresent(pushes::addAll);
+                deferOrMarkDirty(group, pod.uid(), ahead.isPresent());
             }
         }
+        return pushes;
+    }
+
+    /** Marks the groups of a pod after a change of its command's rules. */
+    void commandChanged(String uid) {
+        of(uid).forEach(group -> deferOrMarkDirty(group, uid, true));
+    }
+
+    /**
+     * Returns whether a deleted pod must be kept until an evaluation has seen its last state. Otherwise a pod that has
+     * left would count as gone without a leave, and its command as one that may still run.
+     */
+    boolean mustKeep(PodFact pod) {
+        List<ManagedGroup> behind = of(pod.uid()).stream()
+                .filter(group -> group.wave().isDeferred(pod.uid()))
+                .toList();
+        if (!hasEnded(pod)) {
+            dirty.addAll(behind);
+        }
+        return !behind.isEmpty();
+    }
+
+    /** Returns whether the pod's deletion is no news to its peers, nor to its own agent. */
+    private boolean hasEnded(PodFact pod) {
+        return !pod.live() && !agentStates.isAttached(pod.uid());
     }
 
     /** Removes a deleted pod from its groups, and marks them. Returns the messages that no group is left to send. */
-    List<AgentPush> podGone(String uid) {
+    List<AgentPush> podGone(PodFact pod) {
+        String uid = pod.uid();
         for (ManagedGroup group : List.copyOf(of(uid))) {
             group.podGone(uid);
             byPod.remove(uid, group);
-            dirty.add(group);
+            group.wave().podChanged();
+            deferOrMarkDirty(group, uid, hasEnded(pod));
         }
         String deletedGroup = deletedGroupByPod.remove(uid);
         return deletedGroup == null ? List.of() : Dismissals.podGone(uid, deletedGroup);
     }
 
-    /** Marks the groups that are due on this tick. */
-    void tick(TickSchedule schedule, long nowNanos) {
+    private void deferOrMarkDirty(ManagedGroup group, String uid, boolean mayWait) {
+        if (mayWait && isInWave(group)) {
+            group.wave().defer(uid);
+        } else {
+            dirty.add(group);
+        }
+    }
+
+    private static boolean isInWave(ManagedGroup group) {
+        return group.size() > SMALL_GROUP && group.wave().isUnderWay();
+    }
+
+    /** Marks the groups that are due on this tick. Returns the messages about leaves that no agent has confirmed. */
+    List<AgentPush> tick(TickSchedule schedule, long nowNanos) {
         dirty.addAll(dirtyAtTick);
         dirtyAtTick.clear();
         long busy = all().stream().filter(group -> group.periodTicks() == 1).count();
@@ -181,22 +229,48 @@ final class ManagedGroups {
                         .filter(group -> group.periodTicks() < TickSchedule.TICKS)
                         .count()
                 > CROWD;
+        List<AgentPush> pushes = new ArrayList<>();
         groups.forEach((key, group) -> {
+            PodWave wave = group.wave();
+            wave.tick();
             int period = crowded && group.standsStill(nowNanos) ? TickSchedule.TICKS : group.periodTicks();
-            if (schedule.isTurnOf(key, Math.max(shortest, period))) {
+            boolean due = wave.deferredPods() == 0
+                    ? schedule.isTurnOf(key, Math.max(shortest, period))
+                    : wave.isDue(group.size()) || group.controller().mayMoveOn(wave.deferredPods());
+            if (due) {
                 dirty.add(group);
+            } else {
+                pushes.addAll(group.controller().earlyLeaves().tick());
             }
         });
+        return pushes;
     }
 
-    /** Marks the groups of a pod after input from its agent. */
+    /** Marks the groups of a pod after its agent has attached or detached, or its application's state has changed. */
+    void agentStateChanged(String uid) {
+        boolean live = facts.pod(uid).filter(PodFact::live).isPresent();
+        for (ManagedGroup group : of(uid)) {
+            reported(group, uid, !live || !group.controller().dependsOn(uid));
+        }
+    }
+
+    /** Marks a group after input from that agent. During a wave, input that shows no failure waits with the pods. */
+    void reported(ManagedGroup group, String uid, boolean mayWait) {
+        if (mayWait && isInWave(group)) {
+            group.wave().defer(uid);
+        } else {
+            reported(group);
+        }
+    }
+
+    /** Marks the groups of a pod after input from its agent that must not wait for a wave. */
     void agentChanged(String podUid) {
         of(podUid).forEach(this::reported);
     }
 
     /** Marks a group after input from one of its agents. */
     void reported(ManagedGroup group) {
-        (crowded || group.podUids().size() > SMALL_GROUP ? dirtyAtTick : dirty).add(group);
+        (crowded || group.size() > SMALL_GROUP ? dirtyAtTick : dirty).add(group);
     }
 
     void markDirty(ManagedGroup group) {
@@ -207,6 +281,7 @@ final class ManagedGroups {
     List<ManagedGroup> drainDirty() {
         List<ManagedGroup> taken = List.copyOf(dirty);
         dirty.clear();
+        taken.forEach(group -> group.wave().evaluated());
         return taken;
     }
 }

@@ -75,7 +75,7 @@ final class RunAdvisor {
 
     private void change(String uid, UnaryOperator<CommandFact> change) {
         if (facts.command(uid, change)) {
-            groups.of(uid).forEach(groups::markDirty);
+            groups.commandChanged(uid);
         }
     }
 

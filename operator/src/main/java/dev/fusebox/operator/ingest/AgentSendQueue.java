@@ -86,7 +86,8 @@ final class AgentSendQueue {
             case FACT ->
                 "fact/" + message.getFact().getGroupEpoch().getGroup() + "/"
                         + message.getFact().getMember() + "/"
-                        + message.getFact().getKind();
+                        + message.getFact().getKind() + "/"
+                        + message.getFact().getOtherMembersCount();
             case BARRIER -> "barrier/" + message.getBarrier().getGroup();
             case READINESS -> "readiness/" + message.getReadiness().getGroup();
             case CONTACT -> "contact/" + message.getContact().getGroupEpoch().getGroup();

@@ -116,7 +116,7 @@ class LargeGroupsTest {
     void lookupOfAPodsGroupIsEmptyOnceThePodOrTheGroupIsRemoved() {
         ManagedGroup group = group(1);
         groups.podChanged(pod(1));
-        groups.podGone("p0");
+        groups.podGone(pod(0));
         assertThat(groups.of("p0")).isEmpty();
         assertThat(groups.of("p1")).containsExactly(group);
         groups.remove(SPEC.key());

@@ -4,8 +4,10 @@ import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.member.Notice;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -17,6 +19,9 @@ public final class PlannedReferee {
     /** The pods that were well when their kubelet began to end them, and whose application has had no fault since. */
     private final Set<String> ending = new HashSet<>();
 
+    /** By the name of a pod, the members of whose leave it was notified. */
+    private final Map<String, Set<String>> leaves = new HashMap<>();
+
     PlannedReferee(Consumer<String> violation) {
         this.violation = violation;
     }
@@ -27,6 +32,11 @@ public final class PlannedReferee {
      */
     public List<String> failures() {
         return List.copyOf(failures);
+    }
+
+    /** Returns the members of whose leave the pod was notified. */
+    public Set<String> leavesSeenBy(SimPod pod) {
+        return Set.copyOf(leaves.getOrDefault(pod.name, Set.of()));
     }
 
     void terminationBegins(SimPod pod) {
@@ -41,7 +51,11 @@ public final class PlannedReferee {
 
     /** Only the application's failure is a violation by itself: faults of other pods can make a pod unreachable. */
     void onNotice(SimPod notified, Notice notice) {
-        if (notice instanceof Notice.MemberFailed failed && failed.verdict().kind() != VerdictKind.LEFT) {
+        if (notice instanceof Notice.MemberLeft left) {
+            leaves.computeIfAbsent(notified.name, name -> new HashSet<>())
+                    .add(left.subject().value());
+        } else if (notice instanceof Notice.MemberFailed failed
+                && failed.verdict().kind() != VerdictKind.LEFT) {
             String subject = failed.verdict().subject().value();
             failures.add(notified + ": " + subject + " " + failed.verdict().kind());
             if (failed.verdict().kind() == VerdictKind.APPLICATION_FAILED && ending.remove(subject)) {

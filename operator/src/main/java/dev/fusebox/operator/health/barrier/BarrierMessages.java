@@ -24,12 +24,17 @@ public final class BarrierMessages {
     /** Most waits are shorter and need no message. In a large group, the reason changes with each member's report. */
     private static final long PERIOD_NANOS = 1_000_000_000L;
 
+    /** A new reason goes to every pod, so a larger group keeps its reason for longer: 10 s with 1000 pods. */
+    private static final long REASON_NANOS_PER_POD = 10_000_000L;
+
     private static final int MAX_REASON_LENGTH = 1_024;
 
     private final AgentStates agentStates;
     private final FinishedMembers finished;
     private final Map<String, OperatorMessage> sent = new HashMap<>();
     private Optional<Long> dueNanos = Optional.empty();
+    private String shownReason = "";
+    private long shownSinceNanos;
 
     public BarrierMessages(AgentStates agentStates) {
         this.agentStates = agentStates;
@@ -49,6 +54,7 @@ public final class BarrierMessages {
     public void epochBegins() {
         finished.epochBegins();
         sent.clear();
+        shownReason = "";
         dueNanos = Optional.empty();
     }
 
@@ -65,10 +71,14 @@ public final class BarrierMessages {
         if (!due) {
             return List.of();
         }
+        if (shownReason.isEmpty() || nowNanos - shownSinceNanos >= pods.all().size() * REASON_NANOS_PER_POD) {
+            shownReason = reason.substring(0, Math.min(reason.length(), MAX_REASON_LENGTH));
+            shownSinceNanos = nowNanos;
+        }
         BarrierStatus.Builder status = BarrierStatus.newBuilder()
                 .setGroup(spec.key())
                 .setEndedEpoch(endedEpoch)
-                .setWaitingFor(reason.substring(0, Math.min(reason.length(), MAX_REASON_LENGTH)))
+                .setWaitingFor(shownReason)
                 .setExemptFromWait(AwaitedPod.isExemptFromWait(awaited))
                 .setCannotBegin(finished.leaveTooFew(pods, spec.minMembers()));
         return changed(OperatorMessage.newBuilder().setBarrier(status).build(), pods.all());

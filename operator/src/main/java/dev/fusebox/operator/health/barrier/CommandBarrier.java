@@ -10,10 +10,12 @@ import dev.fusebox.proto.v1.SupervisorReport;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -99,9 +101,10 @@ public final class CommandBarrier {
     public List<AwaitedPod> awaited(List<PodFact> eligible, int minMembers) {
         List<PodFact> admitted = eligible.stream().filter(this::admits).toList();
         List<AwaitedPod> awaited = new ArrayList<>(deadlines.awaited(PodUids.uids(admitted)));
+        Set<String> named = awaited.stream().map(AwaitedPod::name).collect(Collectors.toCollection(HashSet::new));
         for (PodFact pod : eligible) {
-            boolean named = awaited.stream().anyMatch(other -> other.name().equals(pod.name()));
-            if (isExpected(pod) && !admits(pod) && !named && (!isOverdue(pod) || admitted.size() < minMembers)) {
+            boolean holdsUp = isExpected(pod) && !admits(pod) && (!isOverdue(pod) || admitted.size() < minMembers);
+            if (holdsUp && named.add(pod.name())) {
                 awaited.add(new AwaitedPod(pod.name(), whyNotWaiting(pod)));
             }
         }

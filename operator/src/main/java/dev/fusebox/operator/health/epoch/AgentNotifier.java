@@ -6,7 +6,9 @@ import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.suspicion.OpenFailureCases;
 import dev.fusebox.operator.roster.PodFact;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -17,6 +19,7 @@ public final class AgentNotifier {
     private final OpenFailureCases cases;
 
     private final PodFactReporter podFacts = new PodFactReporter();
+    private final EarlyLeaves earlyLeaves;
     private final Dismissals dismissals;
     private final ReadinessRules readiness;
 
@@ -24,6 +27,7 @@ public final class AgentNotifier {
         this.epoch = epoch;
         this.agentStates = agentStates;
         this.cases = cases;
+        this.earlyLeaves = new EarlyLeaves(epoch, agentStates);
         this.dismissals = new Dismissals(agentStates);
         this.readiness = new ReadinessRules(agentStates);
     }
@@ -53,24 +57,54 @@ public final class AgentNotifier {
      */
     public void sendPodFacts(Evaluation now) {
         if (!epoch.takeover().isDone()) {
+            earlyLeaves.clear();
             return;
         }
         Set<String> members = epoch.members().uids();
-        FactBroadcast broadcast = new FactBroadcast(epoch.groupEpoch(), epoch.fuse(), members, agentStates);
+        FactBroadcast broadcast = FactBroadcast.in(epoch, agentStates);
+        List<String> leaves = new ArrayList<>();
+        List<PodFactReporter.Fact> others = new ArrayList<>();
         for (PodFactReporter.PodEnd end : podFacts.ends(members, now.byUid())) {
-            now.pushes().addAll(broadcast.of(end.facts()));
-            // Deleting the pod of a failed member does not make its exit a planned one.
             PodFact pod = now.byUid().get(end.uid());
+            if (pod == null || !pod.ending()) {
+                others.addAll(end.facts());
+            } else if (!earlyLeaves.isBroadcast(end.uid())) {
+                leaves.add(end.uid());
+            }
+            // Deleting the pod of a failed member does not make its exit a planned one.
             if (pod == null || !pod.ending() || !cases.isOpen(end.uid())) {
                 end.event().ifPresent(now.events()::add);
             }
         }
+        earlyLeaves.clear();
+        now.pushes().addAll(broadcast.ofLeaves(leaves));
+        now.pushes().addAll(broadcast.of(others));
         if (epoch.fuse() == Fuse.INTACT) {
             boolean late = epoch.persisted().isLate(now.nowNanos());
             List<PodFactReporter.Fact> facts = podFacts.update(
                     members, now.byUid(), agentStates::isAttached, now.nodesGone(), late, now.nowNanos());
             now.pushes().addAll(broadcast.of(facts));
         }
+    }
+
+    public EarlyLeaves earlyLeaves() {
+        return earlyLeaves;
+    }
+
+    /**
+     * Returns the messages about a changed pod that must not wait for an evaluation. Empty if the evaluation itself
+     * must not wait: a member's pod has failed, finished or restarted, or leaves an epoch that is not settled.
+     */
+    public Optional<List<AgentPush>> aheadOfEvaluation(PodFact pod) {
+        if (!epoch.members().contains(pod.uid()) || podFacts.hasEnded(pod.uid())) {
+            return Optional.of(List.of());
+        }
+        if (pod.live()) {
+            boolean restarted = epoch.fuse() == Fuse.INTACT && podFacts.hasNewRestart(pod);
+            return restarted ? Optional.empty() : Optional.of(List.of());
+        }
+        boolean settled = epoch.takeover().isDone() && epoch.fuse() != Fuse.FORMING;
+        return pod.ending() && settled ? Optional.of(earlyLeaves.begin(pod.uid())) : Optional.empty();
     }
 
     public void sendReadinessRules(Evaluation now) {

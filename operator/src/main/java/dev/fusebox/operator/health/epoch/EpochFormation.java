@@ -22,6 +22,7 @@ public final class EpochFormation {
     private final WaitReason waiting;
     private Set<String> lastReady = Set.of();
     private long lastChangeNanos;
+    private int lacking;
 
     public EpochFormation(CurrentEpoch epoch, AgentStates agentStates, CommandBarrier barrier, long nowNanos) {
         this.epoch = epoch;
@@ -33,6 +34,11 @@ public final class EpochFormation {
 
     public WaitReason waiting() {
         return waiting;
+    }
+
+    /** Returns how many pods had yet to become ready or end when the group last gathered its members. */
+    public int lacking() {
+        return lacking;
     }
 
     public void reattached(String uid) {
@@ -76,6 +82,7 @@ public final class EpochFormation {
         }
         int minMembers = pods.minMembers();
         NextEpoch next = NextEpoch.of(epoch.spec(), pods, epoch.eligibility(nowNanos), barrier);
+        lacking = Math.max(minMembers - next.ready().size(), next.awaited().size());
         boolean settled = settle(next, pods, nowNanos);
         boolean tooFewOut = epoch.members().leavesTooFewOut(uids(pods.candidates()), uids(next.members()), minMembers);
         boolean mayBegin = epoch.persisted().mayBegin(epoch.life(), epoch.burntNanos(), tooFewOut, nowNanos);

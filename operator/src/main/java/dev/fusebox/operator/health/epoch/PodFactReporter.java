@@ -84,16 +84,30 @@ final class PodFactReporter {
         return pod != null && pod.live();
     }
 
+    /** Returns whether {@link #ends} has returned the member's end in this epoch. */
+    boolean hasEnded(String uid) {
+        return ended.contains(uid);
+    }
+
+    /** Returns whether the pod has more restarts than the last {@link #update} saw. */
+    boolean hasNewRestart(PodFact pod) {
+        RestartCount before = counted.get(pod.uid());
+        return before != null && pod.containers().restarts() > before.restarts();
+    }
+
+    /** Returns the fact about a pod that is being deleted. */
+    static Fact leave(String uid) {
+        return new Fact(uid, ReportedFact.Kind.POD_LEFT, "pod is ending");
+    }
+
     /** Returns the end of a pod that is gone or no longer live. */
     static PodEnd end(String uid, @Nullable PodFact pod) {
         if (pod == null) {
             return new PodEnd(List.of(new Fact(uid, ReportedFact.Kind.POD_GONE, "its pod is gone")), Optional.empty());
         }
         if (pod.ending() || pod.failure().isEmpty()) {
-            String how = pod.ending() ? "pod is ending" : "pod has finished";
-            return new PodEnd(
-                    List.of(new Fact(uid, ReportedFact.Kind.POD_LEFT, how)),
-                    Optional.of(new HealthEvent.Left(pod.name())));
+            Fact fact = pod.ending() ? leave(uid) : new Fact(uid, ReportedFact.Kind.POD_LEFT, "pod has finished");
+            return new PodEnd(List.of(fact), Optional.of(new HealthEvent.Left(pod.name())));
         }
         String how = "its pod failed: " + pod.failure();
         return new PodEnd(

@@ -71,6 +71,7 @@ public final class AgentStates {
         boolean peerTls;
         boolean readinessAndRanks;
         boolean runAdvice;
+        boolean leaveLists;
         boolean hardLeases;
         boolean ringSeeds;
         String version = "";
@@ -167,6 +168,7 @@ public final class AgentStates {
         agent.ringSeeds = hello.getRingSeeds();
         agent.version = VERSION.matcher(hello.getAgentVersion()).matches() ? hello.getAgentVersion() : "unknown";
         agent.runAdvice = hello.getRunAdvice();
+        agent.leaveLists = hello.getLeaveLists();
         forgetArrival(hello.getMember());
         agent.groups.clear();
         agent.members.clear();
@@ -207,6 +209,11 @@ public final class AgentStates {
     /** Returns whether the agent is known to be of a release that ignores a ring seed. */
     public boolean predatesRingSeeds(String uid) {
         return agent(uid).filter(agent -> !agent.ringSeeds).isPresent();
+    }
+
+    /** Returns whether the agent is known to be of a release that needs a message for each pod that leaves. */
+    public boolean predatesLeaveLists(String uid) {
+        return agent(uid).filter(agent -> !agent.leaveLists).isPresent();
     }
 
     /** Returns the version that the agent has named in its latest hello. */

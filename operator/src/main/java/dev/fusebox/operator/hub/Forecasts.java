@@ -1,0 +1,54 @@
+package dev.fusebox.operator.hub;
+
+import dev.fusebox.operator.forecast.ProtectionTracker;
+import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.input.ClusterFacts;
+import dev.fusebox.operator.health.model.BoundedMap;
+import dev.fusebox.operator.health.model.Protection;
+import dev.fusebox.operator.repair.RepairPlanner;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.WorkloadGap;
+import dev.fusebox.operator.rules.Grants;
+import java.util.List;
+import java.util.Map;
+
+/** Gives each group's {@link ProtectionTracker} what it needs to know beyond the group. Not thread-safe. */
+final class Forecasts {
+    private static final int MAX_GROUPS_WITH_GAPS = 10_000;
+
+    private final ClusterFacts facts;
+    private final AgentStates agentStates;
+    private final Grants grants;
+    private final RepairPlanner planner;
+
+    /** By the UID of a created group. They can arrive before the group does. */
+    private final Map<String, List<WorkloadGap>> gaps = new BoundedMap<>(MAX_GROUPS_WITH_GAPS);
+
+    Forecasts(ClusterFacts facts, AgentStates agentStates, Grants grants, RepairPlanner planner) {
+        this.facts = facts;
+        this.agentStates = agentStates;
+        this.grants = grants;
+        this.planner = planner;
+    }
+
+    /** Stores the gaps of the group with that UID. Returns whether they changed. */
+    boolean gapsRead(String uid, List<WorkloadGap> read) {
+        boolean changed = !read.equals(gaps.getOrDefault(uid, List.of()));
+        if (changed) {
+            gaps.put(uid, read);
+        }
+        return changed;
+    }
+
+    void groupDeleted(String uid) {
+        gaps.remove(uid);
+    }
+
+    Protection update(ManagedGroup group, GroupState state) {
+        GroupSpec spec = group.spec();
+        ProtectionTracker.Surroundings surroundings = new ProtectionTracker.Surroundings(
+                facts, agentStates, grants, planner.forbidden(spec), gaps.getOrDefault(spec.uid(), List.of()));
+        return group.protection().update(spec, state, surroundings);
+    }
+}

@@ -1,0 +1,288 @@
+package dev.fusebox.operator.hub;
+
+import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.RestoredStatus;
+import dev.fusebox.operator.health.model.AgentPush;
+import dev.fusebox.operator.health.model.EpochState;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.Moment;
+import dev.fusebox.operator.roster.CommandFact;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.TestingPod;
+import dev.fusebox.operator.roster.TestingSpec;
+import dev.fusebox.operator.rules.Grants;
+import dev.fusebox.proto.v1.AgentHello;
+import dev.fusebox.proto.v1.AgentMessage;
+import dev.fusebox.proto.v1.ApplicationState;
+import dev.fusebox.proto.v1.Cause;
+import dev.fusebox.proto.v1.FuseState;
+import dev.fusebox.proto.v1.GroupEpoch;
+import dev.fusebox.proto.v1.GroupReport;
+import dev.fusebox.proto.v1.IdleSummary;
+import dev.fusebox.proto.v1.OperatorMessage;
+import dev.fusebox.proto.v1.ReportedFact;
+import dev.fusebox.proto.v1.Roster;
+import dev.fusebox.proto.v1.SupervisorReport;
+import dev.fusebox.proto.v1.SupervisorReports;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/** The hub with one job of supervised pods, in virtual time. Pods come and go at a Job controller's 20 per second. */
+final class TestingJob {
+    static final long GAP_MILLIS = 50;
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
+    /** The messages about facts and rosters that each pod's agent has got. */
+    final Map<String, List<OperatorMessage>> received = new HashMap<>();
+
+    /** The agents that do not answer the fact that their pod leaves. */
+    final Set<String> frozen = new HashSet<>();
+
+    private final PriorityQueue<Event> events =
+            new PriorityQueue<>(Comparator.comparingLong(Event::atMillis).thenComparingLong(Event::order));
+    private final Set<String> attached = new HashSet<>();
+    private final Map<String, Long> epochs = new HashMap<>();
+    private final int size;
+    private final GroupSpec spec;
+    private final Hub hub;
+    private long nowMillis;
+    private long order;
+    private long messages;
+
+    private record Event(long atMillis, long order, Runnable task) {}
+
+    /** The messages to attached agents, and the sum of the group's size over its evaluations. */
+    record Work(long messages, long evaluatedPods) {}
+
+    TestingJob(int size) {
+        this.size = size;
+        this.spec = new TestingSpec().minMembers(size).spec();
+        this.hub = new Hub(Grants.DEFAULT, moment(), this::carryOut);
+        receive(new HubInput.RoleChanged(true));
+        run(70_000);
+        receive(new HubInput.GroupRead(spec, RestoredStatus.of(new EpochState(0, Fuse.NONE)), Optional.empty()));
+    }
+
+    static String uid(int pod) {
+        return "p" + (1_000 + pod);
+    }
+
+    long nowMillis() {
+        return nowMillis;
+    }
+
+    GroupState state() {
+        return hub.published(spec.key(), spec.uid()).orElseThrow();
+    }
+
+    Work measure(Runnable phase) {
+        Work before = new Work(messages, hub.evaluatedPods());
+        phase.run();
+        return new Work(messages - before.messages(), hub.evaluatedPods() - before.evaluatedPods());
+    }
+
+    /** Creates the pods, and runs until the first epoch is intact. A pod's supervisor waits 4 s after its creation. */
+    void start(long gapMillis) {
+        for (int number = 0; number < size; number++) {
+            int pod = number;
+            after(pod * gapMillis, () -> changed(pod(pod, false, false)));
+            after(pod * gapMillis + 3_000, () -> attach(pod, true));
+            after(pod * gapMillis + 4_000, () -> {
+                changed(pod(pod, true, false));
+                supervisor(uid(pod), SupervisorReport.State.WAITING);
+            });
+        }
+        runUntil(new EpochState(1, Fuse.INTACT));
+    }
+
+    /** Lets all agents report a burn. Their commands end within 3 s. */
+    void burn() {
+        for (int pod = 0; pod < size; pod++) {
+            String uid = uid(pod);
+            after(50 * pod / size, () -> report(uid, 1, FuseState.BURNT));
+            after(100 + 3_000 * pod / size, () -> supervisor(uid, SupervisorReport.State.WAITING));
+        }
+    }
+
+    /** Begins to delete the first pods. Each agent ends 2 s later, and its pod is gone after 3 s. */
+    void delete(int pods) {
+        for (int number = 0; number < pods; number++) {
+            int pod = number;
+            after(100 + pod * GAP_MILLIS, () -> terminate(pod));
+            after(2_100 + pod * GAP_MILLIS, () -> endAgent(pod));
+            after(3_100 + pod * GAP_MILLIS, () -> receive(new HubInput.PodDeleted(uid(pod))));
+        }
+    }
+
+    void terminate(int pod) {
+        changed(pod(pod, true, true));
+    }
+
+    void endAgent(int pod) {
+        supervisor(uid(pod), SupervisorReport.State.ENDED);
+        detach(pod);
+    }
+
+    void attach(int pod, boolean leaveLists) {
+        attached.add(uid(pod));
+        receive(new HubInput.AgentAttached(AgentHello.newBuilder()
+                .setMember(uid(pod))
+                .setNamespace(spec.namespace())
+                .setLeaveLists(leaveLists)
+                .setSupervisors(SupervisorReports.getDefaultInstance())
+                .build()));
+    }
+
+    void detach(int pod) {
+        attached.remove(uid(pod));
+        receive(new HubInput.AgentDetached(uid(pod)));
+    }
+
+    TestingPod pod(int pod, boolean running, boolean ending) {
+        Optional<CommandFact.Deletion> deletion =
+                ending ? Optional.of(new CommandFact.Deletion(moment().wall().plusSeconds(30), 30)) : Optional.empty();
+        return new TestingPod(uid(pod))
+                .named("cart-" + pod)
+                .labels(Map.of("app", "cart"))
+                .on("node-" + pod)
+                .running(running)
+                .ending(ending)
+                .command(new CommandFact(true, running, false, deletion));
+    }
+
+    void changed(TestingPod pod) {
+        receive(new HubInput.PodChanged(pod.fact()));
+    }
+
+    void receive(HubInput input) {
+        hub.receive(input, moment());
+    }
+
+    /** Lets the hub act on what it has received, without the passing of time. */
+    void turn() {
+        hub.advance(moment());
+    }
+
+    void run(long millis) {
+        after(millis, () -> {});
+        long end = nowMillis + millis;
+        runUntil(() -> nowMillis >= end);
+    }
+
+    void runUntil(EpochState life) {
+        runUntil(() -> hub.published(spec.key(), spec.uid())
+                .filter(state -> state.life().equals(life))
+                .isPresent());
+    }
+
+    void runToTheEnd() {
+        runUntil(events::isEmpty);
+    }
+
+    private void runUntil(BooleanSupplier done) {
+        long deadline = nowMillis + 200_000;
+        while (!done.getAsBoolean()) {
+            if (nowMillis > deadline) {
+                throw new AssertionError("the job does not get on: " + state().waitingFor());
+            }
+            long nextEvent =
+                    events.isEmpty() ? Long.MAX_VALUE : events.element().atMillis();
+            nowMillis = Math.min(nextEvent, hub.nextDeadlineNanos() / NANOS_PER_MILLI);
+            while (!events.isEmpty() && events.element().atMillis() <= nowMillis) {
+                events.remove().task().run();
+            }
+            turn();
+        }
+    }
+
+    private void after(long millis, Runnable task) {
+        events.add(new Event(nowMillis + millis, order++, task));
+    }
+
+    private Moment moment() {
+        return new Moment(nowMillis * NANOS_PER_MILLI, Instant.ofEpochMilli(nowMillis), true, 0);
+    }
+
+    private void carryOut(HubEffect effect) {
+        switch (effect) {
+            case HubEffect.Defect defect -> throw new AssertionError(defect.cause());
+            case HubEffect.WriteStatus write -> {
+                EpochState life = state().life();
+                after(20, () -> receive(new HubInput.EpochStored(write.key(), spec.uid(), life)));
+            }
+            case HubEffect.Send(AgentPush push)
+            when attached.contains(push.uid()) -> deliver(push.uid(), push.message());
+            default -> {}
+        }
+    }
+
+    private void deliver(String uid, OperatorMessage message) {
+        messages++;
+        if (message.hasFact() || message.hasRoster()) {
+            received.computeIfAbsent(uid, any -> new ArrayList<>()).add(message);
+        }
+        ReportedFact fact = message.getFact();
+        if (fact.getKind() == ReportedFact.Kind.POD_LEFT && fact.getMember().equals(uid) && !frozen.contains(uid)) {
+            after(5, () -> idle(uid, IdleSummary.newBuilder().setLeaving(true)));
+        }
+        if (message.hasRoster()) {
+            acknowledge(uid, message.getRoster());
+        }
+    }
+
+    private void acknowledge(String uid, Roster roster) {
+        Long epoch = roster.getGroupEpoch().getEpoch();
+        if (epoch.equals(epochs.put(uid, epoch))) {
+            after(5, () -> report(uid, roster.getRevision(), FuseState.INTACT));
+            return;
+        }
+        after(5, () -> report(uid, roster.getRevision(), FuseState.FORMING));
+        after(250, () -> {
+            report(uid, roster.getRevision(), FuseState.INTACT);
+            supervisor(uid, SupervisorReport.State.RUNNING);
+        });
+    }
+
+    private void report(String uid, long revision, FuseState fuse) {
+        GroupReport.Builder report = GroupReport.newBuilder()
+                .setGroupEpoch(GroupEpoch.newBuilder().setGroup(spec.key()).setEpoch(epochs.getOrDefault(uid, 0L)))
+                .setRevision(revision)
+                .setFuse(fuse);
+        if (fuse == FuseState.BURNT) {
+            String last = uid(size - 1);
+            report.getCauseBuilder()
+                    .setKind(Cause.Kind.SIGNAL)
+                    .addSubjects(last)
+                    .setOrigin(last);
+        }
+        receive(new HubInput.AgentReported(
+                uid, AgentMessage.newBuilder().setGroup(report).build()));
+    }
+
+    private void supervisor(String uid, SupervisorReport.State state) {
+        SupervisorReport.Builder report = SupervisorReport.newBuilder()
+                .setGroup(spec.key())
+                .setState(state)
+                .setGraceMilliseconds(30_000)
+                .setFenceMilliseconds(90_000);
+        idle(
+                uid,
+                IdleSummary.newBuilder()
+                        .setSupervisors(SupervisorReports.newBuilder().addReports(report)));
+    }
+
+    private void idle(String uid, IdleSummary.Builder summary) {
+        summary.setApplication(ApplicationState.APPLICATION_HEALTHY);
+        receive(new HubInput.AgentReported(
+                uid, AgentMessage.newBuilder().setIdle(summary).build()));
+    }
+}
