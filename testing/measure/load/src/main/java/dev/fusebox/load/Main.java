@@ -115,6 +115,12 @@ public final class Main implements Callable<Integer> {
             description = "leave out the changes of the leader, one by SIGTERM and one by SIGKILL")
     private boolean noTakeover;
 
+    @Option(
+            names = "--large-job",
+            description = "measure only this: a job of --agents pods and one of a tenth start, restart and are"
+                    + " deleted, beside a group of 8 that restarts")
+    private boolean largeJob;
+
     @Mixin
     private final Launch launch = new Launch();
 
@@ -125,6 +131,14 @@ public final class Main implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        List<Bound> bounds = largeJob
+                ? launch.inFolder(new LargeJobRun(launch, agents, tls)::in)
+                : launch.inFolder(new Run(plan(), launch::say)::in);
+        bounds.forEach(bound -> System.out.println(bound.line()));
+        return bounds.stream().allMatch(Bound::met) ? 0 : 1;
+    }
+
+    private Run.Plan plan() {
         if (agents < groupSize || agents % groupSize != 0) {
             throw new IllegalArgumentException(
                     "--agents must be a multiple of --group-size, and " + agents + " is none of " + groupSize);
@@ -141,26 +155,21 @@ public final class Main implements Callable<Integer> {
         Layout layout = nodes > 0
                 ? new Layout(agents / groupSize, groupSize, namespaces, nodes)
                 : new Layout(agents / groupSize, groupSize, namespaces);
-        Run run = new Run(
-                new Run.Plan(
-                        layout,
-                        launch.root(),
-                        launch.operator(),
-                        Duration.ofSeconds(settleSeconds),
-                        Duration.ofSeconds(steadySeconds),
-                        unrelatedPods,
-                        unrelatedChanges,
-                        memberLosses,
-                        zoneLosses,
-                        replaced,
-                        jobs,
-                        burns,
-                        !noTakeover,
-                        tls,
-                        launch.seed()),
-                launch::say);
-        List<Bound> bounds = launch.inFolder(run::in);
-        bounds.forEach(bound -> System.out.println(bound.line()));
-        return bounds.stream().allMatch(Bound::met) ? 0 : 1;
+        return new Run.Plan(
+                layout,
+                launch.root(),
+                launch.operator(),
+                Duration.ofSeconds(settleSeconds),
+                Duration.ofSeconds(steadySeconds),
+                unrelatedPods,
+                unrelatedChanges,
+                memberLosses,
+                zoneLosses,
+                replaced,
+                jobs,
+                burns,
+                !noTakeover,
+                tls,
+                launch.seed());
     }
 }

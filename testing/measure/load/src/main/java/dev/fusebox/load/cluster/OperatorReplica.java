@@ -149,6 +149,11 @@ public final class OperatorReplica implements AutoCloseable {
         }
     }
 
+    /** Processor time so far of the thread that runs the hub, which also encodes the messages to agents. */
+    public long hubCpuNanos() {
+        return Proc.threadCpuNanos(daemon.pid(), "hub");
+    }
+
     /** Memory now: the cgroup's working set, or what is resident. */
     public long memoryBytes() {
         try {

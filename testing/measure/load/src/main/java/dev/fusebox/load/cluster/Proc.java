@@ -1,9 +1,12 @@
 package dev.fusebox.load.cluster;
 
+import dev.fusebox.harness.command.CommandFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.stream.Stream;
 
 /** Reads a process's resource usage from {@code /proc}. */
 final class Proc {
@@ -20,6 +23,28 @@ final class Proc {
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
         return NANOS_PER_TICK
                 * (Long.parseLong(fields[UTIME_AFTER_NAME]) + Long.parseLong(fields[UTIME_AFTER_NAME + 1]));
+    }
+
+    /** Processor time so far of the process's thread with that name. */
+    static long threadCpuNanos(long pid, String name) {
+        try (Stream<Path> threads = Files.list(Path.of("/proc/" + pid + "/task"))) {
+            Path thread = threads.filter(task -> isNamed(task, name))
+                    // Until a thread has named itself, it has the name of the one that started it.
+                    .min(Comparator.comparingLong(
+                            task -> Long.parseLong(task.getFileName().toString())))
+                    .orElseThrow(() -> new CommandFailure("process " + pid + " has no thread " + name));
+            return Long.parseLong(read(thread.resolve("schedstat")).split(" ", -1)[0]);
+        } catch (IOException gone) {
+            throw new UncheckedIOException("the process has ended", gone);
+        }
+    }
+
+    private static boolean isNamed(Path thread, String name) {
+        try {
+            return Files.readString(thread.resolve("comm")).strip().equals(name);
+        } catch (IOException ended) {
+            return false;
+        }
     }
 
     /** Memory that is resident. */
