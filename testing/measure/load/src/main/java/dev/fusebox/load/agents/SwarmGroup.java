@@ -189,8 +189,9 @@ public final class SwarmGroup {
     }
 
     private void verdict(List<MemberId> about, ObjLongConsumer<GroupEpoch> burning) {
-        List<SwarmAgent> intact =
-                agents.values().stream().filter(SwarmAgent::intact).toList();
+        List<SwarmAgent> intact = agents.values().stream()
+                .filter(agent -> agent.intact() && agent.roster().isPresent())
+                .toList();
         if (intact.isEmpty()) {
             return;
         }
