@@ -1,6 +1,6 @@
 # The manual as a site. tools/site/build writes it to target/site.
 site_name: Fusebox
-site_description: When one pod of a distributed job fails, every other pod knows within about a second.
+site_description: Fusebox finds the failed pod of a distributed job, notifies the others, and restarts their programs together.
 site_dir: target/site
 strict: true
 
@@ -50,7 +50,6 @@ nav:
   - start/tutorial.md
   - start/limits.md
   - start/comparison.md
-  - start/faq.md
 - Workloads:
   - workloads/README.md
   - workloads/job.md
@@ -58,40 +57,28 @@ nav:
   - workloads/kubeflow.md
   - workloads/leaderworkerset.md
   - workloads/kueue.md
+  - workloads/service.md
   - workloads/outside-kubernetes.md
-  - guides/controllers.md
-  - guides/frameworks.md
+  - workloads/frameworks.md
 - Guides:
-  - guides/labels.md
-  - guides/check.md
-  - guides/add-fusebox.md
-  - guides/dashboard.md
   - guides/training.md
+  - guides/unattended.md
+  - guides/check.md
   - guides/hangs.md
   - guides/drains.md
-  - guides/faster-restarts.md
+  - guides/dashboard.md
+  - guides/add-fusebox.md
   - guides/application-checks.md
-  - guides/react.md
-  - guides/unattended.md
   - guides/repairs.md
   - guides/tuning.md
 - Operate:
-  - On call:
-    - operate/stop.md
-    - operate/monitoring.md
-    - operate/runbooks.md
-    - operate/troubleshooting.md
-    - operate/nodes.md
-  - Lifecycle:
-    - operate/upgrade.md
-    - operate/uninstall.md
-    - operate/gitops.md
-    - operate/registries.md
-  - Cluster:
-    - operate/sizing.md
-    - operate/tenants.md
-    - operate/network.md
-    - operate/platforms.md
+  - operate/stop.md
+  - operate/monitoring.md
+  - operate/runbooks.md
+  - operate/upgrade.md
+  - operate/sizing.md
+  - operate/tenants.md
+  - operate/registries.md
 - Concepts:
   - concepts/lifecycle.md
   - concepts/protocol.md
@@ -104,7 +91,6 @@ nav:
   - Kubernetes:
     - reference/failuregroup.md
     - reference/profiles.md
-    - reference/pod-labels.md
     - reference/stepping-aside.md
     - reference/status.md
     - reference/incidents.md
@@ -113,7 +99,6 @@ nav:
     - Chart values: repository/helm/fusebox/values.yaml.md
   - Applications:
     - reference/run.md
-    - reference/first-error.md
     - reference/warm.md
     - reference/clients.md
     - reference/agent-api.md
@@ -140,7 +125,4 @@ nav:
     - develop/fuse-model.md
     - develop/fuzzing.md
     - develop/security-tests.md
-  - Studies:
     - develop/detectors.md
-    - develop/threshold-and-interval.md
-    - develop/lab-cut.md
