@@ -1,4 +1,4 @@
-"""Runs the commands of the README and the guides as printed, on the embedded cluster. Each case follows one page."""
+"""Runs the commands of the guides as printed, on the embedded cluster. Each case follows one page."""
 
 import json
 import subprocess
@@ -45,8 +45,8 @@ def deploy(cluster, name, *command):
     cluster.apply("ml", {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": name}, "spec": spec})
 
 
-def test_readme_installs_the_sample_and_one_failure_is_told_to_all_six_pods(cluster):
-    page, demo = Page(cluster, "README.md"), "kubectl -n fusebox-demo "
+def test_guide_installs_the_sample_and_one_failure_is_told_to_all_six_pods(cluster):
+    page, demo = Page(cluster, "docs/guides/add-fusebox.md"), "kubectl -n fusebox-demo "
     assert DEPLOYED in page.run("helm install")
     assert "missing" not in Page(cluster, "docs/start/install.md").run("kubectl fusebox check")
     page.run("kubectl apply")
@@ -75,8 +75,8 @@ def test_repairs_guide_sets_the_mode_grants_the_right_and_adds_the_restart_rule(
     assert actions == (["RestartAllContainers"] if cluster.minor_version() >= 36 else [])
 
 
-def test_pod_failure_policy_of_the_repairs_guide_is_accepted_in_a_job(cluster):
-    policy = yaml.safe_load(Page(cluster, "docs/guides/repairs.md").printed("podFailurePolicy:"))
+def test_pod_failure_policy_of_the_unattended_guide_is_accepted_in_a_job(cluster):
+    policy = yaml.safe_load(Page(cluster, "docs/guides/unattended.md").printed("podFailurePolicy:"))
     pod = {"spec": {"restartPolicy": "Never", "containers": [{"name": "app", "image": "app"}]}}
     job = {"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "job"}, "spec": {"template": pod} | policy}
     assert "DisruptionTarget" in cluster.kubectl("create", "--dry-run=server", "-f-", "-ojson", stdin=json.dumps(job))
@@ -101,7 +101,7 @@ def test_guides_add_the_agent_and_a_check_to_a_deployment_and_curl_sees_the_chec
     inside = f"kubectl -n ml exec {pod} -c app -- "
     group = json.loads(api.run("curl http", prefix=inside))
     assert "ml/train" in group.values()
-    assert "Burnt" in Page(cluster, "docs/guides/react.md").run("curl -H", prefix=inside)
+    assert "Burnt" in checks.run("curl -H", prefix=inside)
     until("the next epoch", lambda: json.loads(api.run("curl http", prefix=inside))["epoch"] > group["epoch"])
     until_prints(cluster, f"kubectl -n ml logs {pod} -c app", '/healthz HTTP/1.1" 200')
 
@@ -160,7 +160,7 @@ def test_printed_helm_upgrade_leaves_a_ready_operator(cluster, version, name):
 
 
 def test_uninstall_page_removes_the_operator_its_namespace_and_the_definition(cluster):
-    page = Page(cluster, "docs/operate/uninstall.md")
+    page = Page(cluster, "docs/operate/upgrade.md")
     cluster.install()
     page.run("helm uninstall")
     for kind in ("customresourcedefinition", "configmaps", "namespace"):

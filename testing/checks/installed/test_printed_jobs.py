@@ -23,7 +23,7 @@ HANG_ON_REQUEST = """    step += 1
 def namespace(cluster, empty_cluster, injection):
     cluster.control("pytorch")
     cluster.install()
-    Page(cluster, "docs/guides/labels.md").run("kubectl create namespace")
+    Page(cluster, "docs/guides/training.md").run("kubectl create namespace")
 
 
 @pytest.fixture
@@ -73,7 +73,7 @@ def test_api_server_accepts_every_whole_manifest_of_the_guides(cluster, root):
 
 
 def test_labelled_job_restarts_in_its_pods_after_one_program_fails(cluster, tmp_path):
-    page = Page(cluster, "docs/guides/labels.md")
+    page = Page(cluster, "docs/guides/training.md")
     page.apply(tmp_path)
     until_prints(cluster, "kubectl -n ml logs -l job-name=train -c train", "(of 3 starts.*){3}")
     page.run("kubectl -n ml exec")
@@ -109,17 +109,20 @@ def test_hung_job_is_restarted_by_the_limit_in_its_profile(cluster, tmp_path, pr
 
 def test_job_of_the_training_guide_gets_successors_with_the_warm_option(cluster, tmp_path, program):
     page = Page(cluster, "docs/guides/training.md")
-    manifest = page.block("yaml").replace("- --torchrun", "- --warm\n        - --torchrun")
-    page.apply(tmp_path, with_program(manifest, program.replace("    step += 1\n", HANG_ON_REQUEST)))
+    job = yaml.safe_load(page.block("yaml"))
+    template = job["spec"]["template"]
+    template["metadata"] |= yaml.safe_load(page.block("yaml", "--warm"))
+    template["spec"]["containers"][0] |= {"command": ["torchrun", "--nproc-per-node=8", "train.py"], "args": []}
+    page.apply(tmp_path, with_program(yaml.safe_dump(job), program.replace("    step += 1\n", HANG_ON_REQUEST)))
     until_prints(cluster, LOG, "starting at step 0.*successor.*ready")
-    Page(cluster, "docs/guides/faster-restarts.md").await_output("successor", LOG)
+    page.await_output("successor", LOG)
 
 
-def test_program_of_the_react_guide_goes_on_in_the_next_epoch_after_a_peer_crashes(cluster, root):
-    page = Page(cluster, "docs/guides/react.md")
+def test_program_that_listens_to_its_agent_goes_on_in_the_next_epoch_after_a_peer_crashes(cluster, root):
+    page = Page(cluster, "docs/guides/application-checks.md")
     cluster.kubectl("-n", "ml", "create", "configmap", "client", f"--from-file={root}/client/python/src/fusebox")
     group = yaml.safe_load(Page(cluster, "docs/guides/add-fusebox.md").block("yaml", "apiVersion:"))
-    job = yaml.safe_load(Page(cluster, "docs/guides/labels.md").block("yaml"))
+    job = yaml.safe_load(Page(cluster, "docs/guides/training.md").block("yaml"))
     template = job["spec"]["template"]
     template["metadata"]["labels"] = {"app": "train", "fusebox.dev/inject": "true"}
     template["spec"] |= {"restartPolicy": "OnFailure", "volumes": [{"name": "client", "configMap": {"name": "client"}}]}

@@ -90,7 +90,7 @@ def test_plugin_page_lists_exactly_the_labels_and_annotations_of_the_code():
 
 def test_network_page_lists_every_port_of_the_chart():
     ports = find_all(r"containerPort: (\d+)", read("helm/fusebox/templates/*"))
-    assert ports - find_all(r"\| (\d+)", read("docs/operate/network.md")) == set()
+    assert ports - find_all(r"\| (\d+)", read("docs/operate/registries.md")) == set()
 
 
 def test_every_chart_value_has_a_comment_above_it_or_above_its_block():
