@@ -54,4 +54,4 @@ def test_pods_start_and_form_their_group_and_a_second_inject_changes_nothing(job
     for pod in until("the group to form", lambda: formed_pods(job)):
         assert [each["name"] for each in pod["spec"]["initContainers"]].count("fusebox-agent") == 1
         wrappers = str(pod["spec"]["containers"][0].get("command")).count("fusebox-run")
-        assert wrappers == (sample != "trainer.yaml")
+        assert wrappers == (sample not in ("trainer.yaml", "service.yaml"))

@@ -11,12 +11,20 @@ from walkthrough import Walkthrough, WrongPageError
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: page.stem)
 def test_page_shows_whole_documents_of_its_files(page):
     for block in blocks(page.read_text(encoding="utf-8")):
-        assert block.marker in ("", "file", "set-up", "clean-up", "not run", "picture")
+        assert block.marker in ("", "file", "excerpt", "set-up", "clean-up", "not run", "picture")
         if block.marker == "file":
             before, shown, after = (ROOT / block.argument).read_text(encoding="utf-8").partition(block.text)
             assert shown, f"{block.argument} differs from its copy in the page"
             assert not before or before.splitlines()[-1].startswith(("#", "---"))
             assert not after or after.startswith("---")
+
+
+@pytest.mark.parametrize("page", PAGES, ids=lambda page: page.stem)
+def test_lines_of_an_excerpt_stand_in_its_file_in_the_same_order(page):
+    for block in blocks(page.read_text(encoding="utf-8")):
+        if block.marker == "excerpt":
+            remaining = iter((ROOT / block.argument).read_text(encoding="utf-8").splitlines())
+            assert [line for line in block.text.splitlines() if line not in remaining] == []
 
 
 @pytest.mark.parametrize(

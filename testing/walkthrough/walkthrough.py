@@ -13,8 +13,8 @@ from reader_shell import ReaderShell
 from varying_output import masked
 
 WAIT_SECONDS = 300
-# A new output is recorded once it has stayed the same for this long.
-SETTLE_SECONDS = 12
+# A new output is recorded once it has stayed the same for this long, which outlasts the release of a node.
+SETTLE_SECONDS = 60
 # These commands only read, and the pages tell the reader to repeat them until the job has caught up.
 _LOOKS = re.compile(r"(\w+=\$\()?(kubectl (-n \S+ )?(get|logs|fusebox (why|status|check))|grep) ")
 

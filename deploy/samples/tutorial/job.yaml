@@ -16,15 +16,21 @@ spec:
   completionMode: Indexed
   completions: 3
   parallelism: 3
-  backoffLimit: 20
+  backoffLimit: 100
   template:
     metadata:
       labels:
-        fusebox.dev/group: training   # adds the agent, and makes the pods one group
-        fusebox.dev/run: torchrun     # starts and restarts their commands together
+        fusebox.dev/group: unattended   # adds the agent, and makes the pods one group
+        fusebox.dev/run: torchrun       # starts and restarts their commands together
     spec:
       restartPolicy: OnFailure
       terminationGracePeriodSeconds: 10
+      topologySpreadConstraints:
+      - maxSkew: 1
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: ScheduleAnyway
+        labelSelector:
+          matchLabels: {job-name: train}
       containers:
       - name: train
         image: pytorch.test/pytorch:cpu

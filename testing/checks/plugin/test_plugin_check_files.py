@@ -141,7 +141,7 @@ def test_workload_without_labels_is_named_as_unprotected_and_is_no_error(plugin)
 
 def test_folder_file_and_standard_input_are_checked_together(plugin, tmp_path):
     (tmp_path / "my jobs").mkdir()
-    (tmp_path / "my jobs/a.yml").write_text(SOUND.replace("fusebox.dev/group: training", ""))
+    (tmp_path / "my jobs/a.yml").write_text(SOUND.replace("fusebox.dev/group: unattended", ""))
     (tmp_path / "my jobs/notes.txt").write_text("no manifest")
     (tmp_path / "b").write_text(SOUND, encoding="utf-16", newline="\r\n")
     namespace = "{apiVersion: v1, kind: Namespace, metadata: {name: ml, labels: {fusebox.dev/group: training}}}"
