@@ -15,6 +15,7 @@ from repository_text import (
     VALUES,
     agent_metrics,
     code_spans,
+    find_all,
     operator_metrics,
     read,
 )
@@ -54,6 +55,12 @@ def test_every_link_leads_to_an_existing_file_and_heading():
 
     mistakes = on_all_pages(broken_links)
     assert not mistakes, "\n".join(mistakes)
+
+
+def test_every_link_that_a_release_shows_still_finds_its_page_and_heading():
+    links = find_all(r"^[^#\t]+\t([^#\n]+)#?(.*)$", read("testing/checks/manual/released-links.tsv"))
+    assert {page for page, _ in links} - set(PAGES) == set()
+    assert {(page, anchor) for page, anchor in links if anchor and anchor not in anchors(read(page))} == set()
 
 
 def test_every_test_class_that_a_page_names_exists():
