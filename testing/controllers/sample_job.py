@@ -44,7 +44,7 @@ class SampleJob(Job):
         return sum(each["restartCount"] for pod in self.pods() for key in lists for each in pod["status"].get(key, []))
 
     def allow_repairs(self, force_delete: bool) -> None:
-        """As docs/guides/controllers.md says."""
+        """As docs/guides/repairs.md says."""
         remediation = {"mode": "Enforce", "podAction": "Evict", **({"forceDelete": True} if force_delete else {})}
         self.patch_group(remediation=remediation)
 

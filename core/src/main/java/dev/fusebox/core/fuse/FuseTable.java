@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
 /**
  * The fuses of one member, for all epochs of all its groups. Decides when a fuse forms or burns, interprets the epoch
  * lists of peers, and orders the effects on the disk, the application and the peers (after FUSE: Dunagan et al.,
- * Lightweight Failure Notification for Distributed Systems, OSDI 2004).
+ * Lightweight Guaranteed Distributed Failure Notification, OSDI 2004).
  *
  * <p>The table has no timers, links or detectors: the caller reports timeouts and advertisements, and chooses the
  * receivers of burns. That keeps the state small; {@link #copy} and {@link #equals} make it a value that a model
