@@ -81,11 +81,11 @@ public final class PacedJob {
     /** Burns the fuse and deletes all pods, as a JobSet does after a failure. */
     void burnAndDelete() {
         int before = watch.burnt(key).size();
+        // Without this pod, no next epoch begins.
+        population.terminate(Objects.requireNonNull(members.get(0)));
         swarm.burn(key, size - 1, (epoch, nanos) -> {});
+        Poll.until("burnt: " + key, LIMIT, POLL, () -> watch.burnt(key).size() > before);
         delete();
-        if (watch.burnt(key).size() == before) {
-            throw new CommandFailure("the status of " + key + " has not shown the burn");
-        }
     }
 
     /** Deletes all pods, and then the group. */
