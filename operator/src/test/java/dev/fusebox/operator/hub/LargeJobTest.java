@@ -136,7 +136,7 @@ class LargeJobTest {
         job.delete(DELETED);
         job.runToTheEnd();
         Set<String> left = new HashSet<>();
-        for (OperatorMessage message : job.received.get(uid(SURVIVOR))) {
+        for (OperatorMessage message : job.received.getOrDefault(uid(SURVIVOR), List.of())) {
             subjects(message, Kind.POD_LEFT)
                     .forEach(uid -> assertThat(left.add(uid)).isTrue());
             if (message.hasRoster()) {
