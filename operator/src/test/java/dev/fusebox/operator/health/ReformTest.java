@@ -10,6 +10,7 @@ import dev.fusebox.operator.roster.TestingSpec;
 import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.FuseState;
+import dev.fusebox.proto.v1.VerdictKind;
 import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -46,6 +47,17 @@ class ReformTest {
     @Test
     void memberDeclaredUnreachableDoesNotDelayTheNextEpoch() {
         assertThat(epochAfterTheBurn(Fate.NOTIFY, true, 100)).isEqualTo(2);
+    }
+
+    @Test
+    void unreachableMemberThatAlsoReportsItselfIsolatedDoesNotDelayTheNextEpoch() {
+        VirtualCluster cluster = VirtualCluster.intact(4);
+        cluster.accuse(1, 1, 1, VerdictKind.ISOLATED);
+        List.of(0, 2, 3).forEach(observer -> cluster.accuse(observer, 1, 1));
+        List.of(0, 1, 2, 3).forEach(member -> cluster.report(member, 1, FuseState.BURNT));
+        cluster.run(0);
+
+        assertThat(cluster.run(100).epoch()).isEqualTo(2);
     }
 
     @Test

@@ -49,11 +49,13 @@ record NextEpoch(
 
     /**
      * Returns whether the delay after the burn has yet to pass. Under fate Notify there is none if every member's
-     * supervisor waits, or if a member is unreachable: then no further application goes down.
+     * supervisor waits, or if a member is unreachable: then no further application goes down. Such a member's case is
+     * Isolated if its own report came first.
      */
     boolean isTooSoon() {
         boolean unreachable = eligibility.cases().stream()
-                .anyMatch(c -> c.epoch() == eligibility.epoch() && c.is(VerdictKind.UNREACHABLE));
+                .filter(c -> c.epoch() == eligibility.epoch())
+                .anyMatch(c -> c.is(VerdictKind.UNREACHABLE) || c.is(VerdictKind.ISOLATED));
         boolean skipped =
                 spec.fate() == Fate.NOTIFY && (unreachable || ready.stream().allMatch(barrier::isWaiting));
         return !skipped && eligibility.nowNanos() - eligibility.burntNanos() < REFORM_DELAY_NANOS;
