@@ -222,9 +222,9 @@ class OperatorLinkTest {
                         new Input.FactReported(G, PEER, Input.FactReported.Fact.POD_LEFT, ""),
                         new Input.FactReported(G, new MemberId("self"), Input.FactReported.Fact.POD_LEFT, ""));
         // A periodic summary may have been sent before the fact arrived.
-        boolean confirmed = nextOf(AgentMessage.BodyCase.IDLE).getIdle().getLeaving()
-                || nextOf(AgentMessage.BodyCase.IDLE).getIdle().getLeaving();
-        assertThat(confirmed).isTrue();
+        AgentMessage first = nextOf(AgentMessage.BodyCase.IDLE);
+        AgentMessage confirmation = first.getIdle().getLeaving() ? first : nextOf(AgentMessage.BodyCase.IDLE);
+        assertThat(confirmation.getIdle().getLeaving()).isTrue();
     }
 
     private AgentMessage nextOf(AgentMessage.BodyCase wanted) throws InterruptedException {
