@@ -1,6 +1,7 @@
 """Draws the results as an SVG: a panel for each fault, a row for each setup, and a dot for each run."""
 
 import math
+import statistics
 
 from jobset_results import Result, runs_of
 from jobset_setups import FAULTS, LIMIT_SECONDS, SETUPS, Setup
@@ -12,6 +13,7 @@ _BAND = _ROW * len(SETUPS) + 58
 _SHORTEST_SECONDS = 2
 _OURS, _THEIRS, _INK, _FAINT = "#c2410c", "#1d5fa8", "#1f2328", "#656d76"
 _TITLE = "Seconds from the fault until all ranks train again"
+_LEGEND = "Each number is a median, and each dot a run. One at the right edge did not recover. The scale is logarithmic."
 
 
 def _text(x: float, y: float, words: object, colour: str = _INK, anchor: str = "start", more: str = "") -> str:
@@ -32,7 +34,9 @@ def _cell(runs: list[Result], colour: str, left: int, y: int) -> list[str]:
         return [_text(left + _PANEL - 4, y + 4, median_text(runs), _FAINT, "end")] if runs else []
     places = [left + _offset(seconds) for seconds in times(runs)]
     dots = [f'<circle cx="{x:.1f}" cy="{y}" r="4.5" fill="{colour}" opacity="0.5"/>' for x in places]
-    x, anchor = (places[-1] + 9, "start") if places[-1] < left + _PANEL - 45 else (places[0] - 9, "end")
+    # The words for a job that does not recover must not stand at the dot of a run that did.
+    leftmost = places[-1] if math.isinf(statistics.median(times(runs))) else places[0]
+    x, anchor = (places[-1] + 9, "start") if places[-1] < left + _PANEL - 45 else (leftmost - 9, "end")
     return [*dots, _text(x, y + 4, median_text(runs), colour, anchor)]
 
 
@@ -57,7 +61,7 @@ def draw(results: list[Result]) -> str:
         f' font-family="Helvetica, Arial, sans-serif" font-size="13"><title>{_TITLE}</title>',
         '<rect width="100%" height="100%" fill="#fff"/>',
         _text(14, 26, _TITLE, more='font-size="17" font-weight="bold"'),
-        _text(14, 46, "Less is better. Each dot is a run, each number a median, and the scale is logarithmic.", _FAINT),
+        _text(14, 46, _LEGEND, _FAINT),
     ]
     for index, fault in enumerate(FAULTS):
         band, column = divmod(index, _COLUMNS)

@@ -32,6 +32,8 @@ _SHARED_NODES = [f"node{number}" for number in range(2, 6)]
 _OWN_NODES = [f"node{number}" for number in range(6, 10)]
 # A new leader repairs nothing for a minute, and waits for the whole fence time.
 _NEW_LEADER_SECONDS = 75
+# Fusebox does not taint a node that still has this mark from an earlier job.
+_MARK = "fusebox.dev/cordoned-by"
 
 
 class Bench:
@@ -133,10 +135,11 @@ def _needs_own_nodes(job: PlannedJob) -> bool:
 
 
 def _restore(node: str) -> bool:
-    """Takes one step towards a node that is Ready, untainted and empty. Returns whether it is."""
+    """Takes one step towards a node that is Ready, released and empty. Returns whether it is."""
     path = f"/api/v1/nodes/{node}"
     found = api.request("GET", path)
-    if is_ready(node) and found["spec"].pop("taints", None):
+    held = found["spec"].pop("taints", None), found["metadata"].get("annotations", {}).pop(_MARK, None)
+    if is_ready(node) and any(held):
         # The request fails if the node has changed meanwhile.
         with suppress(api.RefusedError):
             api.request("PUT", path, found)
