@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"time"
 )
 
 const (
@@ -44,6 +45,8 @@ type hangLog struct {
 	log func(string)
 	// last is the explanation of the current hang, which the snapshot of each new stream repeats.
 	last string
+	// beganAt is the job's last progress before the current hang; zero without one.
+	beganAt time.Time
 }
 
 func (l *hangLog) note(event string, hang Hang) {
@@ -51,7 +54,10 @@ func (l *hangLog) note(event string, hang Hang) {
 		// A full pipe must not delay the news of a burn.
 		go l.log(fmt.Sprintf("hang: No progress for %d s. %s", int(hang.Seconds), hang.Because))
 	}
-	l.last = hang.Because
+	l.last, l.beganAt = hang.Because, time.Time{}
+	if hang.Because != "" {
+		l.beganAt = time.Now().Add(-time.Duration(hang.Seconds * float64(time.Second)))
+	}
 }
 
 func (h Hang) waitsFor(id string) bool {

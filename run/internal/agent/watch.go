@@ -33,6 +33,8 @@ type EpochEnd struct {
 	ByVictim bool
 	// ByHang is whether the fuse burnt because the job made no progress.
 	ByHang bool
+	// HungFor is how long that had lasted; 0 if that is unknown, or the cause is another.
+	HungFor time.Duration
 	// Requested is whether an application asked for the burn.
 	Requested bool
 	// Planned is whether the fuse burnt because a member leaves or joins.
@@ -91,11 +93,17 @@ func (c Client) readEvents(
 			name = value
 		case "data":
 			onEvent()
-			if name == "member-left" {
+			switch name {
+			case "member-left":
 				c.onMemberLeft(value, group, epoch)
+			case "hang-ended", "job-wait-ended":
+				hangs.beganAt = time.Time{}
 			}
 			state := parseEvent(name, value)
 			if end := findEpochEnd(state, group, epoch); end != (EpochEnd{}) {
+				if end.ByHang && !hangs.beganAt.IsZero() {
+					end.HungFor = time.Since(hangs.beganAt)
+				}
 				return end, nil
 			}
 			self = cmp.Or(state.Self.ID, self)

@@ -3,6 +3,7 @@ package agent_test
 import (
 	"slices"
 	"testing"
+	"time"
 
 	"fusebox.dev/run/internal/agent"
 	"fusebox.dev/run/internal/agenttest"
@@ -42,6 +43,32 @@ func TestWatchReturnsWhyTheEpochEnded(t *testing.T) {
 			end := client(t, serveRaw(t, head+c.stream)).Watch(testenv.Context(t), "team/g", 4, log)
 			if end.Reason != c.reason {
 				t.Fatal(end.Reason)
+			}
+		})
+	}
+}
+
+func TestWatchSaysHowLongTheHangThatBurntTheFuseHadLasted(t *testing.T) {
+	event := func(name, fields string) string {
+		return "event: " + name + "\ndata: " + `{"group":"team/g","epoch":4,` + fields + "}\n\n"
+	}
+	const hang = `"hang":{"seconds":7200,"because":"It hangs."}`
+	burn := event("fuse-burnt", `"cause":{"kind":"Signal","trigger":"Hang"}`)
+	for name, c := range map[string]struct {
+		stream string
+		want   time.Duration
+	}{
+		"with a name":        {event("hang-detected", hang) + burn, 2 * time.Hour},
+		"without a name":     {event("job-waits", hang) + burn, 2 * time.Hour},
+		"not an ended hang":  {event("hang-detected", hang) + event("hang-ended", hang) + burn, 0},
+		"not an ended wait":  {event("job-waits", hang) + event("job-wait-ended", hang) + burn, 0},
+		"not for other ends": {event("hang-detected", hang) + event("fuse-burnt", `"cause":{"kind":"Verdict"}`), 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			endpoint := serveRaw(t, "HTTP/1.1 200 OK\r\nContent-Length: 4000\r\n\r\n"+c.stream)
+			end := client(t, endpoint).Watch(testenv.Context(t), "team/g", 4, func(string) {})
+			if end.Reason == "" || end.HungFor.Truncate(time.Hour) != c.want {
+				t.Errorf("%+v", end)
 			}
 		})
 	}

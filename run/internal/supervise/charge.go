@@ -8,7 +8,8 @@ import (
 )
 
 // extraUnsettled is how many more failures than Restarts may go by without a pod being charged. Without the operator a
-// victim cannot know that the cause is charged, so the cause has to run out of restarts first.
+// victim cannot know that the cause is charged, so the cause has to run out of restarts first. A hang is such a failure:
+// it may be a silent checkpoint, for which the group needs some restarts to learn its limit.
 const extraUnsettled = 5
 
 // charge is what the end of one command costs its pod. The supervisor decides from what it has seen itself. The
@@ -21,6 +22,8 @@ type charge struct {
 	unsettled bool
 	// logged is whether the log has counted the restart already.
 	logged bool
+	// hung is whether the fuse burnt for a hang.
+	hung bool
 }
 
 // chargeFor counts the end of a command, and returns whether a pause is due.
@@ -32,7 +35,8 @@ func (s *Supervisor) chargeFor(x *execution) (pauses bool) {
 	fatal := symptom == agent.Killed || symptom == agent.Raised || symptom == agent.Exited
 	own := fatal && (x.report.burntFuse || x.state.burntByVictim)
 	s.lastCharge = &charge{
-		epoch: s.world.Epoch, own: own, unsettled: x.report.burntFuse && !own, logged: x.report.burntFuse && own,
+		epoch: s.world.Epoch, own: own, unsettled: (x.report.burntFuse || x.state.hung) && !own,
+		logged: x.report.burntFuse && own, hung: x.state.hung,
 	}
 	if x.state.requested {
 		if s.requests++; s.requests > 1 {
@@ -40,7 +44,8 @@ func (s *Supervisor) chargeFor(x *execution) (pauses bool) {
 			return true
 		}
 	}
-	return (own && s.failures > 0) || (s.lastCharge.unsettled && s.unsettled > 1)
+	// A hung job has already waited for its limit.
+	return (own && s.failures > 0) || (s.lastCharge.unsettled && s.unsettled > 1 && !x.state.hung)
 }
 
 // reviewLastEpoch logs why the previous epoch ended, and settles its charge. It returns false, and sets the exit code,
@@ -64,10 +69,14 @@ func (s *Supervisor) reviewLastEpoch() (goesOn bool) {
 		s.code = ExitGivenUp
 		return false
 	}
+	hung := s.lastCharge != nil && s.lastCharge.hung
 	s.settle(blame)
 	switch {
 	case s.failures > s.Restarts:
 		s.Log(fmt.Sprintf("the command has failed after %d restarts: giving up", s.Restarts))
+	case s.unsettled-extraUnsettled > s.Restarts && hung:
+		s.Log(fmt.Sprintf("the job has hung or failed %d times without ten minutes of work in between: giving up; "+
+			"see the reports of the hangs above, or raise --restarts", s.unsettled))
 	case s.unsettled-extraUnsettled > s.Restarts:
 		s.Log(fmt.Sprintf("the job has failed %d times, and no pod is known to be the cause: giving up; "+
 			"compare the logs of all ranks, and check the network between them", s.unsettled))

@@ -2,6 +2,7 @@ package supervise
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -133,6 +134,43 @@ func TestJobWithoutAKnownCauseIsGivenUpInTheEnd(t *testing.T) {
 			c.restarts, c.logs = 2, "the job has failed 8 times, and no pod is known to be the cause: giving up"
 			if starts := play(t, c).starts; starts != 8 {
 				t.Errorf("%d starts", starts)
+			}
+		})
+	}
+}
+
+// hangs ends 20 epochs, in each of which the job works and then hangs for those times.
+func hangs(works, hungFor time.Duration) (ends []epochEndAt) {
+	for i := range time.Duration(20) {
+		ends = append(ends, epochEndAt{(i + 1) * (works + hungFor), agent.EpochEnd{ByHang: true, HungFor: hungFor}})
+	}
+	return ends
+}
+
+func TestJobThatAlwaysHangsIsGivenUpWithoutPausesAfterRestartsPlusFive(t *testing.T) {
+	p := play(t, scene{
+		epochEnds: hangs(s, s), restarts: 2, code: 143,
+		logs: "the job has hung or failed 8 times without ten minutes of work in between: giving up",
+	})
+
+	if p.starts != 8 || slices.ContainsFunc(p.told, func(line string) bool { return strings.HasSuffix(line, "pause") }) {
+		t.Error(p.told)
+	}
+}
+
+func TestOnlyTheTimeBeforeAHangResetsTheCountOfHangs(t *testing.T) {
+	for name, c := range map[string]struct {
+		sixthHangsFor time.Duration
+		starts        int
+	}{
+		"a long hang after little work": {19 * time.Minute, 6},
+		"a short hang after long work":  {time.Minute, 7},
+	} {
+		t.Run(name, func(t *testing.T) {
+			sixth := epochEndAt{20 * time.Minute, agent.EpochEnd{ByHang: true, HungFor: c.sixthHangsFor}}
+
+			if p := play(t, scene{epochEnds: append(hangs(s, s)[:5], sixth), code: 143}); p.starts != c.starts {
+				t.Error(p.told)
 			}
 		})
 	}

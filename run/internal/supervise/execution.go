@@ -169,7 +169,7 @@ func (x *execution) stepAt(event any, now time.Time) error {
 		x.Log(line)
 	}
 	if next.cause != x.state.cause {
-		x.resetFailuresAfter(time.Since(x.begunAt))
+		x.resetFailuresAfter(time.Since(x.begunAt) - next.hungFor)
 		x.startReport(next.cause, next.exitCode, next.hung)
 	}
 	x.state = next

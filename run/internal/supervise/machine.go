@@ -77,8 +77,9 @@ type machine struct {
 	// fenced is whether no SIGTERM from outside lifts the deadline: the pod was deleted by force, or may be, unheard.
 	fenced                                bool
 	epochIsOver, burntByVictim, requested bool
-	// hung is whether the epoch is over because of a hang.
-	hung bool
+	// hung is whether the epoch is over because of a hang, and hungFor how long that had lasted.
+	hung    bool
+	hungFor time.Duration
 
 	// endSignal is the latest signal from outside that asked for the end; 0 for none.
 	endSignal                                    syscall.Signal
@@ -205,6 +206,7 @@ func (m *machine) onExit(code int, succeeds bool) {
 func (m *machine) onEpochEnd(end agent.EpochEnd) {
 	m.epochIsOver, m.burntByVictim = true, m.burntByVictim || end.ByVictim
 	m.requested, m.hung = m.requested || end.Requested, m.hung || end.ByHang
+	m.hungFor = max(m.hungFor, end.HungFor)
 	cutOff := end.ByIsolation && m.cause == none && !m.senderOwnsDeadline && !m.lease.isTerminating()
 	m.fenced = m.fenced || cutOff || (end.Removed && end.Reason == agent.PodDeleted)
 	// The processes that are left of a command that has just exited may save too.

@@ -20,7 +20,7 @@ import (
 )
 
 const (
-	// steadyTime is how long a command runs until its earlier failures are forgotten.
+	// steadyTime is how long a command runs until its earlier failures are forgotten. A final hang does not count.
 	steadyTime = 10 * time.Minute
 	// preStopTimeout is how long to wait for the preStop hook, which a busy kubelet runs some time after its SIGTERM.
 	preStopTimeout = time.Second
