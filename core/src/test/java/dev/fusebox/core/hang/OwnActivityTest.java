@@ -108,6 +108,26 @@ class OwnActivityTest {
     }
 
     @Test
+    void activitySignalStaysNewThroughAPauseAfterFiveSecondsOfTraffic() {
+        after(5, () -> socket(1).ask(WORK));
+
+        assertThat(after(180, () -> {}).signal()).isEqualTo(Activity.Signal.NEW);
+    }
+
+    @Test
+    void activitySignalStaysNewWhileConnectionsWithWorkKeepClosing() {
+        for (int i = 0; i < 36; i++) {
+            int shortLived = 2 + i;
+            Activity activity = after(5, () -> {
+                socket(1).ask(WORK);
+                socket(shortLived).ask(WORK);
+            });
+            assertThat(activity.signal()).isEqualTo(Activity.Signal.NEW);
+            sockets.remove(shortLived);
+        }
+    }
+
+    @Test
     void smallPollsShortConnectionsAndTrafficToOtherGroupsDoNotCountAsActivity() {
         socket(2).peer = new MemberId("in another group");
         Activity activity = after(60, () -> {

@@ -257,6 +257,18 @@ class ProbedJobTest {
     }
 
     @Test
+    void moveThatOneProbeNoticesLateEndsTheReportUntilThePauseIsUnusualAgain() {
+        job.train(10);
+        job.pause(3, "all_reduce@world all_reduce@world silent working");
+        assertThat(job.report()).contains("Rank 3");
+        job.movedMillis[2] = job.nowMillis + 1_000;
+        job.pause(1, HUNG);
+        assertThat(job.report()).isEmpty();
+        job.pause(5, HUNG);
+        assertThat(job.report()).startsWith("No progress for 5 s. Rank 3");
+    }
+
+    @Test
     void newProcessesInTheSameEpochAreAtTheirStartAgain() {
         job.train(10);
         RankSample first = job.posted[0];
