@@ -9,7 +9,7 @@
   <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Fusebox</name>
-  <description>Group failure notification for Kubernetes: when one pod fails, its peers know within a second.</description>
+  <description>Group failure notification for Kubernetes: when one pod fails, its peers are notified.</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>

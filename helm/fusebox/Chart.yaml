@@ -1,6 +1,6 @@
 apiVersion: v2
 name: fusebox
-description: Group failure notification. When one pod fails, its peers know within a second.
+description: Group failure notification. When one pod fails, its peers are notified.
 type: application
 version: 0.4.0
 appVersion: 0.4.0
