@@ -240,7 +240,7 @@ public final class Main implements Callable<Integer> {
             GroupReconciler groups =
                     new GroupReconciler(leadership::isLeader, leadership::hasTerm, hub, pods, events, rights, wall);
             reconciler = Optional.of(groups);
-            monitoring.watch(hub, groups::writes, leadership);
+            monitoring.watch(hub, groups, leadership);
             LOG.info(
                     "fusebox-operator {} accepts agents on port {} ({})",
                     version(),

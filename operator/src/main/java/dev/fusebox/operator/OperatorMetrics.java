@@ -10,10 +10,9 @@ import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.suspicion.Suspicion;
 import dev.fusebox.operator.hub.Hub;
 import dev.fusebox.operator.ingest.DropReason;
+import dev.fusebox.operator.kubernetes.GroupReconciler;
 import dev.fusebox.operator.leader.Leadership;
 import dev.fusebox.operator.loop.HubLoop;
-import dev.fusebox.operator.rules.Reason;
-import dev.fusebox.operator.status.StatusComposer;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
@@ -28,7 +27,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -114,9 +112,10 @@ final class OperatorMetrics implements AutoCloseable {
         }
     }
 
-    void watch(HubLoop loop, LongSupplier statusWrites, Leadership leadership) {
+    void watch(HubLoop loop, GroupReconciler groups, Leadership leadership) {
         Hub hub = loop.hub();
         HistoryMetrics.register(registry, hub.history());
+        new ConditionMetrics(hub::all, groups::cached, leadership::hasTerm).register(registry);
         gauge(
                 "fusebox_leader",
                 "1 while this replica leads, otherwise 0.",
@@ -140,7 +139,7 @@ final class OperatorMetrics implements AutoCloseable {
         CounterWithCallback.builder()
                 .name("fusebox_status_writes_total")
                 .help("Writes of a FailureGroup's status to the API server.")
-                .callback(counter -> counter.call(statusWrites.getAsLong()))
+                .callback(counter -> counter.call(groups.writes()))
                 .register(registry);
         gauge(
                 "fusebox_group_members",
@@ -165,17 +164,6 @@ final class OperatorMetrics implements AutoCloseable {
                 "The group's epoch. It rises each time the group forms again.",
                 List.of("namespace", "group"),
                 gauge -> hub.all().forEach(group -> gauge.call(group.epoch(), namespace(group), name(group))));
-        gauge(
-                "fusebox_failuregroup_condition",
-                "The group's conditions: 1 True, 0 False, -1 Unknown.",
-                List.of("namespace", "group", "condition"),
-                gauge -> hub.all().forEach(group -> StatusComposer.conditions(group)
-                        .forEach((type, value) -> gauge.call(value, namespace(group), name(group), type))));
-        gauge(
-                "fusebox_failuregroup_stalled",
-                "1, with the reason and message of the condition Stalled. Absent unless that is True.",
-                List.of("namespace", "group", "reason", "message"),
-                gauge -> hub.all().forEach(group -> stall(gauge, group)));
         gauge(
                 "fusebox_failuregroup_incident_epoch",
                 "The epoch of the group's newest incident; 0 if it has none.",
@@ -259,17 +247,6 @@ final class OperatorMetrics implements AutoCloseable {
 
     private static String name(GroupState group) {
         return group.key().substring(group.key().indexOf('/') + 1);
-    }
-
-    private static void stall(GaugeWithCallback.Callback gauge, GroupState group) {
-        group.remediation()
-                .stall()
-                .ifPresent(stall -> gauge.call(
-                        1,
-                        namespace(group),
-                        name(group),
-                        Reason.camelCase(stall.kind().name()),
-                        stall.message()));
     }
 
     /** Has no sample for a withdrawn incident, because an alert counts the changes of this value. */

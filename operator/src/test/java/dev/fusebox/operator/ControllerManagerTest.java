@@ -16,6 +16,8 @@ import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.workload.sync.PodIndex;
 import dev.fusebox.proto.v1.AgentHello;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -25,6 +27,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -36,6 +39,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Everything between an API server, on the loopback, and the hub, as it runs. */
 class ControllerManagerTest {
@@ -381,6 +386,52 @@ class ControllerManagerTest {
         burnt(3);
         await(() -> waitsFor("a person"));
         assertThat(cluster.fault()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"minMembers: 2000, UnknownValue", "remediation: {maxUnhealthy: most}, InvalidSpec"})
+    void invalidGroupThatTheHubLacksIsStalledInTheMetricsOfTheLeaderAlone(String spec, String reason) throws Exception {
+        invalid(spec);
+        lead();
+        await(() -> stallsInMetrics().equals(List.of("shop/cart 1.0", reason)));
+        assertThat(hub.hub().all()).isEmpty();
+        leads = false;
+        assertThat(stallsInMetrics()).isEmpty();
+    }
+
+    @Test
+    void unknownValueTakesThePlaceOfAnotherStallInTheMetricsUntilItIsCorrected() throws Exception {
+        invalid("fate: Hibernate");
+        lead();
+        await(() -> waitsFor("a person"));
+        await(() -> stallsInMetrics().equals(List.of("shop/cart 1.0", "UnknownValue")));
+        burnt(3);
+        await(() -> stallsInMetrics().equals(List.of("shop/cart 1.0", "ReformManual")));
+    }
+
+    private void invalid(String spec) throws IOException {
+        api.put(GROUP, """
+                apiVersion: fusebox.dev/v1alpha1
+                kind: FailureGroup
+                metadata: {name: cart, namespace: shop, uid: u1, generation: 1}
+                spec: {selector: {matchLabels: {app: cart}}, reform: Manual, %s}
+                status: {epoch: 3, fuse: Burnt}
+                """.formatted(spec));
+    }
+
+    /** Returns what the alert FuseboxGroupStalled reads: each value of the condition Stalled, and then each reason. */
+    private List<String> stallsInMetrics() {
+        PrometheusRegistry registry = new PrometheusRegistry();
+        new ConditionMetrics(hub.hub()::all, groups::cached, () -> leads).register(registry);
+        return registry.scrape().stream()
+                .flatMap(metric -> metric.getDataPoints().stream())
+                .map(GaugeDataPointSnapshot.class::cast)
+                .filter(point -> point.getLabels().contains("reason")
+                        || "Stalled".equals(point.getLabels().get("condition")))
+                .map(point -> Optional.ofNullable(point.getLabels().get("reason"))
+                        .orElse(point.getLabels().get("namespace") + "/"
+                                + point.getLabels().get("group") + " " + point.getValue()))
+                .toList();
     }
 
     @Test

@@ -135,9 +135,7 @@ public final class EventComposer {
     public static Optional<GroupEvent> invalid(Optional<FailureGroupStatus> before, FailureGroupStatus after) {
         Optional<String> reported =
                 before.flatMap(old -> condition(old, ConditionReason.STALLED)).map(Condition::getMessage);
-        return condition(after, ConditionReason.STALLED)
-                .filter(c -> ConditionReason.UNKNOWN_VALUE.equals(c.getReason())
-                        || ConditionReason.INVALID_SPEC.equals(c.getReason()))
+        return InvalidSpec.stalled(after)
                 .filter(c -> !reported.equals(Optional.of(c.getMessage())))
                 .map(c -> new GroupEvent(true, c.getReason(), c.getMessage()));
     }

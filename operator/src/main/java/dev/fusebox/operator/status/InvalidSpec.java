@@ -1,6 +1,7 @@
 package dev.fusebox.operator.status;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
+import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -13,6 +14,15 @@ import java.util.Optional;
  */
 public final class InvalidSpec {
     private InvalidSpec() {}
+
+    /** Returns the condition Stalled of that status, if its reason is an invalid spec or an unknown value. */
+    public static Optional<Condition> stalled(FailureGroupStatus status) {
+        return status.conditions.stream()
+                .filter(c -> ConditionReason.STALLED.equals(c.getType()))
+                .filter(c -> ConditionReason.UNKNOWN_VALUE.equals(c.getReason())
+                        || ConditionReason.INVALID_SPEC.equals(c.getReason()))
+                .findFirst();
+    }
 
     /** Returns a status with conditions that say what to change. */
     public static FailureGroupStatus status(
