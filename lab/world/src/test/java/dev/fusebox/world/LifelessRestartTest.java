@@ -7,6 +7,7 @@ import dev.fusebox.world.cluster.SimPod;
 import dev.fusebox.world.cluster.UnattendedJob;
 import dev.fusebox.world.cluster.WatchedRanks;
 import dev.fusebox.world.cluster.WatchedRanks.Lock;
+import dev.fusebox.world.fault.LastingFault;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -85,6 +86,20 @@ class LifelessRestartTest extends UnattendedScenario {
         assertThat(job.group.pods()).doesNotContainAnyElementsOf(old);
 
         expectBurnAfter(ranks, 4 * LIMIT);
+    }
+
+    @Test
+    void newPodsKeepTheLongerLimitWhenTheLeaderIsLostTogetherWithANode() {
+        WatchedRanks ranks = startWatched(SimOwner.RESTARTING_JOB_SET, LIMIT);
+        List<SimPod> old = List.copyOf(job.group.pods());
+        expectBurnAfter(ranks, LIMIT);
+        leader().lose(60);
+        inject(LastingFault.NODE_LOST, 1);
+        expectRecoveryWithin(300);
+        assertThat(job.group.pods()).doesNotContainAnyElementsOf(old);
+        world.run(20);
+
+        expectBurnAfter(ranks, 2 * LIMIT);
     }
 
     private void expectBurnAfter(WatchedRanks ranks, int seconds) {

@@ -87,6 +87,8 @@ public final class LifelessRestarts {
                 && !Collections.disjoint(PodUids.uids(selected), epoch.members().uids())) {
             members = Set.copyOf(epoch.members().uids());
             learnt.add(epoch.members().detection());
+        } else if (epoch.isBurntWithoutRoster()) {
+            selected.forEach(pod -> epoch.reports().of(pod.uid()).ifPresent(learnt::add));
         }
         if (burntInSetUpNanos.isEmpty() && hasBurntInSetUp()) {
             burntInSetUpNanos = Optional.of(now.nowNanos());

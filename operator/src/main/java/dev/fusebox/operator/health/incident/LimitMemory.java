@@ -2,6 +2,7 @@ package dev.fusebox.operator.health.incident;
 
 import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.Detection;
+import dev.fusebox.proto.v1.GroupReport;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 
@@ -24,6 +25,12 @@ final class LimitMemory {
     void add(Detection ofEpoch) {
         raiseTo(ofEpoch.getHangLearntLifelessSeconds());
         ofEpoch.getHangLifelessPlacesList().forEach(this::addPlace);
+    }
+
+    /** Takes over what an agent knows of an epoch that burnt before this leader had its roster. */
+    void add(GroupReport burnt) {
+        add(burnt.getDetection());
+        add(burnt.getCause());
     }
 
     void add(Cause burn) {
