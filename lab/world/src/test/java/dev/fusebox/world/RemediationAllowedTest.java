@@ -56,6 +56,18 @@ class RemediationAllowedTest extends Scenario {
     }
 
     @Test
+    void newLeaderThatHasNotHeardTheAgentsOrWatchedTheLeasesSaysThatItWarmsUp() {
+        SimGroup group = start(EVICT);
+        List<String> reasons = new ArrayList<>();
+        world.everySecond(() -> reasons.add(group.reason("RemediationAllowed")));
+        node.powerOff();
+        world.run(3);
+        world.operators.reinstall();
+        expectAfter(100, "evicted m0");
+        assertThat(reasons).as(world::timeline).contains("WarmingUp").doesNotContain("NoQuorum", "ChannelUnknown");
+    }
+
+    @Test
     void conditionIsTrueForAllEvictionsOfAFateAlthoughTheFirstSpendsTheBudget() {
         SimGroup group = start("'maxActions':1");
         group.edit("'fate':'RestartPods'");

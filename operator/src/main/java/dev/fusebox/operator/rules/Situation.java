@@ -40,6 +40,7 @@ public record Situation(
         return Stream.concat(guards, Stream.of(TimingRule.against(this)))
                 .flatMap(List::stream)
                 .findFirst()
+                .map(reason -> TimingRule.orWarmUp(reason, this))
                 .or(() -> withheld ? Optional.of(Reason.RIGHTS_MISSING) : Optional.empty());
     }
 

@@ -3,6 +3,7 @@ package dev.fusebox.operator.rules;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 
 /** The group's budget allows the action, the operator sees well, and the kubelet has had its time. */
 public final class TimingRule {
@@ -12,7 +13,20 @@ public final class TimingRule {
     /** After this many restarts of the container that ended, the kubelet's back-off counts against the patience. */
     private static final int KUBELET_RESTARTS = 3;
 
+    /** These also apply while agents are on their way to a new leader, or it has not watched the Leases for long. */
+    private static final Set<Reason> LACK_OF_EVIDENCE =
+            Set.of(Reason.NO_QUORUM, Reason.ONE_ZONE_ONLY, Reason.CHANNEL_UNKNOWN, Reason.OPERATOR_MAY_BE_CUT_OFF);
+
     private TimingRule() {}
+
+    /** Returns the warm-up in the place of a reason that it may cause, and whose advice would then mislead. */
+    static Reason orWarmUp(Reason reason, Situation now) {
+        return isWarmingUp(now) && LACK_OF_EVIDENCE.contains(reason) ? Reason.WARMING_UP : reason;
+    }
+
+    private static boolean isWarmingUp(Situation now) {
+        return now.limits().cluster().leadingSeconds() < Limits.WARM_UP_SECONDS;
+    }
 
     static List<Reason> against(Situation now) {
         Obstacles found = new Obstacles();
@@ -30,7 +44,7 @@ public final class TimingRule {
                                     .findAny()
                                     .isPresent());
                 });
-        found.add(Reason.WARMING_UP, now.limits().cluster().leadingSeconds() < Limits.WARM_UP_SECONDS);
+        found.add(Reason.WARMING_UP, isWarmingUp(now));
         found.add(Reason.LOOP_LATE, now.limits().cluster().loopLate());
         if (!now.onNode() && now.removal().isEmpty()) {
             boolean restarts = now.pod().containers().comingBack().orElse(KUBELET_RESTARTS) < KUBELET_RESTARTS;

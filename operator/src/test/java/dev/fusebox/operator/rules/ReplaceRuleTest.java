@@ -84,6 +84,13 @@ class ReplaceRuleTest {
     }
 
     @Test
+    void leaderThatHearsTooFewAgentsIsCalledCutOffOnlyAfterItsWarmUp() {
+        Consumer<Scene> unheard = s -> s.removal = lost(Ground.SILENT_NODE, 1, Reason.OPERATOR_MAY_BE_CUT_OFF);
+        assertThat(obstacle(unheard.andThen(s -> s.leadingSeconds = 59))).isEqualTo("WarmingUp");
+        assertThat(obstacle(unheard.andThen(s -> s.leadingSeconds = 60))).isEqualTo("OperatorMayBeCutOff");
+    }
+
+    @Test
     void plannedRemovalStopsWhenReplaceIsSwitchedOff() {
         Scene scene = new Scene();
         scene.removal = lost(Ground.NO_ANSWER, 1);

@@ -179,6 +179,23 @@ class RulesTest {
     }
 
     @Test
+    void evidenceThatANewLeaderStillLacksIsReportedAsItsWarmUp() {
+        blocked("WarmingUp", s -> s.probed(1, 1, 1).leadingSeconds = 59);
+        blocked("WarmingUp", s -> {
+            s.leadingSeconds = 59;
+            s.probes = new Probes(2, 2, 0, true, false);
+        });
+        blocked("WarmingUp", s -> {
+            s.leadingSeconds = 59;
+            s.lease = Lease.UNKNOWN;
+        });
+        blocked("AnsweredSince", s -> {
+            s.leadingSeconds = 59;
+            s.probes = new Probes(5, 4, 4, false, true);
+        });
+    }
+
+    @Test
     void podRepairWaitsForPatienceSecondsAndTheKubeletsOwnRestarts() {
         blocked("WithinPatience", s -> s.failedSeconds = 29);
         allowed(s -> s.node().failedSeconds = 0);
