@@ -186,7 +186,7 @@ public final class GroupController {
     private GroupState describe(Evaluation now) {
         SuspicionAggregator suspicions = failures.updateCases(now);
         recovery.observe(now, remediation);
-        return stateBuilder.build(now, suspicions, remediation);
+        return stateBuilder.build(now, suspicions, remediation, workload);
     }
 
     private List<MissingMember> lastMissing() {

@@ -20,6 +20,7 @@ import dev.fusebox.operator.health.suspicion.OpenFailureCases;
 import dev.fusebox.operator.health.suspicion.SuspicionAggregator;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.WorkloadState;
 import dev.fusebox.proto.v1.ProgressReport;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +55,8 @@ final class GroupStateBuilder {
     }
 
     /** Updates what the group waits for and the time lost, and returns the group's state. */
-    GroupState build(Evaluation now, SuspicionAggregator suspicions, RemediationView remediation) {
+    GroupState build(
+            Evaluation now, SuspicionAggregator suspicions, RemediationView remediation, WorkloadState workload) {
         GroupSpec spec = epoch.spec();
         EpochReports reports = epoch.reports();
         Set<String> members = epoch.members().uids();
@@ -62,7 +64,7 @@ final class GroupStateBuilder {
         updateWait(now, missing);
         List<PodFact> selected = waiting.diagnosed(now.pods().selected(), epoch.fuse(), reports);
         boolean interrupted = incidents.timeLost().isInterrupted();
-        List<PodFact> unreplaced = unreplacedPods.update(now.pods(), spec, epoch.fuse(), interrupted);
+        List<PodFact> unreplaced = unreplacedPods.update(now.pods(), spec, epoch.fuse(), interrupted, workload);
         Optional<RemediationView.Stall> unschedulable =
                 unschedulablePods.update(selected, now.pods().minMembers(), interrupted, now.nowNanos());
         return new GroupState(

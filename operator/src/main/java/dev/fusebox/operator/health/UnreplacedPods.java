@@ -6,6 +6,7 @@ import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RankOrder;
+import dev.fusebox.operator.roster.WorkloadState;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.stream.Collectors;
 
 /**
  * Finds the terminating pods whose replacements a group lacks. Whether a controller waits for such a pod depends on
- * settings that the operator cannot read, so only the other pods decide. Not thread-safe.
+ * settings that the operator cannot read, so the other pods decide, unless the workload has stopped. Not thread-safe.
  */
 final class UnreplacedPods {
     /** A larger minMembers declares that this many pods are enough. With this one, the group needs all its pods. */
@@ -29,14 +30,15 @@ final class UnreplacedPods {
      *
      * @param interrupted whether the job has not resumed since a burn
      */
-    List<PodFact> update(GroupPods pods, GroupSpec spec, Fuse fuse, boolean interrupted) {
+    List<PodFact> update(GroupPods pods, GroupSpec spec, Fuse fuse, boolean interrupted, WorkloadState workload) {
         replaced.retainAll(pods.byUid().keySet());
         List<PodFact> terminating = pods.all().stream()
                 .filter(pod -> pod.ending() && !pod.finished() && spec.selects(pod))
                 .sorted(Comparator.comparing(PodFact::name))
                 .toList();
-        if (terminating.isEmpty()) {
-            return terminating;
+        boolean stopped = workload == WorkloadState.SUSPENDED || workload == WorkloadState.FINISHED;
+        if (terminating.isEmpty() || (stopped && pods.isIdle())) {
+            return List.of();
         }
         List<PodFact> lacking = withoutReplacement(terminating, pods, spec);
         if (lacking.isEmpty() && fuse == Fuse.INTACT) {

@@ -10,5 +10,7 @@ public enum WorkloadState {
     SUSPENDED,
     /** It has completed, or is deleted. */
     FINISHED,
+    /** It is deleted, and a new run has its name. The new pods need the names of the old ones. */
+    REPLACED,
     FAILED
 }

@@ -3,8 +3,10 @@ package dev.fusebox.operator.workload;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.api.v1alpha1.FailureGroupSpec;
+import dev.fusebox.operator.kubernetes.Read;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.Owner;
+import dev.fusebox.operator.roster.WorkloadState;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.Map;
 import java.util.Objects;
@@ -86,6 +88,16 @@ public record ExistingGroup(
     /** Returns the kind of the group's owner, which under groupBy is the controller of one pod. */
     public WorkloadKind ownerKind() {
         return WorkloadKind.of(owner);
+    }
+
+    /** Returns the state of the group's run, from a read of its workload. */
+    public WorkloadState stateIn(Read<JsonNode> read) {
+        // The surge of a rolling update runs replicas beyond the count.
+        boolean scaledDown = kind() == WorkloadKind.LEADER_WORKER_SET
+                && read.found()
+                        .filter(object -> isSurplusIn(object) && !WorkloadAdapter.has(object, "UpdateInProgress"))
+                        .isPresent();
+        return scaledDown ? WorkloadState.FINISHED : kind().state(read, owner.uid());
     }
 
     /** Returns whether this LeaderWorkerSet has been scaled down below the group's replica. */

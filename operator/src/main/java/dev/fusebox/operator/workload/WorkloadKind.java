@@ -69,14 +69,17 @@ public enum WorkloadKind {
     }
 
     /** Returns the state of the run with that UID, from a read of the object of its name. */
-    public WorkloadState state(Read<JsonNode> read, String uid) {
+    WorkloadState state(Read<JsonNode> read, String uid) {
         if (!isKnown() || read instanceof Read.Unknown<JsonNode>) {
             return WorkloadState.UNKNOWN;
         }
+        // The pods of a Job have random names, so no new run waits for them.
+        WorkloadState succeeded = this == JOB || this == JOB_SET ? WorkloadState.FINISHED : WorkloadState.REPLACED;
         return read.found()
-                .filter(object -> object.at("/metadata/uid").asText().equals(uid)
-                        && !object.path("metadata").hasNonNull("deletionTimestamp"))
-                .map(object -> adapter(object).state())
+                .filter(object -> !object.path("metadata").hasNonNull("deletionTimestamp"))
+                .map(object -> object.at("/metadata/uid").asText().equals(uid)
+                        ? adapter(object).state()
+                        : succeeded)
                 .orElse(WorkloadState.FINISHED);
     }
 

@@ -12,6 +12,7 @@ import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.TestingSpec;
+import dev.fusebox.operator.roster.WorkloadState;
 import dev.fusebox.operator.status.StatusComposer;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.SupervisorReport;
@@ -41,6 +42,22 @@ class StuckJobTest extends SupervisedGroupFixture {
         assertThat(cluster.run(FIVE_MINUTES).timeLost())
                 .extracting(TimeLost::interruptions, TimeLost::seconds, TimeLost::memberSeconds, TimeLost::ongoing)
                 .containsExactly(1L, 600L, 1_800L, Optional.empty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SUSPENDED, false", "FINISHED, false", "REPLACED, true", "RUNNING, true", "UNKNOWN, true"})
+    void lastTerminatingPodIsMissedUnlessItsWorkloadHasStopped(WorkloadState workload, boolean missed) {
+        evictLostPod();
+        cluster.controller.workload(workload);
+        assertThat(cluster.run(100).unreplaced()).as("while other pods run").hasSize(1);
+
+        cluster.pods.keySet().retainAll(List.of(uid(1)));
+        GroupState stuck = cluster.run(FIVE_MINUTES);
+        assertThat(stuck.unreplaced()).hasSize(missed ? 1 : 0);
+        assertThat(stuck.timeLost().ongoing().isPresent()).isEqualTo(missed);
+
+        cluster.controller.workload(WorkloadState.RUNNING);
+        assertThat(cluster.run(100).unreplaced()).as("after a resumption").hasSize(1);
     }
 
     @Test

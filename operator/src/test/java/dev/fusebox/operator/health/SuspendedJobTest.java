@@ -13,6 +13,9 @@ import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.operator.roster.TestingSpec;
+import dev.fusebox.operator.roster.WorkloadState;
+import dev.fusebox.operator.status.EventComposer;
+import dev.fusebox.operator.status.GroupEvent;
 import dev.fusebox.operator.status.StatusComposer;
 import dev.fusebox.proto.v1.CommandFailure.Symptom;
 import dev.fusebox.proto.v1.Roster;
@@ -64,6 +67,19 @@ class SuspendedJobTest {
 
         assertThat(status.incidents).isEmpty();
         assertThatNoAlertMatches();
+    }
+
+    @ParameterizedTest
+    @MethodSource("burnsByTheFirstDeletion")
+    void burnInAWorkloadThatIsKnownToBeRemovedCausesNoEvent(Consumer<FailingEpoch> burn) {
+        FailureGroupStatus before = status;
+        cluster.controller.workload(WorkloadState.FINISHED);
+        deliver(List.of(deleted(0), burn));
+
+        assertThat(cluster.state().incidents()).hasSize(1);
+        assertThat(EventComposer.between(Optional.of(before), status))
+                .extracting(GroupEvent::reason)
+                .doesNotContain("FuseBurnt");
     }
 
     static Stream<List<Consumer<FailingEpoch>>> incidents() {

@@ -120,7 +120,7 @@ final class OpenIncident {
     void withdrawIfStopped(WorkloadState latest) {
         workload = latest == WorkloadState.UNKNOWN ? workload : latest;
         withdrawn |= switch (workload) {
-            case SUSPENDED, FINISHED -> true;
+            case SUSPENDED, FINISHED, REPLACED -> true;
             case RUNNING, SHRUNK, FAILED -> false;
             case UNKNOWN -> evidence.allWereDeleted();
         };

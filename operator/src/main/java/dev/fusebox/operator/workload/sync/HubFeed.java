@@ -58,7 +58,7 @@ final class HubFeed {
     Outcome state(ExistingGroup group) {
         Read<JsonNode> read = api.workload(group.kind(), group.owner().name());
         stated.put(group.uid(), group.name());
-        send(group.uid(), group.name(), group.kind().state(read, group.owner().uid()));
+        send(group.uid(), group.name(), group.stateIn(read));
         return read instanceof Read.Unknown<JsonNode> ? Outcome.RETRY : Outcome.SETTLED;
     }
 

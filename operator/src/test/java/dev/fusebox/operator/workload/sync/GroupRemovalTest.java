@@ -6,6 +6,7 @@ import static dev.fusebox.operator.workload.sync.TestingWorkloads.TRAINING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.roster.Owner;
+import dev.fusebox.operator.roster.WorkloadState;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,6 +103,41 @@ class GroupRemovalTest {
         assertThat(ml.group().getMetadata().getName()).startsWith("serve-0-");
         ml.remove("leaderworkersets", "serve");
         assertThat(ml.groups()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, Available, FINISHED", "2, Available, UNKNOWN", "1, UpdateInProgress, UNKNOWN"})
+    void replicaHasFinishedAtItsFirstDeletionIfItWasScaledDown(int replicas, String condition, WorkloadState state) {
+        ml.put("leaderworkersets", "serve", "spec: {replicas: 2}");
+        workloads.replica(1, 2).start(2);
+        ml.run(10);
+        ml.edit("leaderworkersets", "serve", "spec: {replicas: " + replicas + "}");
+        ml.edit("leaderworkersets", "serve", "status: {conditions: [{type: " + condition + ", status: 'True'}]}");
+        ml.editPods("serve-1-0", TERMINATING);
+        ml.run(1);
+        assertThat(ml.states).containsExactly(state);
+    }
+
+    @Test
+    void deletedStatefulSetHasFinishedUntilANewOneNeedsTheNamesOfItsPods() {
+        workloads.statefulSet("db", "replicas: 2", TRAINING).start(2);
+        ml.run(10);
+        ml.remove("statefulsets", "db");
+        ml.editPods("db", TERMINATING);
+        ml.run(1);
+        workloads.statefulSet("db", "replicas: 2", TRAINING);
+        ml.run(20);
+        assertThat(ml.states).containsExactly(WorkloadState.FINISHED, WorkloadState.REPLACED);
+    }
+
+    @Test
+    void deletedJobHasFinishedAlsoIfANewOneHasItsName() {
+        workloads.train(TRAINING);
+        ml.run(10);
+        workloads.job("train", "parallelism: 2", TRAINING);
+        ml.editPods("train", TERMINATING);
+        ml.run(1);
+        assertThat(ml.states).containsExactly(WorkloadState.FINISHED);
     }
 
     @Test
