@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -33,14 +34,14 @@ class BadNodeTest extends UnattendedScenario {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void twoCrashesSufficeIfPodsShareTheNode(boolean together) {
+    @CsvSource({"true, EXCEPTION", "false, EXCEPTION", "true, EXIT"})
+    void twoCrashesSufficeIfPodsShareTheNode(boolean together, Crash how) {
         start(new UnattendedJob.Shape(SimOwner.JOB_SET, 4, 2, 4, 30, false, false), 6);
         for (int index = 0; index < 2; index++) {
             expectAfter(5);
-            job.crash(pod(index), Crash.EXCEPTION);
+            job.crash(pod(index), how);
             if (together) {
-                job.crash(pod(1 - index), Crash.EXCEPTION);
+                job.crash(pod(1 - index), how);
             }
             expectRecoveryWithin(120);
         }
@@ -217,11 +218,12 @@ class BadNodeTest extends UnattendedScenario {
         assertThat(actions("held")).as(world::timeline).hasSizeLessThanOrEqualTo(1);
     }
 
-    @Test
-    void sameExceptionInAllRanksAtOnceMovesNothing() {
+    @ParameterizedTest
+    @EnumSource(names = {"EXCEPTION", "EXIT"})
+    void sameFailureInAllRanksAtOnceMovesNothing(Crash how) {
         start();
         for (int time = 0; time < 3; time++) {
-            job.group.pods().forEach(pod -> job.crash(pod, Crash.EXCEPTION));
+            job.group.pods().forEach(pod -> job.crash(pod, how));
             expectRecoveryWithin(60);
         }
 

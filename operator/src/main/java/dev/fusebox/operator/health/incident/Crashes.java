@@ -82,7 +82,7 @@ public final class Crashes {
                 : explained
                         .finding()
                         .filter(Finding::namesError)
-                        .map(Finding::charged)
+                        .map(found -> suspects(found, incident.evidence))
                         .orElse(List.of());
         Optional<PodFact> known =
                 Optional.ofNullable(byEpoch.get(incident.epoch)).flatMap(Crash::alone);
@@ -102,6 +102,16 @@ public final class Crashes {
                 .filter(failure -> !excused)
                 .map(failure -> new Crash(
                         incident.epoch, alone, failure, epoch.burntNanos(), epoch.burntNanos() - formedNanos));
+    }
+
+    /** If several commands have failed at once, it may be unclear which was first, but not on which node they ran. */
+    private static List<String> suspects(Finding found, EpochEvidence evidence) {
+        List<String> failed = evidence.reports.values().stream()
+                .filter(CommandReport::isFatal)
+                .map(CommandReport::uid)
+                .toList();
+        boolean rivals = found.kind() == Finding.Kind.UNCLEAR && failed.containsAll(found.subjects());
+        return rivals ? failed : found.charged();
     }
 
     /** Pods that share a node count as one cause, unless the job has no other node to compare it with. */
