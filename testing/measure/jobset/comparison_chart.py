@@ -13,7 +13,7 @@ _BAND = _ROW * len(SETUPS) + 58
 _SHORTEST_SECONDS = 2
 _OURS, _THEIRS, _INK, _FAINT = "#c2410c", "#1d5fa8", "#1f2328", "#656d76"
 _TITLE = "Seconds from the fault until all ranks train again"
-_LEGEND = "Each number is a median, and each dot a run. One at the right edge did not recover. The scale is logarithmic."
+_LEGEND = "Each number is a median, and each dot a run. Dots at the edge did not recover. The scale is logarithmic."
 
 
 def _text(x: float, y: float, words: object, colour: str = _INK, anchor: str = "start", more: str = "") -> str:
