@@ -35,8 +35,8 @@ def _cell(runs: list[Result], colour: str, left: int, y: int) -> list[str]:
     places = [left + _offset(seconds) for seconds in times(runs)]
     dots = [f'<circle cx="{x:.1f}" cy="{y}" r="4.5" fill="{colour}" opacity="0.5"/>' for x in places]
     # The words for a job that does not recover must not stand at the dot of a run that did.
-    leftmost = places[-1] if math.isinf(statistics.median(times(runs))) else places[0]
-    x, anchor = (places[-1] + 9, "start") if places[-1] < left + _PANEL - 45 else (leftmost - 9, "end")
+    labelled_dot = places[-1] if math.isinf(statistics.median(times(runs))) else places[0]
+    x, anchor = (places[-1] + 9, "start") if places[-1] < left + _PANEL - 45 else (labelled_dot - 9, "end")
     return [*dots, _text(x, y + 4, median_text(runs), colour, anchor)]
 
 
