@@ -10,6 +10,7 @@ import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.CommandFailure;
 import dev.fusebox.proto.v1.CommandFailure.Symptom;
+import dev.fusebox.proto.v1.FirstError;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.Roster;
 import java.util.List;
@@ -87,11 +88,44 @@ class NewRunTest {
     void leaderThatNeverSawTheOldPodsTellsTheErrorOnlyToARestartedJobSet(String uid, int attempt, boolean told) {
         start(0, jobSet("a", 0));
         failAndDelete(0, 0);
+        changeLeader();
+
+        assertThat(start(3, jobSet(uid, attempt)).hasFirstError()).isEqualTo(told);
+    }
+
+    @Test
+    void jobThatIsCreatedAgainBetweenTwoLeadersIsNotGivenUpForTheOldError() {
+        start(0, job("a"));
+        fail(0, 1);
+        changeLeader();
+        cluster.pods.clear();
+
+        assertThat(start(3, job("b")).hasFirstError()).isFalse();
+        assertThat(cluster.state().remediation().stall()).isEmpty();
+        assertThat(cluster.state().incidents().getFirst().firstError()).isPresent();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, 0, 2", "b, 3, 1"})
+    void newLeaderCountsAStoredErrorOnlyForTheRunOfThePodThatFailed(String uid, int first, int repeats) {
+        start(0, job("a"));
+        fail(0, 0);
+        cluster.pods.clear();
+        start(first, job(uid));
+        changeLeader();
+        cluster.run(100);
+
+        fail(first, 0);
+
+        assertThat(cluster.state().incidents().getFirst().firstError())
+                .map(FirstError::getRepeats)
+                .contains(repeats);
+    }
+
+    private void changeLeader() {
         GroupState state = cluster.state();
         RestoredStatus stored = new RestoredStatus(state.life(), state.incidents(), List.of(), state.timeLost(), false);
         cluster.controller = new GroupController(VirtualCluster.SPEC, stored, cluster.agentStates, cluster.nowNanos);
-
-        assertThat(start(3, jobSet(uid, attempt)).hasFirstError()).isEqualTo(told);
     }
 
     private static Workload job(String uid) {
@@ -127,6 +161,12 @@ class NewRunTest {
     }
 
     private void failAndDelete(int number, int giveUpAfter) {
+        fail(number, giveUpAfter);
+        cluster.pods.clear();
+        cluster.run(5_000);
+    }
+
+    private void fail(int number, int giveUpAfter) {
         CommandFailure.Builder failure =
                 failure(Symptom.RAISED, 1, 0, "ValueError").setBurntFuse(true).setGiveUpAfter(giveUpAfter);
         failure.getErrorBuilder().setStep(7);
@@ -136,7 +176,5 @@ class NewRunTest {
                         .setCause(Cause.newBuilder().setKind(Cause.Kind.SIGNAL).addSubjects(uid(number)))
                         .build());
         new FailingEpoch(cluster).after(List.of(FailingEpoch.reports(number, failure)));
-        cluster.pods.clear();
-        cluster.run(5_000);
     }
 }

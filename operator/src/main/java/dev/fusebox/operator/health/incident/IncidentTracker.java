@@ -47,6 +47,9 @@ public final class IncidentTracker {
     /** Whether another run has begun since the newest incident. Its commands are told nothing of that incident. */
     private boolean runIsOver;
 
+    /** Whether the stored first error may be that of an earlier run. It then counts for nothing in this one. */
+    private boolean errorMayBeInherited;
+
     /** Restores the newest incident from a stored status. */
     public IncidentTracker(
             CurrentEpoch epoch, AgentStates agentStates, List<Incident> stored, TimeLostTracker timeLost) {
@@ -104,9 +107,10 @@ public final class IncidentTracker {
         }
         OpenIncident incident = OpenIncident.of(number, burns, evidenceOf(number), now);
         newest = Optional.of(incident);
-        errors = runIsOver ? new FirstErrorTracker(Optional.empty()) : errors;
+        errors = runIsOver || errorMayBeInherited ? new FirstErrorTracker(Optional.empty()) : errors;
         run = Optional.of(IncidentRun.of(now.pods().all()));
         runIsOver = false;
+        errorMayBeInherited = false;
         addBurns(incident, now);
         timeLost.awaitsProgressSince()
                 .map(since -> Duration.between(since, now.wall()).toMillis())
@@ -184,6 +188,12 @@ public final class IncidentTracker {
         if (run.isEmpty()) {
             // A group loses its fuse with its last pod, so the present pods may be those of any run.
             run = Optional.of(IncidentRun.of(epoch.fuse() == Fuse.NONE ? List.of() : pods.all()));
+            // The job may have been created again since the incident. Only the pods that it names prove its run.
+            List<PodFact> named = newest.stream()
+                    .flatMap(incident -> incident.burn.getSubjectsList().stream())
+                    .flatMap(uid -> Stream.ofNullable(pods.byUid().get(uid)))
+                    .toList();
+            errorMayBeInherited = IncidentRun.of(named).isSucceededBy(pods.selected());
         }
         runIsOver = runIsOver || run.orElseThrow().isSucceededBy(pods.selected());
     }
@@ -201,7 +211,11 @@ public final class IncidentTracker {
     }
 
     public Optional<FirstError> firstError(long number) {
-        return ofThisRun().filter(incident -> incident.epoch == number).flatMap(incident -> incident.firstError);
+        return errorOfThisRun().filter(first -> first.getEpoch() == number);
+    }
+
+    private Optional<FirstError> errorOfThisRun() {
+        return ofThisRun().filter(incident -> !errorMayBeInherited).flatMap(incident -> incident.firstError);
     }
 
     /** Returns how the program has ended the current epoch, if it has. */
@@ -222,8 +236,7 @@ public final class IncidentTracker {
 
     /** Returns a stall if the job was given up, until the epoch after that has ended or another run begins. */
     public Optional<RemediationView.Stall> givenUp() {
-        return ofThisRun()
-                .flatMap(incident -> incident.firstError)
+        return errorOfThisRun()
                 .filter(first -> first.getGivenUp() && epoch.number() <= first.getEpoch() + 1)
                 .map(first -> new RemediationView.Stall(
                         RemediationView.Stall.Kind.REPEATED_FAILURE,
