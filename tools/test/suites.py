@@ -30,9 +30,9 @@ def in_idle_time(suite: Suite) -> Suite:
     return replace(suite, command=f"renice -n 19 -p $$; echo 19 >/proc/self/autogroup || true; {suite.command}")
 
 
-def on_new_cluster(name: str, needs: set[str], options: str = "") -> Suite:
+def on_new_cluster(name: str, needs: set[str], options: str = "", nodes: int = 3) -> Suite:
     suite = pytest(name, needs, options)
-    return replace(suite, command=f"{NEW_CLUSTER}; {suite.command}")
+    return replace(suite, command=f"{NEW_CLUSTER} --nodes={nodes}; {suite.command}")
 
 
 SHORT = [
@@ -68,7 +68,8 @@ LONG = [
     on_new_cluster("long-controllers", INSTALLED, "--fusebox=with"),
     # Each kind of fault, drain and hiccup comes once or twice. The default numbers make a soak.
     on_new_cluster("long-training", INSTALLED, "--faults=18 --drains=3 --hiccups=1"),
-    on_new_cluster("long-unattended", INSTALLED),
+    # Each file of these tests would replace a cluster of another size, and restore it afterwards.
+    on_new_cluster("long-unattended", INSTALLED, nodes=11),
     on_new_cluster("long-upgrade", INSTALLED),
 ]
 BY_NAME = {suite.name: suite for suite in SHORT + LONG}
