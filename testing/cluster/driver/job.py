@@ -154,3 +154,5 @@ class Job(AbstractContextManager[Any]):
             api.request("DELETE", f"/api/v1/namespaces/{self.namespace}")
             # The namespace's controller would wait 5 s, and then give each pod its whole grace.
             api.request("DELETE", self._path("v1", "pods?gracePeriodSeconds=1"))
+            # It deletes Jobs only after the pods, and a Job with backoffLimitPerIndex keeps a pod until it is replaced.
+            api.request("DELETE", self._path("batch/v1", "jobs?propagationPolicy=Background"))
