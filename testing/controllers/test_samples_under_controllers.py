@@ -105,8 +105,9 @@ def completion(bench, jobs):
     bench.each(ending, lambda job: complete(bench, job))
 
 
-# The kill comes after the faults that must cost no restart.
-SCENARIOS = {each.__name__: each for each in (failure, late_failure, freeze, drain, kill, completion)}
+# The kill comes after the faults that must cost no restart. The freeze stands between the two errors, because
+# another error early in the first restart looks like a leftover, for which a JobSet gets new pods.
+SCENARIOS = {each.__name__: each for each in (failure, freeze, late_failure, drain, kill, completion)}
 
 
 class TestShortForm:
