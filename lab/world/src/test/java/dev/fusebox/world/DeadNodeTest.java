@@ -42,6 +42,25 @@ class DeadNodeTest extends Scenario {
     }
 
     @Test
+    void podOfAFrozenNodeIsEvictedOnlyAfterItsPeersHaveBurntTheFuse() {
+        SimGroup group = add(SimOwner.JOB_SET, FORCE);
+        world.warmUp();
+        SimPod pod = group.pod(0);
+        node.kubeletSilent = true;
+        pod.setFrozen(true);
+
+        await(() -> !world.referee.actions().isEmpty());
+
+        assertThat(group.status().at("/incidents/0/how").asText())
+                .as(world::timeline)
+                .isEqualTo("Frozen");
+        await(() -> jobs.getFirst().referee.latestEpoch() > 1);
+        node.kubeletSilent = false;
+        pod.setFrozen(false);
+        expectRecoveryWithin(5);
+    }
+
+    @Test
     void groupsThatShareTheNodeAllRunAgainWithinTwoMinutes() {
         Stream.of(SimOwner.values()).forEach(owner -> add(owner, FORCE));
         world.warmUp();

@@ -4,6 +4,7 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.AgentStates.Connection;
 import dev.fusebox.operator.health.model.Case;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
@@ -78,10 +79,21 @@ final class GroupEvidence {
         // An agent that this leader has never seen may be blocked by its set-up, which no repair mends.
         boolean credible = cluster.agents().connection(pod.uid()).isPresent()
                 || spec.remediation().actOnPeersOnly();
-        return cluster.stale().contains(pod.node())
-                || (credible
-                        && state.missing().stream()
-                                .anyMatch(member -> member.uid().equals(pod.uid())));
+        boolean stale = cluster.stale().contains(pod.node());
+        if (state.missing().stream().anyMatch(member -> member.uid().equals(pod.uid()))) {
+            return stale || credible;
+        }
+        return stale && !awaitsVerdict(pod);
+    }
+
+    /**
+     * A node's Lease can expire before the timeouts of a patient group. The peers would take an eviction at that time
+     * for a planned leave, and never burn the fuse.
+     */
+    private boolean awaitsVerdict(PodFact pod) {
+        return state.fuse() == Fuse.INTACT
+                && !state.present().isEmpty()
+                && state.roster().contains(pod.uid());
     }
 
     /** No member observes a pod that the epoch began without, so only probes can show that it has failed. */
