@@ -122,6 +122,12 @@ class Cluster:
         api.request("POST", "/api/v1/namespaces", {"metadata": {"name": name}})
         return name
 
+    def delete_namespace(self, name: str) -> None:
+        """Does not wait until it is gone."""
+        api.request("DELETE", f"/api/v1/namespaces/{name}")
+        # Kubernetes would delete the Jobs after the pods, but a Job with backoffLimitPerIndex keeps its failed pods.
+        api.request("DELETE", f"/apis/batch/v1/namespaces/{name}/jobs?propagationPolicy=Background")
+
     def reserve_unattended(self, jobs: int) -> str:
         """Creates the namespaces for that many unattended jobs. Returns the option of `install` that names them."""
         self.unattended_namespaces = [self.create_namespace(f"ml{number}") for number in range(jobs)]

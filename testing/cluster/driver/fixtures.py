@@ -3,14 +3,16 @@
 import re
 import threading
 from collections.abc import Callable, Generator, Iterator
+from contextlib import suppress
 from pathlib import Path
 
 import pytest
 from embedded import record
 
-from . import ROOT, Cluster, Job, LocalAgents
+from . import ROOT, Cluster, Job, LocalAgents, until
+from .api import RefusedError
 from .cluster import ONE_OPERATOR
-from .host import empty_folder
+from .host import BUILD_SECONDS, empty_folder
 
 # A Secret that the shared installation names and no namespace has. Pods start without it.
 PULL_SECRET = "fusebox-registry"
@@ -51,8 +53,11 @@ def empty_cluster(cluster: Cluster, pytestconfig: pytest.Config) -> Iterator[Non
     cluster.uninstall(with_manifest=True)
     before = cluster.namespaces() | {"namespace/fusebox-system"}
     yield
-    if created := cluster.namespaces() - before:
-        cluster.kubectl("delete", "--ignore-not-found", *created)
+    created = cluster.namespaces() - before
+    for name in created:
+        with suppress(RefusedError):  # The case has deleted it.
+            cluster.delete_namespace(name.removeprefix("namespace/"))
+    until("the case's namespaces to go", lambda: not created & cluster.namespaces(), BUILD_SECONDS, poll_seconds=1)
 
 
 @pytest.fixture(scope="class")

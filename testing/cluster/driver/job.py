@@ -151,8 +151,6 @@ class Job(AbstractContextManager[Any]):
             state = self.cluster.run("kubectl", "-n", self.namespace, "get", ",".join(self._kinds), "-oyaml")
             (self.folder / f"{self.namespace}.yaml").write_text(state.stdout + state.stderr, encoding="utf-8")
         with suppress(api.RefusedError):
-            api.request("DELETE", f"/api/v1/namespaces/{self.namespace}")
+            self.cluster.delete_namespace(self.namespace)
             # The namespace's controller would wait 5 s, and then give each pod its whole grace.
             api.request("DELETE", self._path("v1", "pods?gracePeriodSeconds=1"))
-            # It deletes Jobs only after the pods, and a Job with backoffLimitPerIndex keeps a pod until it is replaced.
-            api.request("DELETE", self._path("batch/v1", "jobs?propagationPolicy=Background"))
