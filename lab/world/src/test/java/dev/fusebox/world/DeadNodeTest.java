@@ -61,6 +61,14 @@ class DeadNodeTest extends Scenario {
     }
 
     @Test
+    void jobThatIsWhollyOnTheNodeIsJudgedWithoutAVerdict() {
+        world.nodes.stream().skip(1).forEach(other -> other.setUnschedulable(true));
+        SimGroup group = cut(SimOwner.JOB_SET, FORCE);
+        expectAfter(120);
+        assertThat(group.reason("RemediationAllowed")).as(world::timeline).isEqualTo("BreakerOpen");
+    }
+
+    @Test
     void groupsThatShareTheNodeAllRunAgainWithinTwoMinutes() {
         Stream.of(SimOwner.values()).forEach(owner -> add(owner, FORCE));
         world.warmUp();
