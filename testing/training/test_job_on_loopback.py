@@ -29,7 +29,7 @@ def test_survivor_with_ordinary_loaders_completes_its_checkpoint_in_every_burn(l
     job.start([launcher, SOURCES / "train.py"], 1, hosts=2)
     epoch = job.until_training()
     for number in range(1, BURNS + 1):
-        # After a kill, SIGTERM comes during the save. Kills are the smaller part, because their restarts back off.
+        # After a kill, SIGTERM comes during the save.
         if number % 4 == 0:
             os.kill(job.pid(job.pods[1], epoch), signal.SIGKILL)
         else:
