@@ -220,7 +220,9 @@ final class EarlierRelease implements AutoCloseable {
     void loseNode(String node) {
         progress.step("cutting " + node);
         cluster.cut(new Target.Node(node));
-        await(node + " cordoned", () -> !marker(node).isEmpty());
+        if (!Poll.within(TIMEOUT, POLL, () -> !marker(node).isEmpty())) {
+            throw new CommandFailure("release " + tag + " has not cordoned " + node + "; status: " + holder.newest());
+        }
     }
 
     /** Simulates a leader that stopped after cordoning the node, but before clearing its recorded intent. */
