@@ -137,11 +137,12 @@ final class EarlierRelease implements AutoCloseable {
                 .apply(
                         HOLDERS,
                         item -> change(item, Map.of("mode", "Enforce", "podAction", "None", "nodeAction", "Cordon")));
+        // The first release takes an agent for failed that starts beside too many others.
+        intact(holder, HOLDERS, 1);
         spender.workload().apply(SPENDERS, item -> {
             change(item, Map.of("mode", "Enforce", "maxActions", 1, "minIntervalSeconds", 0));
             avoid(item, node);
         });
-        intact(holder, HOLDERS, 1);
         intact(spender, SPENDERS, 1);
         return node;
     }
