@@ -64,7 +64,9 @@ def test_long_work_of_a_framework_burns_nothing_beside_busy_neighbours(framework
     assert not cause
     # Accelerate also asks for the optimizer's state at its start.
     assert (watched.local.folder / "work").read_text().split()[-4:] == ["tokenising", "evaluation", "save", "archive"]
-    assert "hang: No progress" in watched.log(), "the agents have not watched the job"
+    # After its last step, rank 0 sleeps while the others wait for it.
+    (watched.local.folder / "ended").unlink()
+    assert watched.await_burn(watched.paused() + 300), "the agents have not watched the job"
 
 
 @pytest.mark.long

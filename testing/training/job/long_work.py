@@ -62,6 +62,6 @@ def after_step(step: int, forward: Callable[[], object]) -> None:
         evaluate(forward)
     elif step == SAVE_STEP + 5:
         archive()
-    elif step == LAST_STEP:
+    elif step == LAST_STEP and os.environ["RANK"] == "0":
         (FOLDER / "ended").touch()
         time.sleep(3600)
