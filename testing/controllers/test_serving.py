@@ -5,6 +5,7 @@ import time
 
 import pytest
 from driver.api import RefusedError
+from driver.logs import PodLogs
 from driver.manifests import GROUP, RUN, STAY, headless_service, manifest, pair_of, template
 from serving import Serving
 
@@ -56,6 +57,8 @@ class TestServing:
                 serving.until_ready(2)
                 serving.until_all_requests_succeed()
         assert watched.left_after(0, began) is None
+        with contextlib.closing(PodLogs("fusebox-system")) as operator:
+            assert not operator.lines("at io.netty.", after=began), "a lost pod's connection left a stack trace"
         assert all(0 < seconds[fault] <= most for fault, most in LEAVES_WITHIN_SECONDS.items()), seconds
 
     def test_healthy_replica_stays_through_a_budget_an_update_and_an_operator_that_is_down(self, bench):
