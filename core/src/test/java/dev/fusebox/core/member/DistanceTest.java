@@ -29,6 +29,29 @@ class DistanceTest {
         assertThat(roundMillis()).isEqualTo(800);
     }
 
+    @Test
+    void probeRoundBecomesShortAfterABusyStartInWhichAllSamplesWereSlow() {
+        greetAndAnswerAfter(95, 95, 95, 95, 95);
+
+        for (int millis = 0; millis < 3_000; millis++) {
+            lone.log.clear();
+            lone.run(1);
+            lone.effects(Effect.ConnectProbe.class)
+                    .forEach(probe -> lone.give(new Input.FreshProbeAccepted(NEIGHBOUR, probe.nonce())));
+        }
+
+        assertThat(roundMillis()).isEqualTo(50);
+    }
+
+    @Test
+    void laterSamplesOfADistantPeerBackOff() {
+        greetAndAnswerAfter(80, 80, 80, 80, 80);
+
+        lone.run(60_000);
+
+        assertThat(lone.effects(Effect.ConnectProbe.class)).hasSizeBetween(5, 6);
+    }
+
     /** Opens a stream and lets the peer's host accept successive connect probes after the given delays. */
     private void greetAndAnswerAfter(long... milliseconds) {
         lone.log.clear();

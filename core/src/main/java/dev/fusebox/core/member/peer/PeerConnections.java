@@ -44,8 +44,10 @@ public final class PeerConnections {
     /** The shorter limit that applies if the peer answers on another connection while the stream stays silent. */
     private static final long STUCK_STREAM_NANOS = Nanos.ofMillis(1_000);
 
-    /** Maximum number of round-trip samples taken on a new stream. */
+    /** Maximum number of round-trip samples taken in a row on a new stream. */
     private static final int MAX_RTT_SAMPLES = 5;
+
+    private static final long RTT_PAUSE_NANOS = Nanos.ofMillis(1_000);
 
     private static final long STUCK_STREAM_GRACE_NANOS = Nanos.ofMillis(300);
 
@@ -221,6 +223,18 @@ public final class PeerConnections {
     /** Records that a message arrived on the stream. */
     public void onContact(Peer peer, long nowNanos) {
         peer.receivedNanos = nowNanos;
+        resampleLongRoundTrip(peer, nowNanos);
+    }
+
+    /**
+     * All of a stream's first samples can fall into this member's busy start. The pause before a further one grows with
+     * the stream's age, so a distant peer costs few probes.
+     */
+    private void resampleLongRoundTrip(Peer peer, long nowNanos) {
+        long pauseNanos = Math.max(RTT_PAUSE_NANOS, peer.connectProbeSentNanos - peer.streamSinceNanos);
+        if (ProbeRound.isLong(peer.roundTripNanos) && nowNanos - peer.connectProbeSentNanos >= pauseNanos) {
+            connectProbe(peer.id, self.nonce(), SILENT_STREAM_NANOS, nowNanos);
+        }
     }
 
     /** Records an answer on another connection. The peer is running, so a stream that stays silent is stuck. */
