@@ -5,6 +5,7 @@ import static dev.fusebox.operator.health.FailingEpoch.burnsByVerdict;
 import static dev.fusebox.operator.health.FailingEpoch.declaredFailed;
 import static dev.fusebox.operator.health.FailingEpoch.deleted;
 import static dev.fusebox.operator.health.FailingEpoch.failure;
+import static dev.fusebox.operator.health.FailingEpoch.reports;
 import static dev.fusebox.operator.health.FailingEpoch.signals;
 import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -33,6 +34,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SuspendedJobTest {
     private static final Consumer<FailingEpoch> ALL_SAVE = signals(0, "it was told to end, so all members save");
 
+    /** The victim's own pod may end before it has reported its error. */
+    private static final Consumer<FailingEpoch> VICTIM_BURNS =
+            signals(1, "rank 1 ended with exit code 1 after it lost a peer");
+
     private final VirtualCluster cluster = VirtualCluster.intact(3);
     private final FailingEpoch epoch = new FailingEpoch(cluster);
     private FailureGroupStatus status = StatusComposer.compose(cluster.state(), Optional.empty(), Instant.EPOCH);
@@ -40,6 +45,7 @@ class SuspendedJobTest {
     static Stream<Consumer<FailingEpoch>> burnsByTheFirstDeletion() {
         return Stream.of(
                 ALL_SAVE,
+                VICTIM_BURNS,
                 signals(1, "another member's pod ends, so all members save"),
                 burnsAndReports(1, failure(Symptom.LOST_PEER, 1, 0, "Connection closed by peer")));
     }
@@ -86,6 +92,8 @@ class SuspendedJobTest {
         return Stream.of(
                 List.of(burnsByVerdict(0, VerdictKind.UNREACHABLE)),
                 List.of(burnsAndReports(0, failure(Symptom.RAISED, 1, 0, "ValueError"))),
+                List.of(VICTIM_BURNS, reports(0, failure(Symptom.RAISED, 1, 0, "ValueError"))),
+                List.of(VICTIM_BURNS, declaredFailed(0, VerdictKind.UNREACHABLE)),
                 List.of(ALL_SAVE, declaredFailed(0, VerdictKind.APPLICATION_FAILED)),
                 List.of(
                         e -> e.cluster.pods.computeIfPresent(uid(0), (uid, pod) -> TestingPod.like(pod)

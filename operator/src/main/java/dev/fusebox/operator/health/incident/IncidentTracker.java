@@ -164,7 +164,7 @@ public final class IncidentTracker {
         // The whole job was stopped. Under reform Manual the group waits for a person, who needs the incident.
         if (epoch.spec().reformsAutomatically() && now.nowNanos() - epoch.burntNanos() <= STOP_NANOS) {
             of(epoch.number())
-                    .filter(incident -> FailureKind.isDeletion(incident.explanation.cause()))
+                    .filter(OpenIncident::mayFollowDeletion)
                     .ifPresent(incident -> incident.withdrawIfStopped(workload));
         }
     }

@@ -116,6 +116,15 @@ final class OpenIncident {
         }
     }
 
+    /** A victim's own pod may end before its report, without which no finding names the deleted peer. */
+    boolean mayFollowDeletion() {
+        boolean onlyVictims = burn.getTrigger() == Cause.Trigger.COMMAND_LOST_PEER
+                && explanation.finding().isEmpty()
+                && evidence.verdicts.isEmpty()
+                && evidence.reports.values().stream().noneMatch(CommandReport::isFatal);
+        return onlyVictims || FailureKind.isDeletion(explanation.cause());
+    }
+
     /** Withdraws the incident if the whole job was stopped. The pods decide only where the workload does not say. */
     void withdrawIfStopped(WorkloadState latest) {
         workload = latest == WorkloadState.UNKNOWN ? workload : latest;
