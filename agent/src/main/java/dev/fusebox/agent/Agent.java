@@ -282,12 +282,12 @@ final class Agent {
         return "http://127.0.0.1:" + localPort;
     }
 
-    /** Shuts down gracefully. Blocks until the last messages are acknowledged, for at most 2.5 s. */
+    /** Shuts down gracefully. Blocks until the last messages are acknowledged, for at most 12.5 s. */
     void terminate() {
         CountDownLatch done = new CountDownLatch(1);
         eventLoop.execute(() -> pod.terminate(done::countDown));
         try {
-            done.await(GracefulShutdown.MAX_LEAVE_NANOS + LATE_LOOP_NANOS, TimeUnit.NANOSECONDS);
+            done.await(GracefulShutdown.MAX_NANOS + LATE_LOOP_NANOS, TimeUnit.NANOSECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

@@ -17,21 +17,34 @@ import java.util.function.LongSupplier;
 record GracefulShutdown(
         DelayScheduler scheduler, LongSupplier clock, ProtocolLoop loop, ApplicationHealth application, Runnable done) {
     /** How long a leave or failure may stay unacknowledged. A silent stream is dropped after this time anyway. */
-    static final long MAX_LEAVE_NANOS = Nanos.ofMillis(2_000);
+    private static final long MAX_LEAVE_NANOS = Nanos.ofMillis(2_000);
+
+    static final long MAX_NANOS = ApplicationHealth.LONGEST_PROOF_NANOS + MAX_LEAVE_NANOS;
 
     private static final long POLL_NANOS = Nanos.ofMillis(20);
 
     void begin() {
-        long startNanos = clock.getAsLong();
         application.terminated();
-        loop.accept(new Input.Terminating());
-        checkDone(startNanos);
+        awaitPendingExit();
+    }
+
+    /** A pending exit keeps its deadline, which on a busy node is much later than the end of the grace period. */
+    private void awaitPendingExit() {
+        if (application.isExitPending() && !isExplained()) {
+            scheduler.after(POLL_NANOS, this::awaitPendingExit);
+        } else {
+            loop.accept(new Input.Terminating());
+            checkDone(clock.getAsLong());
+        }
+    }
+
+    private boolean isExplained() {
+        return loop.hasLeftOrFailed() || loop.views().isEmpty();
     }
 
     private void checkDone(long startNanos) {
         long passedNanos = clock.getAsLong() - startNanos;
-        boolean explained = loop.hasLeftOrFailed() || loop.views().isEmpty();
-        if ((explained && loop.settled()) || passedNanos >= MAX_LEAVE_NANOS) {
+        if ((isExplained() && loop.settled()) || passedNanos >= MAX_LEAVE_NANOS) {
             done.run();
         } else {
             scheduler.after(POLL_NANOS, () -> checkDone(startNanos));

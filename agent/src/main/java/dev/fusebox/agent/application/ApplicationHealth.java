@@ -16,6 +16,9 @@ import java.util.function.LongFunction;
  * failed check until it succeeds. A leave lasts until the next life; the preStop hook is final. On the loop's thread.
  */
 public final class ApplicationHealth implements NoticeListener {
+    /** The longest wait for the preStop hook or the operator to prove that an exit was planned. */
+    public static final long LONGEST_PROOF_NANOS = PendingExit.LONGEST_PROOF_NANOS;
+
     private static final Input TERMINATES = new Input.Leaving("the pod terminates");
 
     private final Environment environment;

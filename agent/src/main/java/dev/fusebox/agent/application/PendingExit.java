@@ -19,7 +19,7 @@ final class PendingExit {
     private static final long PROOF_NANOS = Nanos.ofMillis(900);
 
     /** On an overloaded node that wait grows with the load, as the time of the hook does, up to this. */
-    private static final long LONGEST_PROOF_NANOS = Nanos.ofMillis(10_000);
+    static final long LONGEST_PROOF_NANOS = Nanos.ofMillis(10_000);
 
     /** How long a preStop request from the network stays valid. Any pod can send one, and so delay a failure. */
     private static final long NETWORK_PRESTOP_NANOS = Nanos.ofMillis(120_000);

@@ -18,8 +18,8 @@ public final class TestingEnvironment implements ApplicationHealth.Environment {
     boolean failed;
     boolean execHook;
     boolean hookProvesPlan;
-    boolean operatorAnswers;
-    double slowdown = 1;
+    public boolean operatorAnswers;
+    public double slowdown = 1;
     final List<Long> questions = new ArrayList<>();
     private DelayScheduler timers = this::after;
     private final Consumer<Input> inputs;
@@ -38,7 +38,7 @@ public final class TestingEnvironment implements ApplicationHealth.Environment {
         return this;
     }
 
-    void run(long milliseconds) {
+    public void run(long milliseconds) {
         long endNanos = nowNanos + Nanos.ofMillis(milliseconds);
         while (!due.isEmpty() && due.element().atNanos <= endNanos) {
             Due next = due.remove();

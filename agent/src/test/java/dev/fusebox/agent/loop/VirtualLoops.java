@@ -34,20 +34,20 @@ import java.util.function.Predicate;
  * Runs a group's members on Netty's event loops, on one virtual clock and without sockets. A message is queued until
  * the receiver's loop reads. The test drives the loops.
  */
-final class VirtualLoops {
+public final class VirtualLoops {
     static final String GROUP = "g";
 
     final MockTicker time = Ticker.newMockTicker();
     private final Map<MemberId, Station> stations = new TreeMap<>();
 
-    VirtualLoops(String... names) {
+    public VirtualLoops(String... names) {
         time.advanceMillis(1_000);
         for (String name : names) {
             stations.put(new MemberId(name), new Station(new MemberId(name)));
         }
     }
 
-    Station station(String name) {
+    public Station station(String name) {
         return station(new MemberId(name));
     }
 
@@ -64,7 +64,7 @@ final class VirtualLoops {
     }
 
     /** Starts all members, gives them the roster, and advances three seconds. */
-    VirtualLoops formed() {
+    public VirtualLoops formed() {
         stations.values().forEach(station -> {
             station.begin();
             station.loop.accept(new Input.RosterReceived(roster()));
@@ -73,7 +73,7 @@ final class VirtualLoops {
         return this;
     }
 
-    void run(int milliseconds) {
+    public void run(int milliseconds) {
         run(milliseconds, station -> true);
     }
 
@@ -90,10 +90,10 @@ final class VirtualLoops {
     }
 
     /** One member: its event loop reads here what others sent. */
-    final class Station implements PeerLinks, IoHandler {
+    public final class Station implements PeerLinks, IoHandler {
         final MemberId id;
         final ManualIoEventLoop eventLoop;
-        final ProtocolLoop loop;
+        public final ProtocolLoop loop;
         final List<NoticeListener> listeners = new ArrayList<>();
         final List<Notice> notices = new ArrayList<>();
         /** The messages that this member read and sent, in order. */
@@ -135,7 +135,7 @@ final class VirtualLoops {
             stations.values().forEach(other -> other.arrives(new Input.StreamClosed(id)));
         }
 
-        FuseState fuse() {
+        public FuseState fuse() {
             return loop.view(GROUP).orElseThrow().fuse();
         }
 
