@@ -176,6 +176,24 @@ func TestTorchrunsSummaryIsReportedWithItsWorkersExceptionUnlessThatIsOld(t *tes
 	}
 }
 
+func TestRootCauseOfTorchrunsSummaryIsTheErrorWhenTheOtherRanksEndSlowly(t *testing.T) {
+	for _, delay := range []time.Duration{4 * time.Second, 9 * time.Second, 12 * time.Second, 34 * time.Second} {
+		read := tailOf(prefixed("[rank0]: ", frames+"ValueError: a bad batch"), 100)
+		victim := prefixed("[rank1]: ", frames+"RuntimeError: Connection closed by peer")
+		read.add([]byte(victim), someTime.Add(3*time.Second))
+		summary := strings.Replace(torchrunSummary, "<NO_OTHER_FAILURES>", "rank : 1 (local_rank: 1)", 1)
+		read.add([]byte(summary), someTime.Add(delay))
+
+		at, first := read.traceback(10, someTime.Add(delay))
+
+		for _, got := range []string{first, read.lines(10)} {
+			if !at.Equal(someTime) || !strings.Contains(got, "a bad batch") || strings.Contains(got, "by peer") {
+				t.Errorf("after %v, dated %v: %s", delay, at.Sub(someTime), got)
+			}
+		}
+	}
+}
+
 func TestErrorLinesNameAnUncaughtExceptionOfCppWhichIsNoTraceback(t *testing.T) {
 	const head = "terminate called after throwing an instance of 'c10::Error'\n  what():  timeout\n"
 	read := tailOf(head+strings.Repeat("frame\n", 50), 100)

@@ -34,6 +34,8 @@ var (
 	// chainLink precedes the next traceback of one error, in Python and in torch.multiprocessing.spawn.
 	chainLink  = regexp.MustCompile(`above exception|terminated with the following error`)
 	rankPrefix = regexp.MustCompile(`\[rank\d+\]: ?`)
+	// summaryRank matches a failed worker in torchrun's summary. The last one is the root cause.
+	summaryRank = regexp.MustCompile(`rank +: (\d+) \(local_rank`)
 	// exceptionName needs a small letter, which a log level such as INFO lacks.
 	exceptionName = regexp.MustCompile(`^([A-Za-z_][\w.<>]*[a-z][\w.<>]*)(: |:?$)`)
 	usualName     = regexp.MustCompile(`(Error|Exception|Interrupt|Exit|Group)$`)
@@ -44,6 +46,8 @@ type traceback struct {
 	at time.Time
 	// rank is the prefix that torch.distributed gives each line, if any.
 	rank string
+	// rootRank is the prefix of the root cause in the summary of a launcher's traceback.
+	rootRank string
 	// crash is whether this is another report than a Python traceback.
 	crash bool
 	// chained is whether it continues the traceback before it. Another process's traceback does not.
@@ -85,6 +89,11 @@ func (b *traceback) add(next line, now time.Time) {
 		b.decisive, b.peer = line{}, line{}
 	} else if b.exception.row != 0 && b.message.row == 0 && next.row > b.exception.row {
 		b.message = next
+	}
+	if b.isLaunchers() {
+		if match := summaryRank.FindStringSubmatch(next.text); match != nil {
+			b.rootRank = "[rank" + match[1] + "]:"
+		}
 	}
 	if b.exception.row != 0 && next.row-b.exception.row < maxTracebackLines {
 		b.read(next)
@@ -171,7 +180,22 @@ func (all *tracebacks) add(begun *traceback) {
 	*all = append(*all, begun)
 }
 
+// rootCause returns the traceback of the rank that the launcher's summary names, or nil. PyTorch gives its prefix only
+// to an exception that nothing has caught.
+func (all tracebacks) rootCause(launchers *traceback) *traceback {
+	for _, past := range slices.Backward(all[:slices.Index(all, launchers)]) {
+		if launchers.rootRank == "" || past.isLaunchers() || launchers.at.Sub(past.at) > exceptionMaxAge {
+			break
+		}
+		if past.name != "" && strings.TrimSpace(past.rank) == launchers.rootRank {
+			return past
+		}
+	}
+	return nil
+}
+
 // firstRecent returns when the first recent Python traceback began, and the last traceback of its chain, or nil.
+// The root cause of a recent summary counts as recent.
 func (all tracebacks) firstRecent(now time.Time) (began time.Time, found *traceback) {
 	for _, next := range all {
 		switch {
@@ -182,12 +206,15 @@ func (all tracebacks) firstRecent(now time.Time) (began time.Time, found *traceb
 			!next.isLaunchers() && (next.chained || found.name == ""):
 			found = next
 		}
+		if root := all.rootCause(next); root != nil && now.Sub(next.at) <= tracebackMaxAge && root.at.Before(began) {
+			began, found = root.at, root
+		}
 	}
 	return began, found
 }
 
 // explaining returns the lines of the latest exception that may explain the output of that time, the most important
-// first. A launcher's exception comes after that of its worker.
+// first. A launcher's exception comes after that of its root cause, or else of its last worker.
 func (all tracebacks) explaining(output time.Time) []line {
 	var launchers []line
 	for _, past := range slices.Backward(all) {
@@ -195,6 +222,9 @@ func (all tracebacks) explaining(output time.Time) []line {
 		case past.exception.row == 0 || past.at.After(output) || output.Sub(past.at) > exceptionMaxAge:
 		case past.isLaunchers():
 			launchers = []line{past.exception}
+			if root := all.rootCause(past); root != nil {
+				return append(root.important(), launchers...)
+			}
 		default:
 			return append(past.important(), launchers...)
 		}
