@@ -34,6 +34,8 @@ const gcPercent = 25
 
 func main() {
 	debug.SetGCPercent(gcPercent)
+	// With more processors, each event wakes a spare thread, and each processor keeps memory of its own.
+	runtime.GOMAXPROCS(1)
 	os.Exit(run())
 }
 

@@ -139,7 +139,10 @@ func (s *Supervisor) runCommand() state {
 	s.closePort = holdSupervisorPort(s.firstRenewal.SupervisorAddress, s.Log)
 	x, err := s.start()
 	if err == nil {
-		err = x.finish()
+		// This goroutine is locked to its thread, so each renewal of the lease would cost two switches of threads here.
+		finished := make(chan error)
+		go func() { finished <- x.finish() }()
+		err = <-finished
 	}
 	s.closePort()
 	if err != nil {
