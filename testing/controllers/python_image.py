@@ -15,6 +15,7 @@ _PYTHON = Path("/usr/bin/python3")
 _HOOKS = Path(__file__).parent / "image/sitecustomize.py"
 # Prints where each module goes in the image, and its file. Bytecode saves each start of a program the compilation.
 _COMPILE_MODULES = """
+import __future__, contextlib, dis, pathlib  # for the probe of --watch-ranks
 import encodings.ascii, encodings.idna, json, os, py_compile, signal, site, socket, sys, threading, traceback
 files = {getattr(module, "__file__", None) for module in sys.modules.values()} - {None}
 print(json.dumps(dict(
