@@ -13,6 +13,7 @@ import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupReport;
+import dev.fusebox.proto.v1.ReportedFact;
 import dev.fusebox.proto.v1.Roster;
 import dev.fusebox.proto.v1.RosterMember;
 import java.util.List;
@@ -183,6 +184,31 @@ class TakeoverTest {
         cluster.run(100);
 
         assertThat(cluster.rosters(0).getLast().getRevision()).isEqualTo(2);
+    }
+
+    @Test
+    void groupThatBurnsOnLeaveHearsOfAPodDeletedBetweenTwoLeadersBeforeTheRosterDropsIt() {
+        VirtualCluster cluster = runningPods(Fuse.INTACT);
+        cluster.controller.spec(new TestingSpec().burnOnLeave().spec());
+        cluster.pod(2, true, true);
+        cluster.attach(0, groupReport(7, 4, FuseState.INTACT));
+        cluster.attach(1, groupReport(7, 4, FuseState.INTACT));
+        waitForAgents(cluster);
+
+        ReportedFact leave = ReportedFact.newBuilder()
+                .setGroupEpoch(groupReport(7, 4, FuseState.INTACT).getGroupEpoch())
+                .setMember(uid(2))
+                .setKind(ReportedFact.Kind.POD_LEFT)
+                .setDetail("pod is ending")
+                .build();
+        for (String member : List.of(uid(0), uid(1))) {
+            assertThat(cluster.pushes)
+                    .filteredOn(push -> push.uid().equals(member))
+                    .satisfiesExactly(
+                            first -> assertThat(first.message().getFact()).isEqualTo(leave),
+                            second -> assertThat(second.message().getRoster().getMembersList())
+                                    .hasSize(2));
+        }
     }
 
     private static VirtualCluster runningPods(Fuse stored) {

@@ -15,6 +15,7 @@ public final class TestingSpec {
     private String name = "cart";
     private String uid = "uid-of-cart";
     private Fate fate = Fate.NOTIFY;
+    private boolean burnOnLeave;
     private boolean reformsAutomatically = true;
     private RemediationPolicy policy = RemediationPolicy.DEFAULT;
     private Optional<ApplicationCheck> application = Optional.empty();
@@ -69,6 +70,11 @@ public final class TestingSpec {
         return this;
     }
 
+    public TestingSpec burnOnLeave() {
+        burnOnLeave = true;
+        return this;
+    }
+
     public TestingSpec controllerRanks() {
         controllerRanks = true;
         return this;
@@ -89,7 +95,7 @@ public final class TestingSpec {
                 minMembers,
                 detection,
                 fate,
-                false,
+                burnOnLeave,
                 reformsAutomatically,
                 policy,
                 application,
