@@ -18,6 +18,7 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -298,7 +299,15 @@ final class EarlierRelease implements AutoCloseable {
             Stream.concat(pod.getContainers().stream(), pod.getInitContainers().stream())
                     .forEach(
                             container -> container.setImage(container.getImage().replaceFirst(":[^:]*$", ":" + tag)));
+            requestCpuForAgent(pod);
         }
+    }
+
+    /** Takes the step of docs/operate/upgrade.md for the first release. Every later release ships this request. */
+    private static void requestCpuForAgent(PodSpec pod) {
+        pod.getInitContainers().stream()
+                .filter(container -> container.getName().equals("fusebox-agent"))
+                .forEach(agent -> agent.getResources().getRequests().put("cpu", new Quantity("100m")));
     }
 
     static void intact(Group group, int members, long epoch) {
