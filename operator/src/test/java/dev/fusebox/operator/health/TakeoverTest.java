@@ -4,6 +4,8 @@ import static dev.fusebox.operator.health.VirtualCluster.groupReport;
 import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.roster.PodFact;
@@ -16,6 +18,8 @@ import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.ReportedFact;
 import dev.fusebox.proto.v1.Roster;
 import dev.fusebox.proto.v1.RosterMember;
+import dev.fusebox.proto.v1.VerdictKind;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -209,6 +213,40 @@ class TakeoverTest {
                             second -> assertThat(second.message().getRoster().getMembersList())
                                     .hasSize(2));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 2", "false, 3"})
+    void podWhoseApplicationFailedInAnEarlierEpochJoinsOnlyWhenItsLateAgentReportsItWell(
+            boolean stillFails, int members) {
+        VirtualCluster cluster = takenOverWithoutTheAgentOfAFailedApplication(6);
+        assertThat(cluster.state().roster()).containsExactly(uid(0), uid(1));
+
+        cluster.attach(2, groupReport(6, 1, FuseState.BURNT));
+        if (stillFails) {
+            cluster.applicationFailed(2);
+        }
+        assertThat(cluster.run(100).roster()).hasSize(members);
+    }
+
+    @Test
+    void memberWhoseApplicationFailedWithoutABurnStaysInTheRosterWhileItsAgentIsLate() {
+        assertThat(takenOverWithoutTheAgentOfAFailedApplication(7).state().roster())
+                .contains(uid(2));
+    }
+
+    private static VirtualCluster takenOverWithoutTheAgentOfAFailedApplication(long failedInEpoch) {
+        String verdict = Case.word(VerdictKind.APPLICATION_FAILED);
+        Case failed = new Case(
+                uid(2), "cart-2", "node2", verdict, 0, 0, 0, failedInEpoch, 0, Instant.EPOCH, false, List.of());
+        RestoredStatus stored =
+                new RestoredStatus(new EpochState(7, Fuse.INTACT), List.of(), List.of(failed), TimeLost.NONE, false);
+        VirtualCluster cluster = runningPods(Fuse.INTACT);
+        cluster.controller = new GroupController(VirtualCluster.SPEC, stored, cluster.agentStates, cluster.nowNanos);
+        cluster.attach(0, groupReport(7, 4, FuseState.INTACT));
+        cluster.attach(1, groupReport(7, 4, FuseState.INTACT));
+        waitForAgents(cluster);
+        return cluster;
     }
 
     private static VirtualCluster runningPods(Fuse stored) {

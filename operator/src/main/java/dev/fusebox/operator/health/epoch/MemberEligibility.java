@@ -55,7 +55,20 @@ record MemberEligibility(
 
     /** Returns whether the pod may join a later revision. If the pod is running, its agent need not be attached yet. */
     boolean mayJoin(PodFact pod) {
-        return (agentStates.isAttached(pod.uid()) || pod.running()) && isEligible(pod.uid());
+        return (agentStates.isAttached(pod.uid()) || pod.running())
+                && isEligible(pod.uid())
+                && !mayStillFail(pod.uid());
+    }
+
+    /**
+     * Returns whether the application failed in an earlier epoch, and its agent has not reached this leader yet. As a
+     * member, the pod would burn this epoch for the same failure.
+     */
+    private boolean mayStillFail(String uid) {
+        return agentStates.connection(uid).isEmpty()
+                && cases.stream()
+                        .anyMatch(
+                                c -> c.uid().equals(uid) && c.epoch() < epoch && c.is(VerdictKind.APPLICATION_FAILED));
     }
 
     /**
