@@ -232,11 +232,13 @@ func TestPrestopExitsWith125AndOneLineWhenTheAgentIsUnreachable(t *testing.T) {
 
 func TestSupervisorReapsOrphansWhenItIsProcess1(t *testing.T) {
 	unshare := []string{"unshare", "--pid", "--kill-child", "--mount-proc"}
-	if os.Getuid() != 0 {
+	try := func() ([]byte, error) {
+		return exec.CommandContext(testenv.Context(t), requireProgram(t, "unshare"), append(unshare[1:], "true")...).CombinedOutput()
+	}
+	if _, err := try(); err != nil {
 		unshare = append(unshare, "--map-root-user")
 	}
-	probe := exec.CommandContext(testenv.Context(t), requireProgram(t, "unshare"), append(unshare[1:], "true")...)
-	if output, err := probe.CombinedOutput(); err != nil {
+	if output, err := try(); err != nil {
 		t.Skipf("this machine allows no process namespaces: %s", output)
 	}
 	// A process stays in /proc until it is reaped.

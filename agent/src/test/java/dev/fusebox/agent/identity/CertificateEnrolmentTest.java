@@ -22,7 +22,6 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -168,7 +167,6 @@ class CertificateEnrolmentTest {
      * Each agent validates its neighbour's certificate as in a handshake, while authorities rotate and leaders change.
      */
     @Test
-    @Tag("long")
     void twoHundredAgentsAcceptEachOtherWhileTheCertificateAuthorityRotates() throws GeneralSecurityException {
         thread.run(Duration.ofDays(181));
         List<TlsCredentials> agents = IntStream.range(0, 200)

@@ -10,13 +10,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Six agents on six hosts: however one fails, every survivor is notified once. */
 @Timeout(180)
-@EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = "network namespaces need root")
+@EnabledIf(value = "canMakeNetworks", disabledReason = SixAgentsIT.NEEDS)
 class SixAgentsIT {
+    static final String NEEDS = "it needs iproute2, nftables, and the right to make network namespaces";
+
     private static final Path HOME = Path.of(System.getProperty("fusebox.agent.home", "target/fusebox-agent"));
     private static final int MEMBERS = 6;
     private static final int VICTIM = 4;
@@ -31,6 +33,15 @@ class SixAgentsIT {
 
     SixAgentsIT() throws IOException, InterruptedException {
         network = TestNetwork.of(MEMBERS);
+    }
+
+    static boolean canMakeNetworks() throws InterruptedException {
+        boolean possible = TestNetwork.isPossible();
+        if (!possible) {
+            // Maven counts skipped tests, but prints no reason.
+            System.out.println("skipped: SixAgentsIT: " + NEEDS);
+        }
+        return possible;
     }
 
     @BeforeEach

@@ -22,6 +22,17 @@ final class TestNetwork implements AutoCloseable {
         this.keeper = keeper;
     }
 
+    /** Tries the tools and rights that a network needs, in namespaces that end with the trial. */
+    static boolean isPossible() throws InterruptedException {
+        String trial = "test -w /run && ip link add trial type bridge && nft add table bridge trial";
+        try {
+            run(List.of("unshare", "--net", "--mount", "sh", "-c", trial));
+            return true;
+        } catch (IOException | AssertionError refused) {
+            return false;
+        }
+    }
+
     static TestNetwork of(int hosts) throws IOException, InterruptedException {
         String prefix = "fbx-" + ProcessHandle.current().pid() + "-";
         Process keeper = new ProcessBuilder("sh", "-c", """

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,14 +26,8 @@ class FinishTogetherTest {
 
     private static final int LONGEST_WAIT_MILLISECONDS = 1_000;
 
-    @Test
-    void lastOf65SeesAllLeavesWhenAllOthersEndAtOnce() {
-        lastOf65SeesAllLeavesWithoutAnOperator(0, 0);
-    }
-
     @ParameterizedTest
-    @CsvSource({"500, 0", "500, 500", "5000, 0"})
-    @Tag("long")
+    @CsvSource({"0, 0", "500, 0", "500, 500", "5000, 0"})
     void lastOf65SeesAllLeavesWithoutAnOperator(int spreadMilliseconds, int terminatedAfterMilliseconds) {
         VirtualGroup group = formed(65);
         finish(group, spreadMilliseconds, member -> {
@@ -85,7 +78,6 @@ class FinishTogetherTest {
     }
 
     @Test
-    @Tag("long")
     void lastOf512SeesAllLeavesAndNoLinkCarriesMoreThanAFewTables() {
         VirtualGroup group = formed(512);
         Map<List<MemberId>, Integer> tables = new HashMap<>();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.fuse.Trigger;
+import dev.fusebox.core.overlay.WatchGraph;
 import dev.fusebox.core.roster.Roster;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -85,6 +86,19 @@ class RingSeedTest {
         int settled = dials();
         group.run(2_000);
         assertThat(dials()).isEqualTo(settled);
+    }
+
+    @Test
+    void burnSpreadsThroughFormerContactsWhileNoNewNeighbourIsReachable() {
+        dropSeedAtFirst(1);
+        WatchGraph rings = WatchGraph.of(roster(4, 2, Roster.NO_RING_SEED));
+        group.lose((from, to) -> from.equals(m(0))
+                && (rings.observersOf(from).contains(to) || rings.subjectsOf(from).contains(to)));
+
+        group.give(0, new Input.Signalled(VirtualGroup.GROUP, Trigger.COMMAND_FAILED, "a rank failed"));
+        group.run(20);
+
+        IntStream.range(0, MEMBERS).forEach(i -> assertThat(group.burns(i)).hasSize(1));
     }
 
     @ParameterizedTest

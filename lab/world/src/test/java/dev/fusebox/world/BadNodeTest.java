@@ -9,7 +9,6 @@ import dev.fusebox.world.cluster.SimOwner;
 import dev.fusebox.world.cluster.UnattendedJob;
 import dev.fusebox.world.fault.LastingFault;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,7 +19,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BadNodeTest extends UnattendedScenario {
     @ParameterizedTest
     @EnumSource
-    @Tag("long")
     void jobRunsElsewhereAfterTwoCrashesOnOneNode(SimOwner owner) {
         start(new UnattendedJob.Shape(owner, 3, 1, 3, 30, true, false), 6);
         inject(LastingFault.BAD_NODE, 0);
@@ -63,7 +61,6 @@ class BadNodeTest extends UnattendedScenario {
     }
 
     @Test
-    @Tag("long")
     void oneCrashOfEachPodMovesNothing() {
         start();
         IntStream.range(0, 3).forEach(index -> crash(index, Crash.EXCEPTION));
@@ -72,7 +69,6 @@ class BadNodeTest extends UnattendedScenario {
     }
 
     @Test
-    @Tag("long")
     void jobLeavesABadNodeAlthoughTheLeaderChangesBetweenTwoCrashes() {
         start();
         inject(LastingFault.BAD_NODE, 0);
@@ -84,7 +80,6 @@ class BadNodeTest extends UnattendedScenario {
     }
 
     @Test
-    @Tag("long")
     void crashCountsForSixHours() {
         start();
         crash(0, Crash.EXCEPTION);
@@ -148,7 +143,6 @@ class BadNodeTest extends UnattendedScenario {
     }
 
     @Test
-    @Tag("long")
     void jobRestartsInPlaceIfTheTaintIsRefused() {
         start();
         world.api.failingWebhooks.add(node(0).path);
@@ -158,7 +152,6 @@ class BadNodeTest extends UnattendedScenario {
     }
 
     @Test
-    @Tag("long")
     void jobRestartsInPlaceIfADisruptionBudgetRefusesTheMoveAndIsNotMovedLater() {
         start();
         job.group.setEvictionsRefused(true);
@@ -198,7 +191,6 @@ class BadNodeTest extends UnattendedScenario {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("long")
     void bugInOneRankTaintsOneNodeAndReleasesIt(SimOwner owner) {
         start(UnattendedJob.Shape.of(owner, 3), 6);
         job.alwaysCrash(pod -> pod.index() == 0, Crash.EXCEPTION);
@@ -207,7 +199,6 @@ class BadNodeTest extends UnattendedScenario {
     }
 
     @Test
-    @Tag("long")
     void bugInAllRanksTaintsAtMostOneNodeAndReleasesIt() {
         start(UnattendedJob.Shape.of(SimOwner.JOB_SET, 3), 20);
         job.job.endsAtFailure = true;
@@ -231,7 +222,6 @@ class BadNodeTest extends UnattendedScenario {
     }
 
     @Test
-    @Tag("long")
     void rankWhoseFailureFollowedItIsLeftAloneForSixHoursAlsoByANewLeader() {
         start();
         crashTwice(0);
@@ -247,7 +237,6 @@ class BadNodeTest extends UnattendedScenario {
     }
 
     @Test
-    @Tag("long")
     void nodeIsReleasedAfterTenMinutesWithoutOtherRoom() {
         start(UnattendedJob.Shape.of(SimOwner.JOB_SET, 3), 3);
         crash(0, Crash.EXCEPTION);
@@ -272,7 +261,6 @@ class BadNodeTest extends UnattendedScenario {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    @Tag("long")
     void badNodeStaysOutForAnHourAndLongerAfterARelapse(boolean leaderChanges) {
         start();
         inject(LastingFault.BAD_NODE, 0);

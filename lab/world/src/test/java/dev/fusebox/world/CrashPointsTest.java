@@ -10,7 +10,6 @@ import dev.fusebox.world.cluster.World;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -59,16 +58,7 @@ class CrashPointsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(
-            names = {"EVICT", "CORDON"},
-            mode = EnumSource.Mode.EXCLUDE)
-    @Tag("long")
-    void everyOtherRepairTakesEffectExactlyOnceToo(Kind kind) {
-        repairTakesEffectExactlyOnceWhicheverApiRequestMeetsAFault(kind);
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"EVICT", "CORDON"})
+    @EnumSource
     void repairTakesEffectExactlyOnceWhicheverApiRequestMeetsAFault(Kind kind) {
         Set<RequestFault> faults = EnumSet.complementOf(EnumSet.of(RequestFault.NONE));
         int requests = kind.requests();

@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.world.cluster.SimGroup;
 import dev.fusebox.world.cluster.SimPod;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A wave of deletions, in which the operator tells most members of a leave only with its next evaluation. */
-@Tag("long")
 class LargeGroupShrinksTest extends Scenario {
     /** The simulated network has 128 hosts. */
     private static final int MEMBERS = 124;

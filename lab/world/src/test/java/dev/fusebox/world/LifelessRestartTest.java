@@ -9,7 +9,6 @@ import dev.fusebox.world.cluster.WatchedRanks;
 import dev.fusebox.world.cluster.WatchedRanks.Lock;
 import dev.fusebox.world.fault.LastingFault;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,7 +50,6 @@ class LifelessRestartTest extends UnattendedScenario {
     @CsvSource(
             quoteCharacter = '"',
             value = {"0, 'replace':true", "30, 'mode':'Observe'", "30, 'mode':'DryRun'", "30, 'pauseRequests':['me']"})
-    @Tag("long")
     void jobWithoutTheFieldOrTheRightKeepsItsPodsAndStallsAfterTenMinutes(int limit, String remediation) {
         WatchedRanks ranks = startWatched(SimOwner.JOB_SET, limit);
         job.group.editRemediation(remediation);

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,7 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReplacementRestraintTest extends UnattendedScenario {
     @ParameterizedTest
     @ValueSource(strings = {"'pauseRequests':['work']", "'mode':'DryRun'", "'mode':'Observe'"})
-    @Tag("long")
     void ownersWishHoldsUntilItIsWithdrawn(String wish) {
         start();
         job.group.editRemediation(wish);
@@ -39,7 +37,6 @@ class ReplacementRestraintTest extends UnattendedScenario {
 
     @ParameterizedTest
     @CsvSource({"NODE_LOST, true", "NODE_LOST, false", "POD_FROZEN, true", "POD_FROZEN, false"})
-    @Tag("long")
     void optOutOfThePodOrItsNodeHolds(LastingFault fault, boolean ofPod) {
         start();
         world.api.merge(ofPod ? pod(0).path : node(0).path, OPT_OUT);
@@ -61,7 +58,6 @@ class ReplacementRestraintTest extends UnattendedScenario {
 
     @ParameterizedTest
     @EnumSource(names = {"NODE_LOST", "POD_FROZEN", "BAD_NODE"})
-    @Tag("long")
     void grantForAnotherNamespaceAllowsNothing(LastingFault fault) {
         start(UnattendedJob.Shape.of(SimOwner.JOB, 3), 6, new Grants(Set.of(), Set.of("other"), false, false));
         inject(fault, 0);
@@ -79,7 +75,6 @@ class ReplacementRestraintTest extends UnattendedScenario {
     }
 
     @Test
-    @Tag("long")
     void ordinaryRightsSufficeForAReplacement() {
         start(UnattendedJob.Shape.of(SimOwner.JOB, 3), 6, Grants.DEFAULT);
         inject(LastingFault.NODE_LOST, 0);
@@ -98,7 +93,6 @@ class ReplacementRestraintTest extends UnattendedScenario {
     }
 
     @Test
-    @Tag("long")
     void workingJobStaysWhenAllItsNodesLoseTheControlPlane() {
         start(UnattendedJob.Shape.of(SimOwner.JOB_SET, 3), 10);
         world.isolate(world.nodes.subList(0, 3));
@@ -115,7 +109,6 @@ class ReplacementRestraintTest extends UnattendedScenario {
     }
 
     @Test
-    @Tag("long")
     void frozenPodsStayWhileFewerThanHalfOfTheAgentsAreHeard() {
         start();
         inject(LastingFault.POD_FROZEN, 0);
@@ -129,7 +122,6 @@ class ReplacementRestraintTest extends UnattendedScenario {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    @Tag("long")
     void podThatStartsSlowlyStays(boolean agentIsLateToo) {
         start();
         job.job.imageReadyAt = world.now() + 240;
@@ -142,7 +134,6 @@ class ReplacementRestraintTest extends UnattendedScenario {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    @Tag("long")
     void networkPolicyThatCutsOffAllAgentsStallsTheGroupAndRemovesNothing(boolean fromOperatorToo) {
         start();
         IntStream.range(0, 3)
@@ -155,7 +146,6 @@ class ReplacementRestraintTest extends UnattendedScenario {
     }
 
     @Test
-    @Tag("long")
     void agentImageThatCrashesStallsTheGroupWithoutALoopOfDeletions() {
         start();
         job.workload.onScheduled.add(pod -> pod.agentImageCrashes = true);
@@ -220,7 +210,6 @@ class ReplacementRestraintTest extends UnattendedScenario {
     }
 
     @Test
-    @Tag("long")
     void fiveMinutesWithoutAnOperatorDisturbNothing() {
         start();
         leader().lose(330);
@@ -231,7 +220,6 @@ class ReplacementRestraintTest extends UnattendedScenario {
     }
 
     @Test
-    @Tag("long")
     void fiveMinutesWithoutTheApiServerDisturbNothing() {
         start();
         new ApiServerDown().inject(world, pod(0), 300);
@@ -241,7 +229,6 @@ class ReplacementRestraintTest extends UnattendedScenario {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    @Tag("long")
     void saveOfNinetySecondsIsNotCutShort(boolean leaderChanges) {
         start(new UnattendedJob.Shape(SimOwner.JOB_SET, 3, 1, 3, 120, false, false), 6);
         job.job.saveSeconds = OptionalDouble.of(90);

@@ -7,7 +7,6 @@ import dev.fusebox.world.cluster.UnattendedJob;
 import dev.fusebox.world.fault.LastingFault;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,7 +28,6 @@ class ReplacementTest extends UnattendedScenario {
         "JOB_SET, POD_FROZEN, 60",
         "JOB_SET, UNKILLABLE, 180"
     })
-    @Tag("long")
     void lostPodIsEvictedDeletedByForceAndReplacedInTime(SimOwner owner, LastingFault fault, int seconds) {
         start(UnattendedJob.Shape.of(owner, 3), 6);
         inject(fault, 0);
@@ -41,7 +39,6 @@ class ReplacementTest extends UnattendedScenario {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("long")
     void jobOfAnyOwnerRecoversFromALostNodeAndThenAFrozenPod(SimOwner owner) {
         start(UnattendedJob.Shape.of(owner, 3), 6);
         inject(LastingFault.NODE_LOST, 0);
@@ -52,7 +49,6 @@ class ReplacementTest extends UnattendedScenario {
 
     @ParameterizedTest
     @CsvSource({"2, NODE_LOST", "2, POD_FROZEN", "2, POD_CUT_OFF", "6, RACK_LOST", "6, RACK_ISLAND"})
-    @Tag("long")
     void replacementNeedsNoQuorumAndIgnoresTheBreaker(int pods, LastingFault fault) {
         start(UnattendedJob.Shape.of(SimOwner.JOB_SET, pods), pods + 2);
         inject(fault, 0);
@@ -71,7 +67,6 @@ class ReplacementTest extends UnattendedScenario {
     }
 
     @Test
-    @Tag("long")
     void podOnASilentNodeUnderMaintenanceIsReplacedWithoutANodeAction() {
         start();
         world.api.setCondition(node(0).path, "VMEventScheduled", "True");
@@ -102,7 +97,6 @@ class ReplacementTest extends UnattendedScenario {
     }
 
     @Test
-    @Tag("long")
     void terminatingPodOnASilentNodeIsReplaced() {
         start();
         node(0).powerOff();
@@ -113,7 +107,6 @@ class ReplacementTest extends UnattendedScenario {
     }
 
     @Test
-    @Tag("long")
     void allPodsOfALostNodeAreReplaced() {
         start(new UnattendedJob.Shape(SimOwner.JOB_SET, 6, 3, 6, 30, false, false), 3);
         inject(LastingFault.NODE_LOST, 0);
@@ -123,7 +116,6 @@ class ReplacementTest extends UnattendedScenario {
     }
 
     @Test
-    @Tag("long")
     void jobWithoutASpareNodeRunsAgainWhenItsNodeIsBack() {
         start(UnattendedJob.Shape.of(SimOwner.JOB_SET, 3), 3);
         node(0).powerOff();
@@ -146,7 +138,6 @@ class ReplacementTest extends UnattendedScenario {
     }
 
     @Test
-    @Tag("long")
     void newLeaderReplacesAPodWhoseAgentItHasNeverHeard() {
         start();
         inject(LastingFault.POD_FROZEN, 0);
@@ -156,7 +147,6 @@ class ReplacementTest extends UnattendedScenario {
     }
 
     @Test
-    @Tag("long")
     void spentBudgetDelaysAReplacementUntilItsWindowHasPassed() {
         start();
         job.group.editRemediation("'maxActions':1,'windowSeconds':300");
@@ -183,7 +173,6 @@ class ReplacementTest extends UnattendedScenario {
     }
 
     @Test
-    @Tag("long")
     void backOffGrowsToAnHourAndOutlastsAChangeOfLeader() {
         startWithARankThatIsAlwaysLost();
         List<Double> gaps = new ArrayList<>();

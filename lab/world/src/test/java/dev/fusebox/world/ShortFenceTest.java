@@ -20,7 +20,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,7 +98,6 @@ class ShortFenceTest {
     }
 
     @Test
-    @Tag("long")
     void epochWithoutAnIslandThatCanConfirmItselfWaitsForItsGraceToo() {
         add(SimOwner.JOB, 6, 1, 2);
         isolate(warmUp().subList(0, 4));
@@ -108,7 +106,6 @@ class ShortFenceTest {
     }
 
     @Test
-    @Tag("long")
     void bothHalvesOfASplitKeepTheirTimeToSaveWhileTheyHearTheOperator() {
         List<SimPod> pods = start(4);
         job().saveSeconds = OptionalDouble.of(90);
@@ -119,7 +116,6 @@ class ShortFenceTest {
 
     @ParameterizedTest
     @CsvSource({"4, false, 50", "4, true, 50", "2, false, 72"})
-    @Tag("long")
     void jobSetRunsAgainWithoutWaitingForTheGraceOfALostPod(int pods, boolean nodeDeleted, int bound) {
         SimPod lost = start(pods).getFirst();
         isolate(List.of(lost));
@@ -161,7 +157,6 @@ class ShortFenceTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Tag("long")
     void newLeaderHoldsTheReplacementOfAPodThatItHasNeverSeen(boolean released) {
         add(SimOwner.JOB_SET, 3, 1, 3).job.releasedPods = number -> released;
         SimPod lost = warmUp().getFirst();
@@ -175,7 +170,6 @@ class ShortFenceTest {
     }
 
     @Test
-    @Tag("long")
     void groupWithOnePodOfAnEarlierReleaseWaitsForTheWholeFenceTime() {
         add(SimOwner.JOB, 3, 1, 2).job.releasedPods = number -> number == 2;
         isolate(warmUp().subList(0, 1));
@@ -184,7 +178,6 @@ class ShortFenceTest {
     }
 
     @Test
-    @Tag("long")
     void epochBeginsWithoutACommandThatSigkillCannotEndAlthoughItsAgentStillReports() {
         List<SimPod> pods = start(3);
         job().unkillable.add(pods.getFirst());
@@ -263,7 +256,6 @@ class ShortFenceTest {
 
     @ParameterizedTest
     @CsvSource({"true, 28, 42", "false, 150, 160"})
-    @Tag("long")
     void changeOfReplaceAppliesToTheRunningEpoch(boolean replace, int least, int most) {
         SimGroup group = add(SimOwner.JOB, 3, 1, 2).group;
         group.editRemediation("'replace':" + !replace);
@@ -276,7 +268,6 @@ class ShortFenceTest {
     }
 
     @Test
-    @Tag("long")
     void hardLeaseIsAsLongAsALongerUnresponsiveTimeout() {
         add(SimOwner.JOB, 3, 1, 2).job.usePatientSettings();
         List<SimPod> pods = warmUp();

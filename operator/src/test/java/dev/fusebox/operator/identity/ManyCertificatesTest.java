@@ -66,6 +66,13 @@ class ManyCertificatesTest {
 
     @Test
     @Tag("long")
+    void fiveHundredAgentsThatAskAtOnceAllGetACertificate() {
+        certify(500);
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("measurement")
     void fiveHundredAgentsThatAskAtOnceAllGetACertificateWithinAMinute() {
         assertThat(certify(500)).isLessThan(Duration.ofMinutes(1));
     }

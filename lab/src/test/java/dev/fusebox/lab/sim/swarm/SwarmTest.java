@@ -30,9 +30,18 @@ class SwarmTest {
 
     /** These groups are no full mesh: news of a member spreads only through its neighbours. */
     @Test
-    @Tag("long")
     void noInvariantIsViolatedInRandomScenariosOfGroupsTooLargeForAFullMesh() {
-        assertThat(violated(Math.max(12, SEEDS / 25), seed -> RandomScenario.of(seed, 65, 80)))
+        assertLargeGroupsViolateNothing(Math.max(1, SEEDS / 25));
+    }
+
+    @Test
+    @Tag("long")
+    void noInvariantIsViolatedInTwelveRandomScenariosOfLargeGroups() {
+        assertLargeGroupsViolateNothing(12);
+    }
+
+    private static void assertLargeGroupsViolateNothing(long seeds) {
+        assertThat(violated(seeds, seed -> RandomScenario.of(seed, 65, 80)))
                 .as("seeds to repeat with ./fusebox lab swarm --timeline --members 65..80 --seeds N..N")
                 .isEmpty();
     }
