@@ -34,7 +34,7 @@ class IdentityIT {
         GroupState before = group.awaitIntact(MEMBERS);
         List<MemberPod> inPlainText = group.workload.pods();
 
-        group.workload.apply(MEMBERS, item -> {});
+        group.workload.apply(MEMBERS, TestGroup::patient);
         Poll.until("all pods replaced", TestGroup.TIMEOUT, POLL, () -> {
             List<MemberPod> now = group.workload.pods();
             return now.size() == MEMBERS && now.stream().noneMatch(inPlainText::contains);

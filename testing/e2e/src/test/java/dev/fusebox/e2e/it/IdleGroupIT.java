@@ -14,15 +14,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A healthy group causes no suspicions and no status writes. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(ClusterExtension.class)
 @Order(ClusterExtension.DURING_WARM_UP)
 class IdleGroupIT {
@@ -31,12 +31,19 @@ class IdleGroupIT {
     /** After the group has formed, the status counts as settled when it has not been written for this long. */
     private static final Duration SETTLING = Duration.ofSeconds(5);
 
-    private final TestGroup group;
+    private TestGroup group;
     private final KubernetesClient client;
 
     IdleGroupIT(ClusterFixture fixture) {
-        this.group = new TestGroup(fixture, "e2e-quiet", MEMBERS);
         this.client = fixture.access().client();
+    }
+
+    /** The measurements are about false alarms with the default timeouts. */
+    @BeforeEach
+    void start(ClusterFixture fixture, TestInfo test) {
+        boolean measured = test.getTags().contains("measurement");
+        group = new TestGroup(
+                fixture, "e2e-quiet", MEMBERS, measured ? TestGroup::defaultDetection : TestGroup::patient);
     }
 
     @Test
@@ -116,7 +123,7 @@ class IdleGroupIT {
                 .sum();
     }
 
-    @AfterAll
+    @AfterEach
     void remove() {
         group.close();
     }

@@ -27,13 +27,14 @@ class MissingMemberIT {
     MissingMemberIT(ClusterFixture fixture) {
         this.group = new TestGroup(fixture, "e2e-joiner", 0);
         GenericKubernetesResource shortGrace = group.workload.failureGroup();
-        shortGrace.setAdditionalProperties(Map.of(
+        shortGrace.setAdditionalProperty(
                 "spec",
                 Map.of(
                         "selector",
                         Map.of("matchLabels", Map.of("app", SampleWorkload.NAME)),
                         "detection",
-                        Map.of("startupGraceSeconds", GRACE_SECONDS))));
+                        Map.of("startupGraceSeconds", GRACE_SECONDS)));
+        TestGroup.patient(shortGrace);
         fixture.access().client().resource(shortGrace).forceConflicts().serverSideApply();
         group.workload.scale(MEMBERS);
     }

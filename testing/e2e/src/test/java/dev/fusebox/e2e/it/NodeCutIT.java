@@ -28,7 +28,8 @@ class NodeCutIT {
                 fixture,
                 "e2e-node-cut",
                 MEMBERS,
-                Remediation.spec(spec -> spec.put("remediation", Remediation.enforce("Evict", "Cordon"))));
+                Remediation.spec(spec -> spec.put("remediation", Remediation.enforce("Evict", "Cordon")))
+                        .andThen(TestGroup::defaultDetection));
         this.remediation = new Remediation(group);
     }
 

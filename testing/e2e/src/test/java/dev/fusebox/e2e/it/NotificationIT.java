@@ -30,7 +30,7 @@ class NotificationIT {
     private final TestGroup group;
 
     NotificationIT(ClusterFixture fixture) {
-        this.group = new TestGroup(fixture, "e2e-notices", MEMBERS);
+        this.group = new TestGroup(fixture, "e2e-notices", MEMBERS, TestGroup::defaultDetection);
     }
 
     static Stream<Arguments> faults() {
@@ -45,6 +45,7 @@ class NotificationIT {
     }
 
     @Tag("long")
+    @Tag("measurement")
     @ParameterizedTest
     @MethodSource("faults")
     void everySurvivorIsNotifiedWithinFourSecondsUnlessAnAgentStalled(FaultKind fault, int run) {

@@ -25,7 +25,7 @@ class OverlappingGroupsIT {
     private final TestGroup group;
 
     OverlappingGroupsIT(ClusterFixture fixture) {
-        this.group = new TestGroup(fixture, "e2e-overlap", MEMBERS, TestGroup::patient);
+        this.group = new TestGroup(fixture, "e2e-overlap", MEMBERS);
     }
 
     @Test

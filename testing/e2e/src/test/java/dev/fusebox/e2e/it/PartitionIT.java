@@ -30,7 +30,8 @@ class PartitionIT {
                 fixture,
                 "e2e-partition",
                 MEMBERS,
-                Remediation.spec(spec -> spec.put("remediation", Remediation.enforce("Evict", "Cordon"))));
+                Remediation.spec(spec -> spec.put("remediation", Remediation.enforce("Evict", "Cordon")))
+                        .andThen(TestGroup::defaultDetection));
         this.remediation = new Remediation(group);
     }
 

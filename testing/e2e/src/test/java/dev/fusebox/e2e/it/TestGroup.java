@@ -54,7 +54,7 @@ final class TestGroup implements AutoCloseable {
         this(fixture, namespace, members, item -> {});
     }
 
-    /** Passes each object to {@code change} before it is created. */
+    /** Passes each object to {@code change} before it is created. Detection is patient unless that changes it. */
     TestGroup(ClusterFixture fixture, String namespace, int members, Consumer<HasMetadata> change) {
         this(fixture, namespace, members, SampleWorkload.Owner.DEPLOYMENT, change);
     }
@@ -70,7 +70,10 @@ final class TestGroup implements AutoCloseable {
         this.workload = new SampleWorkload(fixture.access().client(), fixture.root(), namespace, owner);
         // An earlier run may have left the namespace behind.
         workload.delete();
-        workload.apply(members, change);
+        workload.apply(members, item -> {
+            patient(item);
+            change.accept(item);
+        });
         this.watch = new GroupWatch(fixture.access().client(), namespace, SampleWorkload.NAME);
         this.view = new MemberView(fixture.access().client(), namespace);
     }
@@ -85,6 +88,11 @@ final class TestGroup implements AutoCloseable {
             detection.put("refusedTimeoutMilliseconds", 0);
             SampleWorkload.setSpec(item, "detection", detection);
         }
+    }
+
+    /** Restores the default timeouts of a FailureGroup, for a test whose subject is detection. */
+    static void defaultDetection(HasMetadata item) {
+        SampleWorkload.setSpec(item, "detection", Map.of());
     }
 
     Trial trial() {
