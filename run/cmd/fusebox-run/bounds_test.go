@@ -1,6 +1,7 @@
 package main
 
 import (
+	"flag"
 	"fmt"
 	"os"
 	"os/exec"
@@ -15,8 +16,10 @@ import (
 	"fusebox.dev/run/internal/testenv"
 )
 
+var measure = flag.Bool("measure", false, "also assert the bounds on time, which need a quiet machine")
+
 func TestProgramIsSmallerThan6MB(t *testing.T) {
-	info, err := os.Stat(program)
+	info, err := os.Stat(shipped)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -43,7 +46,7 @@ func TestIdleSupervisorUsesAlmostNoCPUAndAtMost10MB(t *testing.T) {
 			t.Parallel()
 			fake := agenttest.Start(t, group)
 			out := filepath.Join(t.TempDir(), "out")
-			r := prepare(t, fake.Endpoint, "sh", "-c", "echo ready >"+out+"; exec sleep 1000").start(t)
+			r := prepare(t, fake.Endpoint, "sh", "-c", "echo ready >"+out+"; exec sleep 1000").asShipped().start(t)
 			awaitLines(t, out, 1)
 			fake.AwaitCall(t, "lifeline opened")
 			// Each restart of the agent brings a snapshot of the whole group, which must leave no memory behind.
@@ -67,8 +70,8 @@ func TestIdleSupervisorUsesAlmostNoCPUAndAtMost10MB(t *testing.T) {
 				time.Sleep(window)
 				percent = float64(sum("task/*/schedstat", 0)-before) / float64(window) * 100
 				// The window has eight renewals of the lease, and each wakes a few threads. What that costs depends on the
-				// machine, so only the long form bounds the time.
-				return sum("task/*/schedstat", 2)-wakeUps < 100 && (!*long || percent < 0.05)
+				// machine, so only -measure bounds the time.
+				return sum("task/*/schedstat", 2)-wakeUps < 100 && (!*measure || percent < 0.05)
 			})
 			megabytes := float64(sum("statm", 1)*os.Getpagesize()) / 1e6
 
@@ -83,7 +86,7 @@ func TestIdleSupervisorUsesAlmostNoCPUAndAtMost10MB(t *testing.T) {
 func TestRunningTrueUnderTheSupervisorCostsLittleCPUTime(t *testing.T) {
 	var elapsed, cpu, scanCPU []time.Duration
 	for range 20 {
-		r := prepare(t, agenttest.Start(t, agenttest.GroupOfThree(4)).Endpoint, "true")
+		r := prepare(t, agenttest.Start(t, agenttest.GroupOfThree(4)).Endpoint, "true").asShipped()
 		begun := time.Now()
 		if code := r.start(t).exitCode(t); code != 0 {
 			t.Fatal(code)

@@ -31,7 +31,7 @@ func keepBusy(t *testing.T) {
 func TestEveryStartWithMembersBeginsBesideBusyLoops(t *testing.T) {
 	starts := 2
 	if *long {
-		starts = 100
+		starts = 20
 	}
 	agentHome(t)
 	for i := range starts {

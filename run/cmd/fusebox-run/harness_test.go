@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"sync"
@@ -22,8 +23,9 @@ const (
 	buildTimeoutSeconds = "1800"
 )
 
-// program is the path of fusebox-run, built as for the image.
-var program string
+// shipped is the path of fusebox-run, built as for the image. program is the one that the tests run, and has the race
+// detector if they have it.
+var shipped, program string
 
 func TestMain(m *testing.M) {
 	testenv.ResetIgnoredSignals()
@@ -31,15 +33,36 @@ func TestMain(m *testing.M) {
 	if err != nil {
 		panic(err)
 	}
-	program = filepath.Join(folder, "fusebox-run")
+	shipped = filepath.Join(folder, "fusebox-run")
+	program = shipped
 	code := 1
-	if _, err := build("run/build", program); err != nil {
+	if _, err := build("run/build", shipped); err != nil {
 		fmt.Println(err)
+	} else if info, _ := debug.ReadBuildInfo(); slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"}) {
+		code = runWithRaceDetector(m, filepath.Join(folder, "race"))
 	} else {
 		code = m.Run()
 	}
 	os.RemoveAll(folder)
 	os.Exit(code)
+}
+
+// runWithRaceDetector also fails for a race in a fusebox-run whose exit code no test has seen.
+func runWithRaceDetector(m *testing.M, folder string) int {
+	program = filepath.Join(folder, "fusebox-run")
+	if _, err := build("tools/go", "build", "-race", "-buildvcs=false", "-o", program); err != nil {
+		fmt.Println(err)
+		return 1
+	}
+	os.Setenv("GORACE", fmt.Sprintf("atexit_sleep_ms=0 log_path='%s/report'", folder))
+	code := m.Run()
+	reports, _ := filepath.Glob(folder + "/report.*")
+	for _, report := range reports {
+		text, _ := os.ReadFile(report)
+		fmt.Printf("%s", text)
+		code = 1
+	}
+	return code
 }
 
 // build runs one of the checkout's build scripts, and returns its standard output.
@@ -69,10 +92,30 @@ func agentHome(t *testing.T) string {
 
 func agentProgram(t *testing.T) string { return filepath.Join(agentHome(t), "bin/fusebox-agent") }
 
-// invocation is one run of fusebox-run. Read out and err only after exitCode.
+// lockedBuffer is a buffer that a test may read while the program writes to it.
+type lockedBuffer struct {
+	lock sync.Mutex
+	text bytes.Buffer
+}
+
+func (o *lockedBuffer) Write(part []byte) (int, error) {
+	o.lock.Lock()
+	defer o.lock.Unlock()
+	return o.text.Write(part)
+}
+
+func (o *lockedBuffer) String() string {
+	o.lock.Lock()
+	defer o.lock.Unlock()
+	return o.text.String()
+}
+
+func (o *lockedBuffer) Len() int { return len(o.String()) }
+
+// invocation is one run of fusebox-run. out and err are complete only after exitCode.
 type invocation struct {
 	*exec.Cmd
-	out, err bytes.Buffer
+	out, err lockedBuffer
 }
 
 // prepare returns an invocation that is killed when the test ends.
@@ -86,6 +129,12 @@ func prepare(t *testing.T, endpoint string, words ...string) *invocation {
 	r.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Pdeathsig: syscall.SIGKILL}
 	// A process that outlives fusebox-run would hold its output open.
 	r.WaitDelay = 30 * time.Second
+	return r
+}
+
+// asShipped leaves the race detector out, for a test of what fusebox-run costs.
+func (r *invocation) asShipped() *invocation {
+	r.Path = shipped
 	return r
 }
 

@@ -53,9 +53,6 @@ func (g patientGroup) restartAgent(i int) (known agent.Group) {
 
 // One group goes through all cases, because the start of its agents takes most of the time.
 func TestCommandOfAPatientGroupOutlivesItsAgent(t *testing.T) {
-	if !*long {
-		t.Skip("starts seven agents; needs -long")
-	}
 	g := startPatientGroup(t)
 
 	t.Log("an agent is killed, and rejoins its epoch")

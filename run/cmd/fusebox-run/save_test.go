@@ -44,9 +44,6 @@ func TestProgramSavesForAnotherPodsLeaveAndForItsOwnAndItsExitCode0EndsNoJob(t *
 }
 
 func TestSIGTERMAtOneMemberLetsAllSaveAndTheOthersStartAgain(t *testing.T) {
-	if !*long {
-		t.Skip("starts three agents; needs -long")
-	}
 	g := startRealGroupWith(t, "Notify", map[string]any{"unresponsiveTimeoutMilliseconds": 60_000})
 	departing, departingOut := startSaver(t, g.endpoint(0))
 	_, out1 := startSaver(t, g.endpoint(1))
