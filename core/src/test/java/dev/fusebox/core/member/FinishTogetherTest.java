@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.core.member.GroupView.MemberState;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.roster.GroupEpoch;
-import dev.fusebox.core.roster.MemberId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,10 +79,10 @@ class FinishTogetherTest {
     @Test
     void lastOf512SeesAllLeavesAndNoLinkCarriesMoreThanAFewTables() {
         VirtualGroup group = formed(512);
-        Map<List<MemberId>, Integer> tables = new HashMap<>();
+        Map<VirtualGroup.Path, Integer> tables = new HashMap<>();
         group.onSend((at, from, to, message) -> {
             if (message instanceof Message.Reliable reliable && reliable.payload() instanceof Message.LeaveTable) {
-                tables.merge(List.of(from, to), 1, Integer::sum);
+                tables.merge(new VirtualGroup.Path(from, to), 1, Integer::sum);
             }
         });
         finish(group, 500, member -> terminate(group, member));

@@ -93,7 +93,8 @@ class RingSeedTest {
         dropSeedAtFirst(1);
         WatchGraph rings = WatchGraph.of(roster(4, 2, Roster.NO_RING_SEED));
         group.lose((from, to) -> from.equals(m(0))
-                && (rings.observersOf(from).contains(to) || rings.subjectsOf(from).contains(to)));
+                && (rings.observersOf(from).contains(to)
+                        || rings.subjectsOf(from).contains(to)));
 
         group.give(0, new Input.Signalled(VirtualGroup.GROUP, Trigger.COMMAND_FAILED, "a rank failed"));
         group.run(20);

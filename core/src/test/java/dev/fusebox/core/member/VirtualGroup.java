@@ -66,7 +66,13 @@ final class VirtualGroup {
         }
     }
 
-    private record Path(MemberId from, MemberId to) {
+    record Path(MemberId from, MemberId to) {
+        /** A record's own hash has the factor of a string's, so the paths of a large group would collide. */
+        @Override
+        public int hashCode() {
+            return 1_000_003 * from.hashCode() + to.hashCode();
+        }
+
         Path back() {
             return new Path(to, from);
         }

@@ -115,18 +115,34 @@ class LostPodsTest {
             job.runOneSecond();
             for (int number = 0; number < NODES; number++) {
                 if (!silentNodes.contains(number)) {
-                    facts.leases().onLease("node" + number, job.now().wall().toString(), LEASE_NANOS, job.now().nanos());
+                    facts.leases()
+                            .onLease(
+                                    "node" + number,
+                                    job.now().wall().toString(),
+                                    LEASE_NANOS,
+                                    job.now().nanos());
                 }
             }
             silence.update(job.group().state(), job.pods(), cluster());
         }
-        return new LostPods(job.group(), job.pods(), silence, RepairHistory.empty(job.group().spec()), cluster())
+        return new LostPods(
+                        job.group(),
+                        job.pods(),
+                        silence,
+                        RepairHistory.empty(job.group().spec()),
+                        cluster())
                 .find(job.pods().get(1), Optional.empty());
     }
 
     private ClusterView cluster() {
         return ClusterView.of(
-                facts, job.agentStates(), Stream.of(job.group().state()), Grants.DEFAULT, new BadNodes(), false, job.now());
+                facts,
+                job.agentStates(),
+                Stream.of(job.group().state()),
+                Grants.DEFAULT,
+                new BadNodes(),
+                false,
+                job.now());
     }
 
     private static List<Integer> numbers(String digits) {
@@ -135,6 +151,7 @@ class LostPodsTest {
 
     private static NodeFact node(int number, NodeFact.Closure closure) {
         String name = "node" + number;
-        return new NodeFact(name, name, "", ConditionStatus.TRUE, false, false, false, false, false, "", "", Set.of(), closure);
+        return new NodeFact(
+                name, name, "", ConditionStatus.TRUE, false, false, false, false, false, "", "", Set.of(), closure);
     }
 }
