@@ -3,40 +3,25 @@
 import functools
 import os
 import shutil
+import signal
 import subprocess
 from pathlib import Path
 
 import headless_browser
 import pytest
-import suites
 from driver.cluster import IMAGE_ARCHIVES
 from driver.host import ROOT, tool
 from embedded import clients
 
 pytest_plugins = ["driver.fixtures"]
 
-# The first of these fixtures that a case uses decides its suite in ./fusebox test.
-SUITE_OF_FIXTURE = {
-    "cluster": "installed",
-    "counting": "embedded-cluster",
-    "image_archives": "images",
-    "agent_home": "clients",
-    "fusebox_run": "clients",
-    "browser": "browser",
-    "kubectl_fusebox": "kubectl",
-    "fake": "kubectl",
-}
-# The long cases on the cluster take hours, so some folders have a suite of their own.
-LONG_SUITE_OF_FOLDER = {
-    "controllers": "long-controllers",
-    "training": "long-training",
-    "unattended": "long-unattended",
-    "compat": "long-upgrade",
-}
+
+def pytest_configure():
+    """SIGTERM acts as Ctrl-C does, so that the fixtures end their processes."""
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
 
 
 def pytest_addoption(parser):
-    parser.addoption("--suite", help="only the cases of this suite of ./fusebox test")
     parser.addoption("--torch", default="", help="the version of PyTorch (that of tools/torch-environment)")
     group = parser.getgroup("the training job's faults and drains (testing/training, -m long)")
     group.addoption(
@@ -54,28 +39,21 @@ def pytest_addoption(parser):
     group.addoption("--cases", default="", help="only these cases of -k side_by_side, with commas between them")
 
 
-def suite_of(item):
-    """Every case belongs to one suite, unless it is a measurement."""
-    if item.get_closest_marker("measurement"):
-        return None
-    name = next((suite for fixture, suite in SUITE_OF_FIXTURE.items() if fixture in item.fixturenames), "sources")
-    if item.get_closest_marker("long"):
-        name = (name == "installed" and LONG_SUITE_OF_FOLDER.get(item.path.parent.name)) or f"long-{name}"
-    if name not in suites.BY_NAME:
-        raise pytest.UsageError(f"no suite would run {item.nodeid}; add {name} to tools/test/suites.py")
-    return "lint" if item.path.name == "test_lint.py" else name
-
-
-def pytest_collection_modifyitems(config, items):
-    if suite := config.getoption("suite"):
-        config.hook.pytest_deselected(items=[item for item in items if suite_of(item) != suite])
-        items[:] = [item for item in items if suite_of(item) == suite]
-
-
 @pytest.fixture(scope="session")
 def root():
     """The checkout."""
     return ROOT
+
+
+@pytest.fixture(
+    params=[
+        pytest.param(False, marks=pytest.mark.long, id="untimed"),
+        pytest.param(True, marks=pytest.mark.measurement, id="timed"),
+    ]
+)
+def bounds_time(request):
+    """Makes two cases of a test: a long one, and a measurement that also asserts the bounds on time."""
+    return request.param
 
 
 @pytest.fixture(scope="session")

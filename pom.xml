@@ -30,15 +30,12 @@
     <module>testing/cluster/harness</module>
     <module>testing/e2e</module>
     <module>testing/compat</module>
-    <module>testing/demo</module>
-    <module>testing/measure</module>
-    <module>testing/measure/load</module>
     <module>lab/world</module>
   </modules>
 
   <properties>
     <!-- The version of Fusebox. tools/generate copies it to the files that cannot read it from here. -->
-    <revision>0.4.0</revision>
+    <revision>0.5.0</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>21</maven.compiler.release>
@@ -69,9 +66,6 @@
     <nullaway.version>0.14.3</nullaway.version>
     <palantir.version>2.83.0</palantir.version>
 
-    <fusebox.test.jvm>-XX:+UseSerialGC</fusebox.test.jvm>
-    <!-- ./fusebox test runs the tests below lab as suites of their own. -->
-    <fusebox.simulations.skip>false</fusebox.simulations.skip>
     <fusebox.errorprone.options>-XepDisableWarningsInGeneratedCode</fusebox.errorprone.options>
     <skipPitest>true</skipPitest>
     <!-- Run the tests with this tag by -Dgroups=long -DexcludedGroups=none. -->
@@ -497,7 +491,7 @@
             <configurationParameters>junit.jupiter.execution.timeout.default=15m</configurationParameters>
           </properties>
           <!-- What a fuzzer needs; kept inputs run without its instrumentation. testing/fuzz/run turns that on. -->
-          <argLine>${fusebox.test.jvm} -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
+          <argLine>-XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
             <jazzer.hooks>${fusebox.fuzz.instrumented}</jazzer.hooks>
           </systemPropertyVariables>
@@ -507,6 +501,15 @@
   </build>
 
   <profiles>
+    <!-- The web demo and the measurements. Their commands in ./fusebox build them. -->
+    <profile>
+      <id>extras</id>
+      <modules>
+        <module>testing/demo</module>
+        <module>testing/measure</module>
+        <module>testing/measure/load</module>
+      </modules>
+    </profile>
     <!-- For daily work: mvn -Pquick compiles without Error Prone and NullAway. ./fusebox test runs both linters. -->
     <profile>
       <id>quick</id>
@@ -529,14 +532,10 @@
       </build>
     </profile>
 
-    <!-- For ./fusebox test, which calls Maven once, and then runs the tests on the cluster with JUnit's launcher and this class path. -->
+    <!-- For ./fusebox test, which lets Maven compile, and then runs the tests with JUnit's launcher and this class path. -->
     <profile>
       <id>all-tests</id>
       <properties>
-        <!-- The logs of the code under test go to target/*-reports, so that a failure stands out. -->
-        <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-        <!-- The optimising compiler would take two fifths of the processor time of these short runs. -->
-        <fusebox.test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</fusebox.test.jvm>
         <!-- A warning fails no build, and its check takes time. A plain mvn still prints the warnings. -->
         <fusebox.errorprone.options>-XepDisableAllWarnings</fusebox.errorprone.options>
       </properties>

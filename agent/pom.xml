@@ -164,14 +164,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- ./fusebox test runs SixAgentsIT as the suite six-agents, so that no compiler starves its agents. -->
-    <profile>
-      <id>all-tests</id>
-      <properties>
-        <skipITs>true</skipITs>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -18,7 +18,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 ---
 # The sidecar of this release, as a patch for a workload's pod template. The operator does not read this ConfigMap.
 apiVersion: v1
@@ -30,7 +30,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 data:
   # What kubectl fusebox inject needs besides the patches below.
   inject.yaml: |
@@ -87,7 +87,7 @@ data:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            image: fusebox/agent:0.4.0
+            image: fusebox/agent:0.5.0
             imagePullPolicy: Never
             lifecycle:
               preStop:
@@ -198,7 +198,7 @@ data:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            image: fusebox/agent:0.4.0
+            image: fusebox/agent:0.5.0
             imagePullPolicy: Never
             lifecycle:
               preStop:
@@ -291,7 +291,7 @@ data:
           initContainers:
           # A native sidecar: it starts before the application and stops after it.
           - name: fusebox-agent
-            image: fusebox/agent:0.4.0
+            image: fusebox/agent:0.5.0
             imagePullPolicy: Never
             restartPolicy: Always
             # Kubernetes >= 1.36: the agent's exit code 88 makes the kubelet restart all containers of this pod in place,
@@ -374,7 +374,7 @@ metadata:
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
   name: failuregroupprofiles.fusebox.dev
 spec:
   group: fusebox.dev
@@ -940,7 +940,7 @@ metadata:
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
   name: failuregroups.fusebox.dev
 spec:
   group: fusebox.dev
@@ -2390,7 +2390,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 rules:
 - apiGroups: [fusebox.dev]
   resources: [failuregroups]
@@ -2448,7 +2448,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 rules:
 # Verifies the agents' tokens.
 - apiGroups: [authentication.k8s.io]
@@ -2467,7 +2467,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 rules:
 - apiGroups: [""]
   resources: [nodes]
@@ -2487,7 +2487,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
 - apiGroups: [fusebox.dev]
@@ -2502,7 +2502,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
@@ -2518,7 +2518,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -2536,7 +2536,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -2554,7 +2554,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -2573,7 +2573,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
@@ -2600,7 +2600,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
@@ -2615,7 +2615,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -2634,7 +2634,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -2653,7 +2653,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 spec:
   selector:
     app.kubernetes.io/name: fusebox-operator
@@ -2672,7 +2672,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 spec:
   replicas: 2
   strategy:
@@ -2688,7 +2688,7 @@ spec:
         app.kubernetes.io/name: fusebox-operator
         app.kubernetes.io/instance: fusebox
         app.kubernetes.io/part-of: fusebox
-        app.kubernetes.io/version: "0.4.0"
+        app.kubernetes.io/version: "0.5.0"
       annotations:
         kubectl.kubernetes.io/default-container: operator
         prometheus.io/scrape: "true"
@@ -2699,7 +2699,7 @@ spec:
       terminationGracePeriodSeconds: 15
       containers:
       - name: operator
-        image: fusebox/operator:0.4.0
+        image: fusebox/operator:0.5.0
         imagePullPolicy: Never
         args:
         - --trust-domain=cluster.local
@@ -2772,7 +2772,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 spec:
   priorityLevelConfiguration: {name: leader-election}
   matchingPrecedence: 200

@@ -44,12 +44,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <skip>${fusebox.simulations.skip}</skip>
-        </configuration>
-      </plugin>
       <!-- The lab runs from its jars, without Maven. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

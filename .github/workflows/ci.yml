@@ -41,7 +41,8 @@ jobs:
         path: |
           ~/.cache/fusebox/cluster
           ~/.cache/fusebox/controllers
-        key: cluster-${{ hashFiles('testing/cluster/build/**', 'testing/cluster/controllers/**', 'testing/cluster/embedded/**') }}
+          ~/.cache/fusebox/releases
+        key: cluster-${{ hashFiles('testing/cluster/build/**', 'testing/cluster/controllers/**', 'testing/cluster/embedded/**', 'testing/compat/releases.tsv') }}
     - name: Run the tests
       env:
         SUITE: ${{ inputs.suite }}

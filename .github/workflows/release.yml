@@ -30,7 +30,7 @@ jobs:
         persist-credentials: false
     - id: list
       shell: bash
-      run: ./fusebox test --release --list | jq -Rnr '"names=\([inputs | split(" ")[0]])"' >>"$GITHUB_OUTPUT"
+      run: ./fusebox test --release --list | grep -v ^build- | jq -Rnr '"names=\([inputs | split(" ")[0]])"' >>"$GITHUB_OUTPUT"
 
   # Together the suites take hours, so each gets a machine.
   long-test:

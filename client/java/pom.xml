@@ -48,26 +48,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- RealAgentIT starts the agent, so a parallel build must finish that module first. None of its classes is used. -->
-    <profile>
-      <id>all-tests</id>
-      <dependencies>
-        <dependency>
-          <groupId>dev.fusebox</groupId>
-          <artifactId>fusebox-agent</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

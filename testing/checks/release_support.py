@@ -6,6 +6,7 @@ import yaml
 
 # Ends a hang, and is no bound on speed.
 DEADLINE_SECONDS = 600
+DOWNLOADS = "https://downloads.example/fusebox/"
 
 
 def run(*command, **options):

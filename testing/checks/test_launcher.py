@@ -17,6 +17,12 @@ MEASUREMENTS |= {"coordinator": "coordinator/run", "jobset": "jobset/run", "star
 MEASUREMENTS |= {"flood": "cost/flood", "swarm": "load/run", "control-plane": "load/control-plane"}
 # The class behind each measurement in Java.
 JAVA_MEASUREMENTS = {"calm": "falsealarms.FalseAlarms", "life": "soak.SoakCommand"}
+RELEASED_SUITES = {
+    "--quick": "lint sources modules plugin kubectl browser fusebox-run clients simulator simulated-cluster traces",
+    "": "six-agents images build-kubernetes embedded-cluster operator control-plane end-to-end installed",
+    "--release": "long-modules long-fusebox-run long-browser long-clients long-embedded-cluster long-end-to-end"
+    " long-installed long-controllers long-training long-unattended long-upgrade",
+}
 
 
 def write_script(path, body):
@@ -32,7 +38,7 @@ def run(*command, **options):
 @pytest.fixture
 def bare_host(tmp_path):
     """A PATH on which the user is root, and apt-get writes its arguments to the file `calls` and installs nothing."""
-    for name in ("date", "dirname", "env", "sed", "uname"):
+    for name in ("date", "dirname", "env", "sed", "sh", "uname"):
         (tmp_path / name).symlink_to(shutil.which(name))
     (tmp_path / "python3").symlink_to(sys.executable)
     write_script(tmp_path / "id", "echo 0")
@@ -71,24 +77,30 @@ def launcher(root, bare_host):
 @pytest.mark.parametrize(("line", "ci", "word"), [("", "", "skipped"), ("", "true", "FAILED"), ("lint", "", "FAILED")])
 def test_suite_without_its_tools_is_skipped_by_name_but_fails_in_ci_or_when_named(launcher, bare_host, line, ci, word):
     done = launcher(f"test {line}", CI=ci)
-    assert f"{word}: suite lint: it needs git, go, nodejs, npm, shellcheck\n" in done.stdout
+    assert f"{word}: suite lint: it needs clone, git, go, nodejs, npm, shellcheck\n" in done.stdout
     assert done.returncode == 1
     assert not (bare_host / "calls").exists()
 
 
-def test_ordinary_user_is_told_which_suites_need_root_and_quick_has_none_of_them(launcher, bare_host):
-    write_script(bare_host / "id", "echo 1000")
-    assert re.search(r"skipped: suite end-to-end: it needs .*\broot\b", launcher("test").stdout)
-    assert not re.search(r"it needs .*\b(root|nftables)\b", launcher("test --quick").stdout)
+def test_quick_in_ci_asks_only_for_its_own_needs_and_says_how_to_run_the_rest(launcher):
+    output = launcher("test --quick", CI="true").stdout
+    assert set(", ".join(re.findall(r"FAILED: .* it needs (.*)", output)).split(", ")) - {"jdk"} == {"go", "maven"}
+    assert re.search(r"left out: .*end-to-end.*fusebox test --rest", output, re.DOTALL)
 
 
-@pytest.mark.parametrize("line", ["lnit", "--fast", "--quick --release", "--quick installed"])
+@pytest.mark.parametrize("option", RELEASED_SUITES)
+def test_each_released_suite_can_be_named_beside_its_option(launcher, option):
+    listed = launcher(f"test --list {option} {RELEASED_SUITES[option]}").stdout.splitlines()
+    assert [line.split()[0] for line in listed] == RELEASED_SUITES[option].split()
+
+
+@pytest.mark.parametrize("line", ["lnit", "--fast", "--quick --release", "--quick installed", "--rest modules"])
 def test_bad_option_or_suite_gets_one_line(launcher, line):
     done = launcher(f"test {line}")
     assert (done.returncode, done.stdout, done.stderr.count("\n")) == (2, "", 1)
 
 
-@pytest.mark.parametrize("words", ["--install test --quick", "test --install --quick", "test --quick --install"])
+@pytest.mark.parametrize("words", ["--install test --rest", "test --install --rest", "test --rest --install"])
 def test_install_option_installs_missing_packages_from_any_position(launcher, bare_host, words):
     write_script(bare_host / "mvn", "exit 1")
     launcher(words, JAVA_HOME=os.environ.get("JAVA_HOME", ""))
@@ -104,7 +116,7 @@ def test_embedded_cluster_installs_no_package_without_the_install_option(bare_ho
 
 
 def test_readme_prints_the_test_command_that_ci_runs(root):
-    command = (root / ".ci/run").read_text().splitlines()[-1].removeprefix("exec ")
+    command = (root / ".ci/run").read_text().splitlines()[-2]
     assert re.search(rf"^ *{re.escape(command)} *(#.*)?$", (root / "README.md").read_text(), re.MULTILINE)
 
 

@@ -1,10 +1,14 @@
 """The runner behind ./fusebox test loses no failure, and shows progress."""
 
 import subprocess
+import sys
 from dataclasses import replace
 
 import pytest
 import suites
+import tiers
+from driver import until
+from driver.host import proc
 from runner import Runner, Suite
 
 PASSED = '<testcase classname="A" name="passes"/>'
@@ -49,35 +53,6 @@ def test_suite_that_reports_no_test_that_ran_has_failed(runner, suite):
     assert "FAILED: a: the command left no report" in runner.total.summary()
 
 
-def test_unit_and_integration_reports_of_every_maven_module_count_but_not_stale_ones(runner, tmp_path, monkeypatch):
-    reports = {"agent/target/surefire": FAILED, "testing/demo/target/surefire": PASSED, "agent/target/failsafe": BROKEN}
-    lines = [f"mkdir -p target {at}-reports; echo '{case}' >{at}-reports/TEST-A.xml" for at, case in reports.items()]
-    (tmp_path / "mvn").write_text("\n".join(["#!/bin/sh", *lines]))
-    (tmp_path / "mvn").chmod(0o755)
-    (tmp_path / "core/target/failsafe-reports").mkdir(parents=True)
-    (tmp_path / "core/target/failsafe-reports/TEST-Stale.xml").write_text(PASSED)
-    monkeypatch.setenv("PATH", str(tmp_path), prepend=":")
-    runner.run([suites.BY_NAME["modules"]])
-    assert (runner.total.passed, sorted(runner.total.failed)) == (1, ["A fails: 1 is not 2", "A throws: no such file"])
-
-
-def test_every_module_with_integration_tests_has_a_suite(root):
-    files = subprocess.check_output(["git", "ls-files", "*IT.java"], cwd=root, text=True, timeout=120).split()
-    # Maven itself runs those of the client.
-    for module in {file.partition("/src/")[0] for file in files} - {"client/java"}:
-        assert any(f"cd {module}\n" in suite.command for suite in suites.SHORT), module
-
-
-@pytest.mark.parametrize("failing", ["lint", "modules", "operator"])
-def test_only_a_failure_before_the_cluster_keeps_later_suites_from_running(runner, failing):
-    fakes = {each.name: reporting(each.name, FAILED if each.name == failing else PASSED) for each in suites.SHORT}
-    suites.run_in_stages(runner, fakes)
-    if failing == "operator":
-        assert runner.outcomes.keys() == fakes.keys()
-    else:
-        assert "suite build-kubernetes: an earlier suite has failed" in runner.total.skipped
-
-
 def test_repetition_runs_only_the_failed_tests_and_a_broken_suite_whole_until_they_pass(runner, tmp_path):
     first = [reporting("a", PASSED), reporting("b", PASSED, FAILED, exit_code=1), reporting("c", FAILED, exit_code=2)]
     runner.run([replace(suite, select=lambda cases: [name for _, name in cases]) for suite in first])
@@ -92,9 +67,8 @@ def test_repetition_runs_only_the_failed_tests_and_a_broken_suite_whole_until_th
     [
         ("lint", ("testing.test_a.TestB", "test_c[0.3.0 x]"), "testing/test_a.py::TestB::test_c[0.3.0 x]"),
         ("plugin", ("fusebox.dev/plugin", "TestA/with_b"), "-run=^(TestA)$"),
-        ("modules", ("dev.ATest$Inner", "b(int)[1]"), "-Dtest=dev.ATest"),
-        ("modules", ("dev.AIT", "b"), "-Dit.test=dev.AIT"),
-        ("end-to-end", ("dev.AIT", "b()"), "--select-class=dev.AIT"),
+        ("modules", ("dev.ATest$Inner", "b(int)[1]"), "--include-classname=dev.ATest([$].*)?"),
+        ("end-to-end", ("dev.AIT", "b()"), "--include-classname=dev.AIT([$].*)?"),
     ],
 )
 def test_failed_test_is_selected_in_the_words_of_its_runner(suite, case, argument):
@@ -136,3 +110,50 @@ def test_only_the_runner_prints_the_line_with_the_counts(root):
     search = ["git", "grep", "-lE", r"[$%{].* passed, .*[$%{].* failed", "--", ":!*.md"]
     found = subprocess.run(search, cwd=root, capture_output=True, text=True, timeout=120).stdout.split()
     assert set(found) - {"testing/checks/test_runner.py"} == {"tools/test/results.py"}
+
+
+@pytest.mark.parametrize("failing", ["lint", "modules", "operator"])
+def test_only_a_failure_before_the_cluster_keeps_later_suites_from_running(runner, failing):
+    stages = tiers.QUICK + tiers.REST
+    fakes = {name: reporting(name, FAILED if name == failing else PASSED) for name in tiers.names(stages)}
+    tiers.run(runner, stages, fakes)
+    if failing == "operator":
+        assert runner.outcomes.keys() == fakes.keys()
+    else:
+        assert "suite installed: an earlier suite has failed" in runner.total.skipped
+
+
+@pytest.mark.parametrize(
+    ("changed", "remaining"),
+    [
+        ("docs/README.md", "bc"),
+        ("core/src/test/ATest.java", "bc"),
+        ("run/a_test.go", "bc"),
+        ("core/target/a.jar", "bc"),
+        ("core/src/main/A.java", "abc"),
+        ("helm/fusebox/values.yaml", "abc"),
+        ("pom.xml", "abc"),
+    ],
+)
+def test_passed_suite_counts_in_a_later_run_until_the_product_changes(runner, tmp_path, changed, remaining):
+    three = [reporting("a", PASSED), reporting("b", PASSED, FAILED), reporting("c", PASSED)]
+    runner.run(three[:2])
+    (tmp_path / changed).parent.mkdir(parents=True, exist_ok=True)
+    (tmp_path / changed).touch()
+    later = Runner(tmp_path, tmp_path / "reports")
+    assert "".join(suite.name for suite in later.not_yet_passed(three)) == remaining
+    assert later.total.passed == 3 - len(remaining)
+
+
+def test_no_pass_is_recorded_for_a_part_of_a_suite_or_while_the_product_changes(runner, tmp_path):
+    part = replace(reporting("a", PASSED), arguments=("one",))
+    disturbed = Suite("b", f"touch pom.xml; {reporting('b', PASSED).command}")
+    runner.run([part, disturbed])
+    assert runner.not_yet_passed([part, disturbed]) == [part, disturbed]
+
+
+def test_suite_ends_when_its_runner_is_killed(root, tmp_path):
+    suite = "Suite('a', 'sleep 3600 & echo $! >pid; kill -KILL $PPID; wait')"
+    program = f"from runner import *; Runner(Path('{tmp_path}'), Path('{tmp_path}/reports')).run([{suite}])"
+    assert subprocess.run([sys.executable, "-Bc", program], cwd=root / "tools/test", timeout=120).returncode == -9
+    until("the suite's process to end", lambda: not proc(int((tmp_path / "pid").read_text()), "cmdline"))

@@ -15,11 +15,12 @@ if [ -z "$commit" ]; then
   release=$(echo "$releases" | awk -v commit="$commit" '$2 && index(commit, $2) == 1 { print $1 }')
   [ -n "$release" ] || release=$(git -C "$root" rev-parse --short=7 "$commit")
 fi
-release_folder=$root/target/compat/$release
+# A commit never changes, so all checkouts share its build. The folder's name is the tag of its images.
+release_folder=${XDG_CACHE_HOME:-${HOME:-/root}/.cache}/fusebox/releases/$release
 
 # release_maven ARGUMENT...: runs Maven in the release's checkout. Its pom knows where its own scripts are.
 release_maven() {
-  (cd "$release_folder" && mvn -q -B -Dstyle.color=never -DskipTests -am "$@") >&2 ||
+  (cd "$release_folder" && mvn -q -B -Dstyle.color=never --threads 1C -Pquick -DskipTests -am "$@") >&2 ||
     fail "the build of $release failed; the reason is above"
 }
 

@@ -24,35 +24,14 @@ def start_and_lose_node(bench, jobs, force_delete):
     return bench.cluster.fault("kill", "node/node3").at
 
 
-def assert_runs_elsewhere(bench, job, lost):
-    bench.report(job, "a node is lost: all run again", job.until_running(lost))
-    assert "node3" not in job.nodes().values()
-    assert job.charged_restarts() == 0
-
-
-def test_unattended_jobset_runs_again_without_a_restart_of_its_own_after_a_node_is_lost(bench):
-    bench.cluster.add_controllers("jobset")
-    job = bench.job("jobset", unattended=True)
-    bench.start([job])
-    assert "node3" in job.nodes().values()
-    assert_runs_elsewhere(bench, job, bench.cluster.fault("kill", "node/node3").at)
-
-
-@pytest.mark.long
-def test_jobset_with_force_delete_runs_again_without_a_restart_of_its_own_after_a_node_is_lost(bench):
-    bench.cluster.add_controllers("jobset")
-    job = bench.job("jobset")
-    assert_runs_elsewhere(bench, job, start_and_lose_node(bench, [job], force_delete=True))
-
-
-@pytest.mark.long
 class TestLostNode:
-    def test_forced_deletion_brings_all_ranks_back_in_time(self, bench, jobs):
+    def test_forced_deletion_brings_all_ranks_back(self, bench, jobs, bounds_time):
         def after_loss(job):
             if job.fusebox:
                 seconds = job.until_running(lost)
                 bench.report(job, "a node is lost: all run again", seconds)
-                assert seconds <= RECOVERY_SECONDS
+                assert not bounds_time or seconds <= RECOVERY_SECONDS
+                assert "node3" not in job.nodes().values()
                 assert job.charged_restarts() == 0
             else:
                 seconds = job.wait(lambda: job.running_after(lost), COMPARISON_SECONDS)
@@ -61,6 +40,7 @@ class TestLostNode:
         lost = start_and_lose_node(bench, jobs, force_delete=True)
         bench.each(jobs, after_loss)
 
+    @pytest.mark.long
     def test_eviction_alone_leaves_the_group_stalled_with_advice_and_an_alert(self, bench, jobs, promtool):
         def after_loss(job):
             stalled = job.until("the condition Stalled", lambda: job.group_is("Stalled"))
@@ -79,6 +59,7 @@ class TestLostNode:
         bench.each(watched, after_loss)
 
     # The first run on a machine installs PyTorch.
+    @pytest.mark.long
     @pytest.mark.timeout(3600)
     @pytest.mark.parametrize("fault", ["cut", "freeze"])
     def test_node_that_comes_back_ends_its_old_commands_and_the_weights_stay_right(

@@ -139,10 +139,12 @@ class TestShortForm:
 
         bench.each(jobs, scenario)
 
+    @pytest.mark.long
     def test_hung_rank_of_a_jobset_is_named_in_kubectl_describe_and_in_every_log(self, bench, torch_environment):
         bench.cluster.add_controllers("jobset")
         hung_rank.check_report_under_jobset(bench, torch_environment)
 
+    @pytest.mark.long
     def test_labelled_namespace_groups_only_the_job_whose_pods_run_together(self, bench):
         job = bench.job("jobset")
         mixed_namespace.run(bench, job, "training", ["web", "single", "pair"])

@@ -42,9 +42,8 @@ def test_replica_whose_worker_is_cut_off_leaves_its_service_and_the_other_answer
     assert serving.left_after(0, since) is None
 
 
-@pytest.mark.long
 class TestServing:
-    def test_replica_with_a_lost_worker_leaves_the_endpoints_in_time(self, bench):
+    def test_replica_with_a_lost_worker_leaves_the_endpoints(self, bench, bounds_time):
         watched, compared = two_replicas(bench, True, False)
         began, seconds = time.time(), {}
         for fault in LEAVES_WITHIN_SECONDS:
@@ -59,9 +58,10 @@ class TestServing:
         assert watched.left_after(0, began) is None
         with contextlib.closing(PodLogs("fusebox-system")) as operator:
             assert not operator.lines("at io.netty.", after=began), "a lost pod's connection left a stack trace"
-        assert all(0 < seconds[fault] <= most for fault, most in LEAVES_WITHIN_SECONDS.items()), seconds
+        assert all(seconds.values()), seconds
+        assert not bounds_time or all(seconds[fault] <= most for fault, most in LEAVES_WITHIN_SECONDS.items()), seconds
 
-    def test_healthy_replica_stays_through_a_budget_an_update_and_an_operator_that_is_down(self, bench):
+    def test_healthy_replica_stays_through_a_budget_an_update_and_an_operator_that_is_down(self, bench, bounds_time):
         (serving,) = two_replicas(bench, True)
         job, began = serving.job, time.time()
         leaders = {"matchLabels": {"leaderworkerset.sigs.k8s.io/worker-index": "0"}}
@@ -102,8 +102,10 @@ class TestServing:
         bench.report(job, "the operator is back: the update is complete", time.time() - since)
         until_budget_allows(1)
         assert all(ready for _, ready in serving.endpoints(began))
-        assert seconds <= LEAVES_WITHIN_SECONDS["cut"]
+        assert seconds
+        assert not bounds_time or seconds <= LEAVES_WITHIN_SECONDS["cut"]
 
+    @pytest.mark.long
     def test_workloads_that_would_deadlock_start_and_an_event_says_why(self, bench):
         bench.cluster.add_controllers("lws")
         job = bench.job("lws")

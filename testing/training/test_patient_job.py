@@ -14,7 +14,7 @@ UNRESPONSIVE_SECONDS = PATIENT["unresponsiveTimeoutMilliseconds"] / 1000
 ALLOWANCE_SECONDS = 1.5
 
 Report = Callable[[str], None]
-pytestmark = [pytest.mark.long, pytest.mark.timeout(7200)]
+pytestmark = pytest.mark.timeout(7200)
 
 
 @pytest.fixture
@@ -26,6 +26,7 @@ def job(empty_cluster, job, torch_environment):
     return training
 
 
+@pytest.mark.long
 def test_job_keeps_its_processes_through_hiccups(job: ClusterJob, report: Report, pytestconfig: pytest.Config) -> None:
     hiccups = Hiccups(job, report)
 
@@ -38,7 +39,9 @@ def test_job_keeps_its_processes_through_hiccups(job: ClusterJob, report: Report
     report(f"finished after {job.finish()} steps with the weights of an undisturbed run")
 
 
-def notify_of_lasting_failure(job: ClusterJob, kind: str, index: int, timeout: float, report: Report) -> list[str]:
+def notify_of_lasting_failure(
+    job: ClusterJob, kind: str, index: int, timeout: float, report: Report, bounds_time: bool
+) -> list[str]:
     """Holds the fault until all members that run are notified, and returns what was wrong with the notifications."""
     epoch, hit = job.until_training(), job.pods[index]
     frozen = kind == "freeze"
@@ -60,14 +63,14 @@ def notify_of_lasting_failure(job: ClusterJob, kind: str, index: int, timeout: f
     return [f"{kind}: {pod} was notified {count} times" for pod, count in counts.items() if count != 1] + [
         f"{kind}: {pod} was notified after {after:.2f} s"
         for pod, after in seconds.items()
-        if after > timeout + ALLOWANCE_SECONDS
+        if bounds_time and after > timeout + ALLOWANCE_SECONDS
     ]
 
 
-def test_every_member_is_notified_once_and_in_time_of_a_lasting_failure(job: ClusterJob, report: Report) -> None:
+def test_every_member_is_notified_once_of_a_lasting_failure(job: ClusterJob, report: Report, bounds_time: bool) -> None:
     # The freeze comes first, because a member that answers soon after its verdict gets a longer suspicion timeout.
-    mistakes = notify_of_lasting_failure(job, "freeze", 1, UNRESPONSIVE_SECONDS, report)
-    mistakes += notify_of_lasting_failure(job, "cut", 2, SUSPICION_SECONDS, report)
+    mistakes = notify_of_lasting_failure(job, "freeze", 1, UNRESPONSIVE_SECONDS, report, bounds_time)
+    mistakes += notify_of_lasting_failure(job, "cut", 2, SUSPICION_SECONDS, report, bounds_time)
 
     report(f"finished after {job.finish()} steps with the weights of an undisturbed run")
     job.assert_none(mistakes)

@@ -1,4 +1,4 @@
-"""Cases that mostly wait, and so run beside the bad night. They stay off its nodes, 2 to 6.
+"""Cases that mostly wait, and so run beside the bad night. Those that use its nodes, 2 to 6, run before it.
 
 Nodes 7 and 8 have no faults. Node 9 is the bad one. Cases that break nodes 10 and 11 must take turns.
 """
@@ -11,11 +11,13 @@ from contextlib import ExitStack
 
 import lasting_faults as faults
 from driver.host import processes_in, send
+from fault_injection import agent_stopped
 from testbed import TAINT, Testbed, nodes
 from unattended_job import UnattendedJob
 from workloads import Workload
 
 SOUND_NODES = nodes(7, 8)
+_NIGHT_NODES = nodes(2, 3, 4, 5, 6)
 _PEER_PORT, _OPERATOR_PORT = "7946", "7443"
 # The deadline for what Fusebox does after ten minutes.
 _LONG_WAIT_SECONDS = 900
@@ -117,3 +119,33 @@ def _assert_stalls(bed: Testbed, job: UnattendedJob, name: str, keep_broken: Cal
     job.driver.until("a stall two minutes later", lambda: stall_reason() and time.monotonic() > stalled + 120, 300, 1)
     result = f"Stalled ({reason}) after {stalled - began:.0f} s; {len(job.removed_pods())} pods deleted"
     bed.report(name.replace("-", " "), job.kind, result)
+
+
+def other_controllers(bed: Testbed) -> None:
+    """Each recovers from a lost node, and then from a frozen pod."""
+    with ExitStack() as running:
+        jobs = []
+        # They start in turn, because twelve pods at once overload a small machine.
+        for kind in ("TrainJob", "PyTorchJob", "StatefulSet", "LeaderWorkerSet"):
+            jobs += running.enter_context(bed.running("others", Workload(kind, _NIGHT_NODES[:3], _NIGHT_NODES[3:])))
+        with faults.lost_node(bed, "node4") as began:
+            for job in jobs:
+                bed.report("lost node", job.kind, f"{job.recovery_seconds(began):.1f} s")
+        # Some replacements have their predecessors' names, by which a fault finds its target.
+        jobs[0].until("the replaced pods to end", lambda: not processes_in("/node4/kubepods/"))
+        with ExitStack() as frozen:
+            for job, began in [(job, frozen.enter_context(faults.frozen_pod(bed, job, 1))) for job in jobs]:
+                bed.report("frozen pod", job.kind, f"{job.recovery_seconds(began):.1f} s")
+    bed.release("node4")
+
+
+def hiccups(bed: Testbed) -> None:
+    with bed.running("hiccups", Workload("JobSet", _NIGHT_NODES[:3], _NIGHT_NODES[3:])) as (job,):
+        job.driver.fault("cut", job.pods[0], "--for=8s")
+        assert_undisturbed(bed, job, "8 s without network")
+        job.driver.fault("kill", job.pods[1], "--container=fusebox-agent")
+        assert_undisturbed(bed, job, "an agent is killed")
+        with agent_stopped(job, job.pods[2]):
+            bed.note(f"the agent of {job.pods[2]} is stopped")
+            time.sleep(20)
+        assert_undisturbed(bed, job, "an agent is stopped for 20 s")

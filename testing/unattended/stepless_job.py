@@ -58,10 +58,6 @@ class SteplessJob:
     def pod_uids(self) -> set[str]:
         return {pod["metadata"]["uid"] for pod in self.driver.pods() if pod["status"]["phase"] == "Running"}
 
-    def jobset_restarts(self) -> int:
-        (jobset,) = self.driver.items("jobset.x-k8s.io/v1alpha2", "jobsets")
-        return int(jobset["status"].get("restarts", 0))
-
     def until_training(self, after: float) -> None:
         def is_calm() -> bool:
             ongoing = self.driver.status().get("timeLost", {}).get("ongoing")

@@ -5,9 +5,10 @@ import traceback
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
-from driver import Job, wait
+from driver import wait
 from stepless_job import GRACE_SECONDS, SteplessJob
 from testbed import nodes
+from unattended_job import jobset_restarts
 from workloads import Workload
 
 
@@ -43,16 +44,17 @@ def assert_cost_page_and_metrics_agree(job):
 
 
 def blocked_rank(job, report):
-    """The JobSet has only the two labels."""
+    """The JobSet has only the two labels. Returns the seconds until its restart."""
     job.start()
     pods, began = job.pod_uids(), job.order("block", rank=1)
     logged = job.standstill(began)
     restarted = job.times("start", began)[0]
     trains = job.times("step", restarted)[0]
     report(f"trains again after {trains - began:.1f} s, of which {trains - restarted:.1f} s are its start")
-    assert 120 <= restarted - began <= 130 + GRACE_SECONDS
+    assert restarted - began >= 120
     assert ([incident["how"] for incident in job.driver.incidents()], job.pod_uids()) == (["Hung"], pods)
     assert_one_interruption(job, report, logged)
+    return restarted - began
 
 
 def own_lock_file(job, report):
@@ -63,7 +65,7 @@ def own_lock_file(job, report):
     report(f"trains again after {logged:.1f} s and {len(job.times('locked out'))} starts beside the lock")
     assert job.times("locked out"), "the job was not restarted in place first"
     assert job.pod_uids().isdisjoint(pods)
-    assert job.jobset_restarts() == 0
+    assert jobset_restarts(job.driver) == 0
     assert_one_interruption(job, report, logged)
 
 
@@ -71,7 +73,7 @@ def recreated_jobset(job, report):
     job.start()
     job.slow_down_starts()
     kill = job.driver.fault("kill", max(job.driver.nodes()), "--container=train")
-    job.driver.until("the JobSet to restart", job.jobset_restarts, poll_seconds=1)
+    job.driver.until("the JobSet to restart", lambda: jobset_restarts(job.driver), poll_seconds=1)
     assert_one_interruption(job, report, job.standstill(kill.at))
 
 
@@ -98,18 +100,22 @@ def crash_and_pause(job, report):
 CASES = {case.__name__: case for case in (blocked_rank, crash_and_pause, own_lock_file, recreated_jobset)}
 
 
-@pytest.mark.long
 @pytest.mark.timeout(0)  # The fixtures may build the controllers, and each wait has its own deadline.
 @pytest.mark.usefixtures("built_plugin")
 class TestHangs:
-    def test_jobs_train_again_and_their_lost_time_matches_their_logs(
-        self, bed, job_folder, torch_environment, pytestconfig
-    ):
+    @pytest.mark.measurement
+    def test_hung_job_restarts_within_ten_seconds_of_its_limit_and_grace(self, bed, torch_environment):
+        with bed.job("timed") as driver:
+            job = SteplessJob(driver, Workload("JobSet", nodes(2, 3), torch=torch_environment))
+            assert blocked_rank(job, bed.report) <= 130 + GRACE_SECONDS
+
+    @pytest.mark.long
+    def test_jobs_train_again_and_their_lost_time_matches_their_logs(self, bed, torch_environment, pytestconfig):
         def run(number, name):
             time.sleep(20 * number)  # The jobs do not import PyTorch at once.
             workload = Workload("JobSet", nodes(2 + 2 * number, 3 + 2 * number), nodes(10, 11), torch_environment)
             try:
-                with Job(bed.cluster, name, job_folder / name, unattended=True) as driver:
+                with bed.job(name) as driver:
                     CASES[name](SteplessJob(driver, workload), lambda result: bed.report(name, result))
             except Exception as error:
                 bed.report(name, "FAILED", repr(error)[:300])

@@ -11,15 +11,12 @@ import bad_night
 import lasting_faults as faults
 import pytest
 import slow_cases as slow
-from driver.host import processes_in
-from fault_injection import agent_stopped
-from testbed import TAINT, nodes
+from testbed import nodes
 from workloads import Workload
 
 # Each round hits another rank, because a Job doubles its wait for each replacement of the same one.
 FIRST, SPARES = nodes(2, 3, 4), nodes(8, 9, 10, 11)
 JOB_AND_JOBSET = Workload("Job", FIRST, SPARES), Workload("JobSet", FIRST, SPARES)
-OUTAGE_SECONDS = 300
 
 
 class Times:
@@ -43,13 +40,6 @@ class Times:
 @pytest.mark.long
 @pytest.mark.timeout(0)  # The first case builds the controllers, and each wait has its own deadline.
 class TestUnattended:
-    def test_job_leaves_a_bad_node_after_at_most_two_crashes(self, bed):
-        with bed.running("bad", Workload("JobSet", FIRST, SPARES)) as (job,), faults.defect(bed, job, "node3") as began:
-            seconds = job.recovery_seconds(began)
-            bed.report("bad node", job.kind, f"runs elsewhere after {job.crashes().total()} crashes, {seconds:.1f} s")
-            assert job.crashes().total() <= 2
-            assert (bed.ever_tainted(job), bed.taints("node3"), len(job.removed_pods())) == ({"node3"}, [TAINT], 1)
-
     @pytest.mark.parametrize("place", ["rank-1", "everywhere"])
     def test_bug_ends_the_job_and_keeps_no_node_tainted(self, bed, place):
         with bed.running("bug", Workload("JobSet", FIRST, SPARES)) as (job,), faults.defect(bed, job, place) as began:
@@ -120,7 +110,7 @@ class TestUnattended:
             [slow.agents_cut_from_peers, slow.agents_cut_from_all],
             [slow.long_save, slow.one_agent_crashes],
             [slow.all_agents_crash],
-            [night],
+            [slow.other_controllers, slow.hiccups, night],
         ]
         names, failures = {case.__name__ for lane in lanes for case in lane}, []
         chosen = set(filter(None, pytestconfig.getoption("cases").split(","))) or names
@@ -129,43 +119,18 @@ class TestUnattended:
             list(pool.map(run_lane, range(len(lanes)), lanes))
         assert not failures, "\n".join(failures)
 
-    def test_other_controllers_recover_from_a_lost_node_and_a_frozen_pod(self, bed):
-        with ExitStack() as running:
-            jobs = []
-            # They start in turn, because twelve pods at once overload a small machine.
-            for kind in ("TrainJob", "PyTorchJob", "StatefulSet", "LeaderWorkerSet"):
-                jobs += running.enter_context(bed.running("others", Workload(kind, FIRST, SPARES)))
-            with faults.lost_node(bed, "node4") as began:
-                for job in jobs:
-                    bed.report("lost node", job.kind, f"{job.recovery_seconds(began):.1f} s")
-            # Some replacements have their predecessors' names, by which a fault finds its target.
-            jobs[0].until("the replaced pods to end", lambda: not processes_in("/node4/kubepods/"))
-            with ExitStack() as frozen:
-                for job, began in [(job, frozen.enter_context(faults.frozen_pod(bed, job, 1))) for job in jobs]:
-                    bed.report("frozen pod", job.kind, f"{job.recovery_seconds(began):.1f} s")
-
-    def test_hiccups_leave_the_job_alone(self, bed):
-        with bed.running("hiccups", Workload("JobSet", FIRST, SPARES)) as (job,):
-            job.driver.fault("cut", job.pods[0], "--for=8s")
-            slow.assert_undisturbed(bed, job, "8 s without network")
-            job.driver.fault("kill", job.pods[1], "--container=fusebox-agent")
-            slow.assert_undisturbed(bed, job, "an agent is killed")
-            with agent_stopped(job, job.pods[2]):
-                bed.note(f"the agent of {job.pods[2]} is stopped")
-                time.sleep(20)
-            slow.assert_undisturbed(bed, job, "an agent is stopped for 20 s")
-
-    def test_outage_of_api_server_or_operator_leaves_the_job_alone(self, bed):
+    @pytest.mark.parametrize("seconds", [90, pytest.param(300, marks=pytest.mark.measurement)])
+    def test_outage_of_api_server_or_operator_leaves_the_job_alone(self, bed, seconds):
         """After each outage, the job is watched beyond the minute in which the leader repairs nothing."""
         with bed.running("outage", Workload("JobSet", FIRST, SPARES)) as (job,):
             bed.note("the API server is stopped")
             bed.cluster.control("api", "stop")
             try:
-                time.sleep(OUTAGE_SECONDS)
+                time.sleep(seconds)
             finally:
                 bed.cluster.control("api", "start")
-            slow.assert_undisturbed(bed, job, "no API server for five minutes", seconds=80)
+            slow.assert_undisturbed(bed, job, f"no API server for {seconds} s", seconds=80)
             with bed.cluster.operator_stopped():
                 bed.note("the operator is stopped")
-                time.sleep(OUTAGE_SECONDS)
-            slow.assert_undisturbed(bed, job, "no operator for five minutes", seconds=80)
+                time.sleep(seconds)
+            slow.assert_undisturbed(bed, job, f"no operator for {seconds} s", seconds=80)

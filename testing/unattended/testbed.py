@@ -10,7 +10,6 @@ from driver import Cluster, Job, Json, api, until
 from unattended_job import UnattendedJob
 from workloads import Workload
 
-NODE_COUNT = 11
 TAINT = "fusebox.dev/unreachable"
 
 
@@ -25,22 +24,27 @@ def _taints(node: Json) -> list[str]:
 class Testbed:
     """Thread-safe."""
 
+    # pytest would take the name for that of a class of tests.
+    __test__ = False
+
     def __init__(self, cluster: Cluster, folder: Path, print_line: Callable[[str], None]) -> None:
         self.cluster, self._folder, self._print_line = cluster, folder, print_line
         # Fusebox holds only one bad node in a cluster of this size, so the cases take turns.
         self.bad_node_turn = threading.Lock()
         self._nodes = api.Watch("/api/v1/nodes", "")
 
+    def job(self, name: str, unattended: bool = True) -> Job:
+        """An empty job, which leaves its timeline in a folder of that name."""
+        return Job(self.cluster, name, self._folder / name, unattended=unattended)
+
     @contextmanager
     def running(self, name: str, *workloads: Workload) -> Iterator[list[UnattendedJob]]:
-        """Yields the jobs when all their ranks run. Each leaves its timeline in a folder of its own."""
+        """Yields the jobs when all their ranks run."""
         with ExitStack() as stack:
             jobs = []
             for workload in workloads:
-                folder = self._folder / f"{name}-{workload.kind.lower()}"
-                jobs.append(
-                    UnattendedJob(stack.enter_context(Job(self.cluster, name, folder, unattended=True)), workload)
-                )
+                driver = stack.enter_context(self.job(f"{name}-{workload.kind.lower()}"))
+                jobs.append(UnattendedJob(driver, workload))
             for job in jobs:
                 job.until_next_epoch()
                 assert set(job.driver.nodes().values()) == set(job.workload.nodes), f"{job.kind} began on a spare node"
@@ -79,5 +83,6 @@ class Testbed:
     def close(self) -> None:
         self._nodes.close()
         self.cluster.heal()
-        for node in nodes(*range(1, NODE_COUNT + 1)):
+        until("all Nodes", lambda: len(api.request("GET", "/api/v1/nodes")["items"]) == self.cluster.node_count())
+        for node in nodes(*range(1, self.cluster.node_count() + 1)):
             self.release(node)

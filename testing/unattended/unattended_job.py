@@ -11,6 +11,11 @@ from workloads import Workload
 _OWNERS = {"Job": "batch/v1", "JobSet": "jobset.x-k8s.io/v1alpha2", "PyTorchJob": "kubeflow.org/v1"}
 
 
+def jobset_restarts(driver: Job) -> int:
+    (jobset,) = driver.items(_OWNERS["JobSet"], "jobsets")
+    return int(jobset["status"].get("restarts", 0))
+
+
 class UnattendedJob(RunningJob):
     def __init__(self, driver: Job, workload: Workload) -> None:
         super().__init__(driver)
@@ -49,6 +54,10 @@ class UnattendedJob(RunningJob):
     def node_of(self, index: int) -> str:
         return str(self.driver.nodes()[self.pods[index]])
 
+    def pod_on(self, node: str) -> str:
+        (pod,) = (pod for pod, place in self.driver.nodes().items() if place == node)
+        return str(pod)
+
     def crashes(self) -> Counter[str]:
         """For each node, the number of epochs in which a defect has struck there."""
         return Counter(node for node, _ in {(one.value, one.epoch) for one in self.events() if one.what == "crashed"})
@@ -64,7 +73,7 @@ class UnattendedJob(RunningJob):
         return bool(true_condition(owner, condition))
 
     def has_succeeded(self) -> bool:
-        return self.owner_is("Succeeded")
+        return self.owner_is("Completed" if self.kind == "JobSet" else "Succeeded")
 
     def assert_no_rank_ran_twice(self) -> None:
         self.assert_none(checker.violations(self.events()))

@@ -34,7 +34,7 @@ class Workload:
             spec = pod_spec(command, folder, self.torch or Path("/usr"))
             spec["containers"][0]["name"] = template["spec"]["containers"][0]["name"]
             spec["containers"][0]["env"].append(field_variable("JOB_NODE", "spec.nodeName"))
-            template["spec"] |= spec | {"terminationGracePeriodSeconds": GRACE_SECONDS, "affinity": self._affinity()}
+            template["spec"] |= spec | {"terminationGracePeriodSeconds": GRACE_SECONDS, "affinity": self.affinity()}
         return objects
 
     def _resize(self, spec: Json) -> None:
@@ -49,7 +49,7 @@ class Workload:
             case _:
                 assert size == 3, f"the sample of a {self.kind} has three pods"
 
-    def _affinity(self) -> Json:
+    def affinity(self) -> Json:
         """Each pod needs a node of its own, as if it took all GPUs."""
 
         def among(*nodes: str) -> Json:

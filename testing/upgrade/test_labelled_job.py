@@ -4,32 +4,13 @@ import sys
 
 import pytest
 import yaml
-from driver.cluster import SYSTEM, TIMEOUT
 from driver.manifests import FUSEBOX_API, GROUP, PATIENT, one
+from release_changes import change_release, roll_back
 from released_clients import PROGRAMS
 
 pytestmark = pytest.mark.usefixtures("injection", "built_plugin")
 # The profile evicts pods.
 RIGHTS = "--set=podActions.enabled=true"
-
-
-def roll_back(cluster):
-    cluster.output("helm", "rollback", "fusebox", SYSTEM, "--wait", TIMEOUT)
-
-
-def change_release(job, change):
-    """The job's processes stay the same."""
-
-    def processes():
-        return {pod: job.pids(pod, "fusebox-run") for pod in job.nodes()}, len(job.logs.lines("starts in epoch"))
-
-    cluster, before = job.cluster, processes()
-    old = cluster.operators().keys()
-    change()
-    job.until("another release to lead", lambda: old.isdisjoint(cluster.operators()) and cluster.leader())
-    # The status stays Ready through a change of leader, but a first error needs an attached agent.
-    job.until("the agents to attach to it", lambda: cluster.operator_metrics().get("fusebox_agents_attached") == 2)
-    assert processes() == before
 
 
 def until_running(job, epoch):

@@ -1,4 +1,4 @@
-"""Runs the Java programs that upgrade agents and operator. Their exit code says whether all their checks passed."""
+"""Runs the Java program that upgrades the operator. Its exit code says whether all its checks passed."""
 
 import subprocess
 
@@ -7,11 +7,6 @@ from released_clients import COMMITS
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
 FIRST, *LATER = COMMITS
-
-
-@pytest.mark.parametrize("release", COMMITS)
-def test_group_survives_a_rolling_update_of_its_agents(root, agent_home, release):
-    assert subprocess.run([root / "testing/compat/run", release]).returncode == 0
 
 
 def test_operator_takes_over_an_unfinished_repair_of_the_first_release_and_rolls_back(root, empty_cluster):

@@ -21,7 +21,7 @@ build() {
   is_built "$root/${modules%%,*}/target/built" $3 && return
   step "building $what"
   begun=$(mktemp)
-  maven -Pquick -pl "$modules" -am -Dmaven.test.skip=true package >&2 || fail "the build failed; the reason is above"
+  maven -Pquick,extras -pl "$modules" -am -Dmaven.test.skip=true package >&2 || fail "the build failed; the reason is above"
   mv "$begun" "$root/${modules%%,*}/target/built"
 }
 

@@ -31,6 +31,7 @@ is_present() {
     busybox-static) [ -x /bin/busybox ] && ! ldd /bin/busybox ;;
     python3-venv) python3 -c 'import ensurepip' ;;
     containernetworking-plugins) [ -x /usr/lib/cni/bridge ] ;;
+    libc6-dev) echo '#include <stdlib.h>' | gcc -E - ;;
     openmpi-bin) command -v mpirun ;;
     iproute2) command -v ip ;;
     maven) command -v mvn ;;

@@ -8,75 +8,90 @@ from runner import Suite
 GOTESTSUM = "gotest.tools/gotestsum@v1.13.0"
 JAVA = {"jdk", "maven"}
 LONG_SECONDS = 4 * 3600
+# The last three options let the fuzzer replay its kept inputs.
+_JVM = "-ea -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED -Djazzer.hooks=false"
+# The optimising compiler pays only in a simulation. tools/launch/lab explains these options.
+_SIMULATION = "-XX:+IgnoreUnrecognizedVMOptions -XX:MaxInlineLevel=3 -XX:InlineSmallCode=500"
+_SIMULATION += " -XX:+UseCompactObjectHeaders -XX:+UseTransparentHugePages"
 
 
-def maven(name: str, options: str, needs: set[str], stamps: str = "") -> Suite:
-    """A failed test does not stop the build. The stamps tell other commands that they need not build again."""
+def maven(name: str, options: str, stamps: str = "") -> Suite:
+    """Compiles the modules anew, and runs no test. The stamps tell other commands that they need not build again."""
     # Error Prone runs in the compiler, which would skip the classes that a build with -Pquick left.
     command = f"""
-        rm -f target/tests-built
-        find . -path ./target -prune -o -type d \\( -path '*/target/*classes' -o -path '*/target/*-reports' \\) \
-            -prune -exec rm -rf {{}} +
+        built() {{ find . -path ./target -prune -o -path "*/target/$1" -prune -print; }}
+        rm -rf $(built '*classes') $(built test-classpath) $(built tests-built)
         touch "$REPORTS/began"
-        mvn -B -Dstyle.color=never --no-transfer-progress --threads 1C -Dmaven.test.failure.ignore --fail-at-end \
-            {options} "$@" || broken=yes
-        find . -path ./target -prune -o -path '*/target/*-reports/TEST-*.xml' -print | while read -r report; do
-            cp "$report" "$REPORTS/$(echo "${{report#./}}" | tr / _)"
+        mvn -B -Dstyle.color=never --no-transfer-progress --threads 1C -Pall-tests -DskipTests {options} || exit 2
+        for stamp in agent/target/built {stamps} $(built test-classpath | sed s/test-classpath/tests-built/); do
+            cp -p "$REPORTS/began" "$stamp"
         done
-        [ -z "${{broken-}}" ] || exit 2
-        for stamp in {stamps}; do cp -p "$REPORTS/began" "$stamp"; done
     """
-    return Suite(name, command, frozenset(JAVA | needs), _maven_classes)
+    return Suite(name, command, frozenset(JAVA), has_tests=False)
 
 
-def junit(name: str, module: str, needs: set[str], set_up: str = "", tags: str = "!long", suffix: str = "IT") -> Suite:
-    """Runs the module's classes with that suffix. JUnit's own launcher saves a second Maven build."""
-    # The optimising compiler pays only in a simulation. An integration test mostly waits.
-    compiler = "-XX:TieredStopAtLevel=1" if suffix == "IT" else ""
+def junit(name: str, modules: str, needs: set[str], set_up: str = "", suffix: str = "IT") -> Suite:
+    """Runs the modules' classes with that suffix. Unlike Maven, JUnit's launcher can run beside other suites."""
+    tags = "long & !measurement" if _is_long(name) else "!long"
     command = f"""
-        tools/test/build
+        tools/test/build {modules}
         {set_up}
-        root=$PWD
-        cd {module}
-        [ $# -gt 0 ] || set -- --scan-classpath=target/test-classes
-        "$JAVA_HOME/bin/java" -ea -XX:+UseSerialGC {compiler} "-Dfusebox.root=$root" \
-            -cp "$PWD/target/test-classes:$PWD/target/classes:$(cat target/test-classpath)" \
-            org.junit.platform.console.ConsoleLauncher execute --disable-banner --disable-ansi-colors \
-            --details=testfeed --include-engine=junit-jupiter --include-classname='.*{suffix}' \
-            '--include-tag={tags}' "--reports-dir=$REPORTS" "$@"
+        root=$PWD code=0
+        [ $# -gt 0 ] || set -- --include-classname='.*{suffix}'
+        for module in {modules}; do
+            cd "$root/$module"
+            case $module in
+                core | lab*) tuning="{_SIMULATION}" ;;
+                *) tuning="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m" ;;
+            esac
+            "$JAVA_HOME/bin/java" {_JVM} $tuning "-Dfusebox.root=$root" \
+                -Djunit.jupiter.execution.timeout.default={"4h" if _is_long(name) else "15m"} \
+                -cp "$PWD/target/test-classes:$PWD/target/classes:$(cat target/test-classpath)" \
+                org.junit.platform.console.ConsoleLauncher execute --disable-banner --disable-ansi-colors \
+                --details=testfeed --scan-classpath=target/test-classes \
+                '--include-tag={tags}' "--reports-dir=$REPORTS/$module" "$@" || code=$(($? | code))
+            # A JVM that has ended early leaves no report.
+            [ -f "$REPORTS/$module/TEST-junit-jupiter.xml" ] || code=2
+        done
+        exit "$code"
     """
-    return Suite(name, command, frozenset(JAVA | needs), _junit_classes)
+    return Suite(
+        name, command, frozenset(JAVA | needs), _junit_classes, _deadline(name), folders=tuple(modules.split())
+    )
 
 
 def go(name: str, module: str, needs: set[str], arguments: str = "./...") -> Suite:
     command = f"""
         cd {module}
         ../tools/go run {GOTESTSUM} --format testname --junitfile "$REPORTS/go.xml" \
-            --raw-command -- ../tools/go test -json -count=1 -timeout=1h -vet=all "$@" {arguments}
+            --raw-command -- ../tools/go test -json -count=1 -timeout=1h -vet=off $FUSEBOX_GO_TEST_FLAG \
+            "$@" {arguments}
     """
     return Suite(name, command, frozenset({"go", *needs}), _go_functions)
 
 
-def pytest(name: str, needs: set[str], options: str = "") -> Suite:
-    """The function suite_of in conftest.py says which cases it has."""
-    command = f'tools/pytest --verbose -m "" --suite={name} --junit-xml="$REPORTS/pytest.xml" {options} "$@"'
-    deadline = LONG_SECONDS if name.startswith("long-") else Suite.deadline_seconds
-    return Suite(name, command, frozenset({"python3-venv", "git", *needs}), _pytest_ids, deadline)
+def pytest(name: str, folders: list[str], needs: set[str], options: str = "") -> Suite:
+    """Runs the files of these folders, but not those of the folders below them."""
+    tags = f"{'long' if _is_long(name) else 'not long'} and not measurement"
+    files = " ".join(f"{folder}/test_*.py" for folder in folders)
+    command = f"""[ $# -gt 0 ] || set -- {files}
+        tools/pytest --verbose --config-file=pytest.ini -m '{tags}' --junit-xml="$REPORTS/pytest.xml" {options} "$@"
+    """
+    return Suite(
+        name, command, frozenset({"python3-venv", *needs}), _pytest_ids, _deadline(name), folders=tuple(folders)
+    )
 
 
-def _classes(cases: list[Case]) -> list[str]:
-    return sorted({place.partition("$")[0] for place, _ in cases})
+def _is_long(name: str) -> bool:
+    return name.startswith("long-")
 
 
-def _maven_classes(cases: list[Case]) -> list[str]:
-    unit = ",".join(name for name in _classes(cases) if not name.endswith("IT")) or "none"
-    integration = ",".join(name for name in _classes(cases) if name.endswith("IT")) or "none"
-    lenient = [f"-D{plugin}.failIfNoSpecifiedTests=false" for plugin in ("surefire", "failsafe")]
-    return [f"-Dtest={unit}", f"-Dit.test={integration}", *lenient]
+def _deadline(name: str) -> float:
+    return LONG_SECONDS if _is_long(name) else Suite.deadline_seconds
 
 
 def _junit_classes(cases: list[Case]) -> list[str]:
-    return [f"--select-class={name}" for name in _classes(cases)]
+    return [f"--include-classname={name}([$].*)?" for name in sorted({place.partition("$")[0] for place, _ in cases})]
 
 
 def _go_functions(cases: list[Case]) -> list[str]:

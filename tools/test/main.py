@@ -1,4 +1,4 @@
-"""Runs the linters and the tests without the tag `long`, cheap ones first, and prints 'N passed, N failed' last.
+"""Runs the suites of --quick and then those of --rest, and prints 'N passed, N failed' last.
 
 A suite whose needs this machine does not meet is skipped by name. With CI=true in the environment, it fails instead.
 Logs and JUnit reports stay in target/test-reports. The suites on the embedded cluster take down a cluster that is up.
@@ -9,13 +9,16 @@ import os
 import signal
 import subprocess
 import sys
+import textwrap
 from pathlib import Path
 from typing import NoReturn
 
 import suites
+import tiers
 from runner import Runner, Suite
 
 ROOT = Path(__file__).resolve().parents[2]
+IN_CI = os.environ.get("CI") == "true"
 
 
 class Parser(argparse.ArgumentParser):
@@ -27,8 +30,13 @@ def read_options() -> argparse.Namespace:
     parser = Parser(prog="./fusebox test", description=__doc__, allow_abbrev=False)
     parser.add_argument("names", nargs="*", metavar="SUITE", help=f"run only these: {', '.join(suites.BY_NAME)}")
     mode = parser.add_mutually_exclusive_group().add_argument
-    mode("--quick", action="store_true", help="run the suites that need no root")
-    mode("--release", action="store_true", help="run the suites long-*, which take hours")
+    mode("--quick", action="store_true", help="run the unit tests, simulations and agents on loopback; needs no root")
+    mode("--rest", action="store_true", help="run what --quick leaves out of CI: linters, browser and Kubernetes")
+    mode(
+        "--release",
+        action="store_true",
+        help="run the long suites that have not passed on this product code; takes hours",
+    )
     mode("--failed", action="store_true", help="repeat the tests that failed when their suite last ran")
     parser.add_argument("--list", action="store_true", help="print the chosen suites with their needs, and run none")
     parser.add_argument("--install", action="store_true", help="install missing Debian packages, as root")
@@ -36,36 +44,62 @@ def read_options() -> argparse.Namespace:
     for name in options.names:
         if name not in suites.BY_NAME:
             parser.error(f"there is no suite '{name}'")
-        if (options.quick or options.release) and suites.BY_NAME[name] not in candidates(options):
-            parser.error(f"the suite '{name}' is no part of {'--quick' if options.quick else '--release'}")
+        if flag := refusing_flag(options, suites.BY_NAME[name]):
+            parser.error(f"the suite '{name}' is no part of {flag}")
     return options
 
 
-def candidates(options: argparse.Namespace) -> list[Suite]:
-    if options.quick:
-        return [suite for suite in suites.SHORT if "root" not in suite.needs]
-    return suites.LONG if options.release else suites.SHORT + suites.LONG * options.failed
+def refusing_flag(options: argparse.Namespace, suite: Suite) -> str:
+    """Beside a name, --quick allows each suite of CI that needs no root."""
+    if options.quick and (suite.name in tiers.names(tiers.RELEASE) or "root" in suite.needs):
+        return "--quick"
+    if (options.rest or options.release) and suite.name not in tiers.names(stages(options)):
+        return "--rest" if options.rest else "--release"
+    return ""
 
 
-def unmet_needs(chosen: list[Suite]) -> set[str]:
-    needs = sorted({need for suite in chosen for need in suite.needs})
-    done = subprocess.run([ROOT / "tools/test/missing", *needs], stdout=subprocess.PIPE, text=True, timeout=3600)
+def stages(options: argparse.Namespace) -> list[tiers.Stage]:
+    tier = tiers.QUICK * options.quick + tiers.REST * options.rest + tiers.RELEASE * options.release
+    return list(tier or tiers.QUICK + tiers.REST + tiers.RELEASE * options.failed)
+
+
+def unmet(needs: set[str]) -> set[str]:
+    done = subprocess.run(
+        [ROOT / "tools/test/missing", *sorted(needs)], stdout=subprocess.PIPE, text=True, timeout=3600
+    )
     if done.returncode != 0:
         sys.exit(done.returncode)
     return set(done.stdout.split())
 
 
+def use_race_detector(runner: Runner, options: argparse.Namespace) -> None:
+    """The suites of go test read the variable."""
+    if options.quick and not IN_CI:
+        runner.total.skipped.append("Go's race detector: --quick uses it only with CI=true")
+    elif unmet({"gcc", "libc6-dev"}):
+        runner.total.skipped.append("Go's race detector: it needs gcc, libc6-dev")
+    else:
+        os.environ["FUSEBOX_GO_TEST_FLAG"] = "-race"
+
+
 def run(runner: Runner, chosen: list[Suite], options: argparse.Namespace) -> None:
+    if options.release and not options.names:
+        chosen = runner.not_yet_passed(chosen)
+        if not any(suite.has_tests for suite in chosen):
+            return
+    in_turn = bool(options.names or options.failed)
     # A person who names a suite, or tests a release, must not take a skip for a pass.
-    in_turn = bool(options.names or options.release or options.failed)
-    able = runner.able(chosen, unmet_needs(chosen), must_run=in_turn or os.environ.get("CI") == "true")
+    must_run = in_turn or options.release or IN_CI
+    able = runner.able(chosen, unmet({need for suite in chosen for need in suite.needs}), must_run)
     by_name = {suite.name: suite for suite in able}
-    if "modules" in by_name and by_name.keys() & {"images", "end-to-end", "installed"} and not options.failed:
-        by_name["modules"] = suites.modules(with_images=True)
+    if by_name.keys() & {"plugin", "fusebox-run", "traces"}:
+        use_race_detector(runner, options)
+    if "java-lint" in by_name and by_name.keys() & {"images", "end-to-end", "installed"}:
+        by_name["java-lint"] = suites.JAVA_LINT_WITH_IMAGES
     if in_turn:
         runner.run(list(by_name.values()))
     elif not runner.total.failed:
-        suites.run_in_stages(runner, by_name)
+        tiers.run(runner, stages(options), by_name)
     if any(suite.needs >= suites.CLUSTER and suite.name in runner.outcomes for suite in able):
         down = subprocess.run([ROOT / "fusebox", "cluster", "down"], stdout=subprocess.DEVNULL, timeout=600)
         runner.total.failed += ["./fusebox cluster down: the reason is above"] if down.returncode else []
@@ -73,10 +107,18 @@ def run(runner: Runner, chosen: list[Suite], options: argparse.Namespace) -> Non
         runner.total.failed.append("no suite can run on this machine")
 
 
+def left_out() -> list[str]:
+    return [
+        *textwrap.wrap(f"--quick has left out: {', '.join(tiers.names(tiers.REST))}.", 100, break_on_hyphens=False),
+        "To run those, as root on Debian: ./fusebox test --rest --install",
+        "For the long tests, which take hours: ./fusebox test --release --install",
+    ]
+
+
 def main() -> int:
     options = read_options()
     runner = Runner(ROOT, ROOT / "target/test-reports")
-    chosen = [suites.BY_NAME[name] for name in options.names] or candidates(options)
+    chosen = [suites.BY_NAME[name] for name in options.names or tiers.names(stages(options))]
     if options.failed and not (chosen := runner.failed_parts(chosen)):
         print("target/test-reports records no failure, so there is nothing to repeat.")
     elif options.list:
@@ -86,7 +128,7 @@ def main() -> int:
             if signal.getsignal(number) != signal.SIG_IGN:
                 signal.signal(number, lambda *_: runner.stop())
         run(runner, chosen, options)
-        print(runner.total.summary())
+        print(runner.total.summary(left_out() if options.quick and not options.names else []))
     return 1 if runner.total.failed else 0
 
 

@@ -1,5 +1,6 @@
 """Adds up the JUnit reports of all three test runners. No other code prints the line `N passed, N failed`."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from xml.etree import ElementTree
@@ -22,10 +23,10 @@ class Results:
         self.failed += other.failed
         self.skipped += other.skipped
 
-    def summary(self) -> str:
+    def summary(self, remarks: Sequence[str] = ()) -> str:
         """Names each skipped and each failed test, and ends with the counts."""
         lines = [f"skipped: {test}" for test in self.skipped] + [f"FAILED: {test}" for test in self.failed]
-        return "\n".join([*lines, f"{self.passed} passed, {len(self.failed)} failed"])
+        return "\n".join([*lines, *remarks, f"{self.passed} passed, {len(self.failed)} failed"])
 
 
 def read(reports: list[Path]) -> Results:
@@ -49,5 +50,7 @@ def read(reports: list[Path]) -> Results:
 
 
 def _describe(case: ElementTree.Element, outcome: ElementTree.Element) -> str:
-    reason = " ".join((outcome.get("message") or outcome.text or "").split())
+    lines = (outcome.get("message") or outcome.text or "").splitlines()
+    # go test frames a reason with such lines.
+    reason = " ".join(word for line in lines if not line.startswith(("=== ", "--- ")) for word in line.split())
     return f"{case.get('classname')} {case.get('name')}: {reason[:200]}"

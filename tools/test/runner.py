@@ -12,6 +12,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
 
+import product
 import results
 from results import Case, Results
 
@@ -20,6 +21,10 @@ STOP_SECONDS = 20
 LOG_LINES_SHOWN = 300
 # While a suite has failed or not finished, this file in its folder holds the arguments that repeat the failure.
 REPEAT = "repeat.json"
+# After a suite has passed as a whole, this file in its folder holds the fingerprint of the product's code.
+PASSED = "passed-on"
+# The runner holds the other end of the standard input, so a suite ends even if the runner gets SIGKILL.
+END_WITH_RUNNER = "exec 3<&0 </dev/null; { read -r _ <&3 || kill 0; } & exec 3<&-\n"
 
 
 @dataclass(frozen=True)
@@ -34,6 +39,8 @@ class Suite:
     deadline_seconds: float = 3600
     has_tests: bool = True
     arguments: tuple[str, ...] = ()
+    # The Maven modules, or the folders of pytest's files, whose tests it runs.
+    folders: tuple[str, ...] = ()
 
 
 class Runner:
@@ -42,6 +49,7 @@ class Runner:
         self.outcomes: dict[str, Results] = {}
         self._root = root
         self._folder = folder
+        self._product = product.fingerprint(root)
         self._progress_seconds = progress_seconds
         self._began = time.monotonic()
         self._running: set[subprocess.Popen[bytes]] = set()
@@ -62,6 +70,19 @@ class Runner:
         """The suites that failed when they last ran, each narrowed to its failed tests if the reports name them."""
         files = {suite: file for suite in suites if (file := self._folder / suite.name / REPEAT).exists()}
         return [replace(suite, arguments=tuple(json.loads(file.read_text()))) for suite, file in files.items()]
+
+    def not_yet_passed(self, suites: list[Suite]) -> list[Suite]:
+        """Leaves out the suites that have passed on this product code, and counts their tests. Builds always run."""
+        remaining = []
+        for suite in suites:
+            record = self._folder / suite.name / PASSED
+            if suite.has_tests and record.exists() and record.read_text() == self._product:
+                found = _results(suite, 0, record.with_name("log"))
+                self.total.add(found)
+                self._say(suite, f"has passed on this product code, {found.passed} tests; name it to run it again")
+            else:
+                remaining.append(suite)
+        return remaining
 
     def run(self, *lanes: list[Suite]) -> None:
         """Runs the lanes at once, and the suites of a lane in turn."""
@@ -89,20 +110,23 @@ class Runner:
         self._say(suite, "started")
         with log.open("wb") as output:
             process = subprocess.Popen(
-                ["sh", "-ec", suite.command, suite.name, *suite.arguments],
+                ["sh", "-ec", END_WITH_RUNNER + suite.command, suite.name, *suite.arguments],
                 cwd=self._root,
                 env=os.environ | {"REPORTS": str(reports), "PYTHONUNBUFFERED": "1"},
-                stdin=subprocess.DEVNULL,
+                stdin=subprocess.PIPE,
                 stdout=output,
                 stderr=output,
                 start_new_session=True,
             )
         self._running.add(process)
-        code = self._wait(suite, process, log)
+        with process:
+            code = self._wait(suite, process, log)
         self._running.discard(process)
         found = _results(suite, code, log)
         if not found.failed:
             (reports / REPEAT).unlink()
+            if not suite.arguments and product.fingerprint(self._root) == self._product:
+                (reports / PASSED).write_text(self._product)
             self._say(suite, f"done in {time.monotonic() - began:.0f} s" + f", {found.passed} tests" * suite.has_tests)
             return found
         if len(found.cases) == len(found.failed):

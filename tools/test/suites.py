@@ -1,25 +1,34 @@
-"""The suites of ./fusebox test, their needs, and their order. tools/test/missing explains the needs."""
+"""The suites of ./fusebox test, with their folders and needs. tools/test/missing explains the needs."""
 
 from dataclasses import replace
 
 from commands import JAVA, go, junit, maven, pytest
-from runner import Runner, Suite
+from runner import Suite
 
 NODE = {"nodejs", "npm"}
 BROWSER = NODE | {"chromium", "go"}
 AGENT = JAVA | {"Linux", "go"}
+HISTORY = {"git", "history"}
 NETWORKS = {"Linux", "root", "namespaces", "iproute2", "nftables"}
 CLUSTER = NETWORKS | NODE | {"go", "busybox-static", "runc", "containernetworking-plugins", "iptables", "conntrack"}
 INSTALLED = CLUSTER | AGENT | BROWSER | {"curl"}
 NEW_CLUSTER = "./fusebox cluster down; ./fusebox cluster up"
 WITH_IMAGES = f"tools/launch/build-images; {NEW_CLUSTER}"
-LONG_BEHAVIOUR = "long & !measurement"
+ALL_BUILT = "target/images-built testing/demo/target/built"
+
+MODULES = "operator agent core api identity client/java testing/sample testing/cluster/harness"
+SOURCES = "checks checks/chart checks/manual training/referees measure/jobset measure/rivals"
+PAGES = "checks/page checks/dashboard"
+LOOPBACK = "compat checks/demo training/loopback"
 
 
-def modules(with_images: bool) -> Suite:
-    """Builds, lints and tests all Maven modules. Making the images on the way saves a second build."""
-    stamps = "target/tests-built agent/target/built testing/demo/target/built" + " target/images-built" * with_images
-    return maven("modules", f"-Pall-tests{',images' * with_images} -Dfusebox.simulations.skip verify", set(), stamps)
+def testing(folders: str) -> list[str]:
+    return [f"testing/{folder}" for folder in folders.split()]
+
+
+def on_new_cluster(name: str, folders: str, needs: set[str] = INSTALLED, options: str = "", nodes: int = 3) -> Suite:
+    suite = pytest(name, testing(folders), needs, options)
+    return replace(suite, command=f"{NEW_CLUSTER} --nodes={nodes}; {suite.command}")
 
 
 def in_idle_time(suite: Suite) -> Suite:
@@ -30,64 +39,56 @@ def in_idle_time(suite: Suite) -> Suite:
     return replace(suite, command=f"renice -n 19 -p $$; echo 19 >/proc/self/autogroup || true; {suite.command}")
 
 
-def on_new_cluster(name: str, needs: set[str], options: str = "", nodes: int = 3) -> Suite:
-    suite = pytest(name, needs, options)
-    return replace(suite, command=f"{NEW_CLUSTER} --nodes={nodes}; {suite.command}")
-
-
-SHORT = [
-    pytest("lint", NODE | {"shellcheck", "go"}),
-    pytest("sources", NODE | {"Linux", "go"}),
-    modules(with_images=False),
+_SUITES = [
+    maven("build-java", "-Pquick package"),
+    junit("modules", MODULES, set(), suffix="Test"),
+    junit("java-client", "client/java", set()),
+    pytest("probe", testing("checks/probe"), {"Linux"}),
     go("plugin", "plugin", set()),
-    pytest("kubectl", NODE | {"Linux", "go"}),
-    pytest("browser", BROWSER),
+    junit("simulator", "lab", set(), suffix="Test"),
+    junit("simulated-cluster", "lab/world", set(), suffix="Test"),
+    go("traces", "run", {"Linux"}, "-run=SimulatorsTraces ./internal/supervise"),
     go("fusebox-run", "run", AGENT, "-skip=SimulatorsTraces ./..."),
-    pytest("clients", AGENT | BROWSER | {"curl", "wget"}),
-    in_idle_time(junit("simulator", "lab", set(), suffix="Test")),
-    in_idle_time(junit("simulated-cluster", "lab/world", set(), suffix="Test")),
-    in_idle_time(go("traces", "run", {"Linux"}, "-run=SimulatorsTraces ./internal/supervise")),
+    pytest("python-client", ["client/python/tests"], JAVA | {"Linux"}),
+    pytest("lint", testing("checks/lint"), NODE | {"shellcheck", "go", "git", "clone"}),
+    maven("java-lint", "-Pextras verify", "testing/demo/target/built"),
+    junit("extras", "testing/demo testing/measure testing/measure/load", {"Linux"}, suffix="Test"),
+    pytest("sources", testing(SOURCES), NODE | {"Linux", "go", "git", "clone"}),
+    pytest("kubectl", testing("checks/plugin"), NODE | {"Linux", "go"}),
+    pytest("browser", testing(PAGES), BROWSER),
+    pytest("clients", testing(LOOPBACK), AGENT | BROWSER | HISTORY | {"curl", "wget"}),
     junit("six-agents", "agent", NETWORKS),
-    in_idle_time(pytest("images", AGENT | NODE | {"root", "namespaces", "docker-registry", "skopeo"})),
+    in_idle_time(
+        pytest(
+            "images",
+            testing("checks/images"),
+            AGENT | NODE | HISTORY | {"root", "namespaces", "docker-registry", "skopeo"},
+        )
+    ),
     Suite("build-kubernetes", "./fusebox cluster build --controllers jobset,lws", frozenset(CLUSTER), has_tests=False),
-    pytest("embedded-cluster", CLUSTER),
+    pytest("embedded-cluster", testing("cluster/test"), CLUSTER),
     junit("operator", "operator", CLUSTER, NEW_CLUSTER),
     junit("control-plane", "testing/measure/load", CLUSTER),
     junit("end-to-end", "testing/e2e", CLUSTER, WITH_IMAGES),
-    on_new_cluster("installed", INSTALLED),
-]
-LONG = [
-    maven("long-modules", f"-Pquick,all-tests '-Dgroups={LONG_BEHAVIOUR}' -DexcludedGroups=none package", set()),
-    go("long-fusebox-run", "run", AGENT, "./cmd/fusebox-run -long"),
-    pytest("long-browser", BROWSER),
-    pytest("long-clients", AGENT | BROWSER | {"curl", "openmpi-bin"}),
-    pytest("long-embedded-cluster", CLUSTER),
-    junit("long-end-to-end", "testing/e2e", CLUSTER, WITH_IMAGES, LONG_BEHAVIOUR),
-    on_new_cluster("long-installed", INSTALLED),
+    on_new_cluster("installed", "checks/installed controllers training walkthrough"),
+    on_new_cluster("unattended", "unattended", nodes=7),
+    on_new_cluster("upgrade", "upgrade", INSTALLED | HISTORY),
+    maven("build-images", "-Pquick,extras,images pre-integration-test", ALL_BUILT),
+    junit("long-modules", "core operator", set(), suffix="Test"),
+    in_idle_time(junit("long-seeds", "lab lab/world", set(), suffix="Test")),
+    go("long-fusebox-run", "run", AGENT, "-run=BesideBusyLoops ./cmd/fusebox-run -long"),
+    pytest("long-browser", testing(PAGES), BROWSER),
+    pytest("long-clients", testing(LOOPBACK), AGENT | BROWSER | HISTORY | {"curl", "openmpi-bin"}),
+    pytest("long-embedded-cluster", testing("cluster/test"), CLUSTER),
+    junit("long-end-to-end", "testing/e2e", CLUSTER, WITH_IMAGES),
+    on_new_cluster("long-installed", "checks/installed walkthrough", INSTALLED | HISTORY),
     # Jobs without Fusebox are only measured there.
-    on_new_cluster("long-controllers", INSTALLED, "--fusebox=with"),
+    on_new_cluster("long-controllers", "controllers", options="--fusebox=with"),
     # Each kind of fault, drain and hiccup comes once or twice. The default numbers make a soak.
-    on_new_cluster("long-training", INSTALLED, "--faults=18 --drains=3 --hiccups=1"),
-    # Each file of these tests would replace a cluster of another size, and restore it afterwards.
-    on_new_cluster("long-unattended", INSTALLED, nodes=11),
-    on_new_cluster("long-upgrade", INSTALLED),
+    on_new_cluster("long-training", "training", INSTALLED | HISTORY, "--faults=18 --drains=1 --hiccups=1"),
+    on_new_cluster("long-unattended", "unattended", options="--night-faults=7", nodes=11),
+    on_new_cluster("long-upgrade", "upgrade", INSTALLED | HISTORY),
 ]
-BY_NAME = {suite.name: suite for suite in SHORT + LONG}
-
-# A stage is a list of lanes that run side by side, and a lane names suites that run in turn.
-LINTERS_AND_UNIT_TESTS = ["modules", "lint sources plugin kubectl browser"]
-# A machine has one cluster. These of its suites mostly wait, and watch no pod with tight timeouts.
-BESIDE_LOOPBACK = ["fusebox-run clients", "embedded-cluster operator control-plane six-agents"]
-# Any work of normal priority would starve the agents of these suites.
-WITH_AGENTS_IN_PODS = ["end-to-end installed", "simulated-cluster simulator traces images"]
-
-
-def run_in_stages(runner: Runner, chosen: dict[str, Suite]) -> None:
-    """Cheap suites run first, and a failure before the cluster has started ends the run."""
-    gates = [LINTERS_AND_UNIT_TESTS, ["build-kubernetes"]]
-    for stage in [*gates, BESIDE_LOOPBACK, WITH_AGENTS_IN_PODS]:
-        runner.run(*([chosen[name] for name in lane.split() if name in chosen] for lane in stage))
-        if stage in gates and runner.total.failed:
-            later = [name for name in chosen if name not in runner.outcomes]
-            runner.total.skipped += [f"suite {name}: an earlier suite has failed" for name in later]
-            return
+BY_NAME = {suite.name: suite for suite in _SUITES}
+# Making the images on the way saves a second build.
+JAVA_LINT_WITH_IMAGES = maven("java-lint", "-Pextras,images verify", ALL_BUILT)

@@ -103,8 +103,9 @@ class TestDashboard:
         report(f"{fault}: the page named {victim} {seconds:.2f} s after the status")
         assert seconds < bound
 
-    @pytest.mark.long
-    def test_silent_connection_to_the_api_server_is_reported_and_replaced(self, cluster, job, dashboard, page):
+    def test_silent_connection_to_the_api_server_is_reported_and_replaced(
+        self, cluster, job, dashboard, page, bounds_time
+    ):
         server = urlsplit(cluster.kubectl("config", "view", "--minify", "-o=jsonpath={.clusters[0].cluster.server}"))
         job.until_true("Ready")
         with SilentRelay((server.hostname, server.port)).running() as relay:
@@ -116,7 +117,8 @@ class TestDashboard:
             began = time.time()
             cluster.kubectl("fusebox", "pause", job.key, "--reason", "written during the silence")
 
-            assert seen_at(page) - began < 16
+            seconds = seen_at(page) - began
+            assert not bounds_time or seconds < 16
             expect(page.locator("#pauses")).to_contain_text("written during the silence")
             expect(page.locator("[data-phi]")).to_have_count(SIZE)
             expect(notice(page)).to_have_count(0)

@@ -4,7 +4,7 @@ import pytest
 from driver.fixtures import with_and_without_fusebox
 from driver.manifests import STAY, TRAINING, pair_of
 
-pytestmark = pytest.mark.usefixtures("injection")
+pytestmark = [pytest.mark.long, pytest.mark.usefixtures("injection")]
 
 
 @with_and_without_fusebox

@@ -20,6 +20,7 @@ def group(installed):
         yield job
 
 
+@pytest.mark.long
 def test_hung_rank_is_named_and_is_restarted_only_after_the_pause_of_its_group_ends(cluster, group):
     def plugin(command):
         return cluster.kubectl("fusebox", command, "rank", "-n", group.namespace)

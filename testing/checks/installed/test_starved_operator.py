@@ -8,7 +8,7 @@ from driver.cluster import ONE_OPERATOR, SYSTEM
 STARVED = "--set=resources.requests.cpu=20m,resources.limits.cpu=20m"
 
 
-@pytest.mark.long
+@pytest.mark.measurement
 def test_operator_with_a_fiftieth_of_a_core_starts_and_leads_without_a_restart(cluster, empty_cluster):
     cluster.output("helm", "install", "fusebox", "helm/fusebox", SYSTEM, "--create-namespace", ONE_OPERATOR, STARVED)
 

@@ -1,4 +1,4 @@
-"""The linters for shell, Python, Go and the page. Java has its own in Maven, and go test runs go vet."""
+"""The linters for shell, Python, Go and the page. Java has its own in Maven."""
 
 import os
 import re
@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 
 # The Python sources, in groups whose module names do not collide. Tests need no type annotations.
 TYPED_SOURCES = {
@@ -132,3 +132,8 @@ def test_walkthrough_and_the_tutorials_program_pass_mypy(mypy_cache):
 def test_go_files_are_formatted_with_gofmt():
     go_root = run(ROOT / "tools/go", "env", "GOROOT", cwd=ROOT / "run").strip()
     assert run(f"{go_root}/bin/gofmt", "-l", "run", "plugin", "testing") == ""
+
+
+@pytest.mark.parametrize("module", ["run", "plugin"])
+def test_go_module_passes_go_vet(module):
+    run(ROOT / "tools/go", "vet", "./...", cwd=ROOT / module)

@@ -101,8 +101,3 @@ def test_every_chart_value_has_a_comment_above_it_or_above_its_block():
         if re.match(r" *\w+: \S", line) and not commented:
             uncommented.append(line)
     assert uncommented == []
-
-
-def test_comment_of_node_facts_says_that_agents_restart_their_pods_without_it():
-    comment = read(VALUES).partition("\nnodeFacts:")[0].rpartition("\n\n")[2]
-    assert "RestartContainers" in comment

@@ -1,4 +1,4 @@
-"""The pages can be found, describe today's product, fence their code, and keep their tables short."""
+"""The pages can be found, describe today's product, and fence their code."""
 
 import posixpath
 import re
@@ -8,9 +8,6 @@ from markdown_it import MarkdownIt
 from repository_text import LINK, PAGES, USER_PAGES, read, table_rows
 
 MANUAL = [page for page in PAGES if re.match(r"README|CHANGELOG|SECURITY|docs/", page)]
-MAX_WORDS_IN_CELL = 20
-# This page is generated from the descriptions in the CustomResourceDefinition.
-GENERATED = "docs/reference/failuregroup.md"
 # Hexadecimal, with a digit and a letter, and not part of a longer name such as that of a pod, or a UID.
 COMMIT_HASH = re.compile(r"(?<![\w-])(?=[a-f]*\d)(?=\d*[a-f])[0-9a-f]{7,40}(?![\w-])")
 
@@ -26,14 +23,6 @@ def test_all_code_is_fenced_and_names_its_language():
         for page in PAGES
         for token in MarkdownIt().parse(read(page))
         if token.type in ("code_block", "fence") and not token.info
-    ]
-    assert not mistakes, "\n".join(mistakes)
-
-
-def test_no_table_cell_on_a_page_for_users_has_more_than_twenty_words():
-    cells = ((page, cell) for page in USER_PAGES for row in table_rows(read(page)) for cell in row)
-    mistakes = [
-        f"{page}: {cell}" for page, cell in cells if page != GENERATED and len(cell.split()) > MAX_WORDS_IN_CELL
     ]
     assert not mistakes, "\n".join(mistakes)
 

@@ -3,7 +3,7 @@
 import os
 
 import pytest
-from page_blocks import PAGES, ROOT, TUTORIAL, blocks
+from page_blocks import PAGES, ROOT, blocks
 from varying_output import masked
 from walkthrough import Walkthrough, WrongPageError
 
@@ -48,11 +48,3 @@ def test_other_output_or_a_failed_command_fails_the_page_and_cleans_up(block, tm
     with pytest.raises(WrongPageError):
         Walkthrough(os.environ).follow(page)
     assert (tmp_path / "clean").exists()
-
-
-@pytest.mark.long
-@pytest.mark.timeout(3600)
-def test_reader_installs_fusebox_by_the_tutorial_and_follows_every_page(cluster, empty_cluster, built_plugin):
-    Walkthrough(os.environ, set_up=True).follow(TUTORIAL)
-    for page in PAGES[1:]:
-        Walkthrough(cluster.environment).follow(page)

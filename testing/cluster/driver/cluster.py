@@ -47,6 +47,7 @@ class Cluster:
         self.faults: list[tuple[float, str]] = []
         # The namespaces of the chart's unattended.namespaces that no job has taken yet.
         self.unattended_namespaces: list[str] = []
+        self._installed_at = 0.0
 
     @property
     def environment(self) -> dict[str, str]:
@@ -148,6 +149,7 @@ class Cluster:
         self.output("helm", "upgrade", "--install", *chart, "--reset-values", "--wait", TIMEOUT, *options)
         if self.minor_version() >= 36:
             until("the API server to inject the agent", lambda: self._injected_tag() == tag)
+        self._installed_at = time.monotonic()
         return sources
 
     def uninstall(self, with_manifest: bool = False) -> None:
@@ -172,6 +174,10 @@ class Cluster:
         """The operator's pod that leads; empty if there is none."""
         holder = self.get(SYSTEM, "lease", "fusebox-operator")["spec"].get("holderIdentity", "")
         return next((pod for pod in self.operators() if pod in holder), "")
+
+    def until_warm(self) -> None:
+        """Waits for the end of the installation's first minute, in which its leader repairs nothing."""
+        until("the leader's first minute to end", lambda: time.monotonic() > self._installed_at + 60)
 
     @contextlib.contextmanager
     def operator_stopped(self) -> Iterator[None]:

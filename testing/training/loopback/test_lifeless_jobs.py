@@ -14,11 +14,11 @@ DECLARED = ["marked", "raised_timeout", "only_sends_raised_timeout", "barrier_ti
 
 
 @pytest.fixture
-def watched(job_folder, fusebox_run, agent_home, torch_environment):
+def watched(job_folder, fusebox_run, agent_home, request):
     with own_network() as is_allowed, LocalAgents(job_folder) as local:
         if not is_allowed:
-            pytest.skip("a network namespace needs root")
-        yield LifelessJob(local, fusebox_run, agent_home, torch_environment)
+            pytest.skip("it needs the right to make a network namespace")
+        yield LifelessJob(local, fusebox_run, agent_home, request.getfixturevalue("torch_environment"))
 
 
 @pytest.fixture(scope="session")
@@ -32,12 +32,9 @@ def test_blocked_rank_burns_the_fuse_and_its_stack_is_logged(watched):
     watched.local.until("the stack", lambda: "the stack of rank 1 " in watched.log())
 
 
-@pytest.mark.parametrize(
-    "bound",
-    [pytest.param(300, marks=pytest.mark.long), pytest.param(LIMIT_SECONDS + 5, marks=pytest.mark.measurement)],
-)
 @pytest.mark.parametrize("case", HANGS)
-def test_hang_burns_the_fuse_within_the_bound(watched, case, bound, report):
+def test_hang_burns_the_fuse_within_the_bound(watched, case, bounds_time, report):
+    bound = LIMIT_SECONDS + 5 if bounds_time else 300
     watched.start("standstills", case)
     cause = watched.await_burn(2 * bound)
     report(f"{case}: {watched.outcome(cause)}")

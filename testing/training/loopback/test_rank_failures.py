@@ -8,8 +8,7 @@ import time
 import pytest
 from driver import ROOT
 from driver.host import free_port, tool
-from driver.host_pods import ONE_THREAD, host_spec
-from driver.manifests import TRAINING, batch_job
+from driver.host_pods import ONE_THREAD
 
 GRACE_SECONDS = 10
 PROGRAMS = ROOT / "testing/training/job"
@@ -83,10 +82,9 @@ def row(launcher, fault, notified, restarted):
     return f"| {launcher} | {fault} | {times} | load {os.getloadavg()[0]:.1f} |"
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("launcher", LAUNCHERS)
-def test_failure_of_one_of_four_ranks_is_known_within_a_second_and_costs_one_grace(
-    launcher, local, agent_home, fusebox_run, torch_environment, launchers, report
+def test_failure_of_one_of_four_ranks_is_named_and_restarts_all(
+    launcher, local, agent_home, fusebox_run, torch_environment, launchers, report, bounds_time
 ):
     script, annotation = LAUNCHERS[launcher]
     convention = "--lightning" if launcher == "lightning" else "--torchrun"
@@ -107,8 +105,8 @@ def test_failure_of_one_of_four_ranks_is_known_within_a_second_and_costs_one_gra
         notified, restarted = break_and_restart(local, runs, int(pid), number)
         report(row(launcher, fault, notified, restarted))
         assert f"(process {pid})" in runs[1].output()
-        assert notified < 1
-        assert restarted < 1.5 * GRACE_SECONDS
+        assert not bounds_time or notified < 1
+        assert not bounds_time or restarted < 1.5 * GRACE_SECONDS
     assert "ValueError: a bad batch" in runs[1].output()
 
 
@@ -149,9 +147,8 @@ def test_rank_that_raises_writes_its_traceback_and_its_checkpoint_after_the_burn
     assert "the checkpoint is saved" in run.output().partition("the command has failed")[2]
 
 
-@pytest.mark.long
 def test_jax_sample_resumes_after_a_kill_and_an_exception(
-    local, agent_home, fusebox_run, torch_environment, launchers, report
+    local, agent_home, fusebox_run, torch_environment, launchers, report, bounds_time
 ):
     sample = ROOT / "deploy/samples/frameworks/jax/train.py"
     program = "import os, runpy, signal; signal.signal(signal.SIGUSR1, lambda *_: 1 / 0)"
@@ -173,51 +170,9 @@ def test_jax_sample_resumes_after_a_kill_and_an_exception(
         pid = re.findall(r"(?m)^process (\d+)", runs[1].output())[-1]
         notified, restarted = break_and_restart(local, runs, int(pid), number)
         report(row("JAX", fault, notified, restarted))
-        assert notified < 1
+        assert not bounds_time or notified < 1
     assert [run.wait() for run in runs] == [0, 0]
     assert re.findall(r"starts at step (\d+)", runs[1].output()) == ["0", "20", "40"]
     weight = float(re.search(r"ends with the weight (\S+)", runs[0].output())[1])
     # Each step shrinks the error by the mean of 0.02 x * x over both ranks.
     assert weight == pytest.approx(3 - 3 * 0.9675**100, abs=1e-4)
-
-
-@pytest.mark.long
-def test_script_that_loses_the_exit_code_restarts_with_the_ranks_own_error(job, injection, torch_environment):
-    script, annotation = LAUNCHERS["script"]
-    workload = batch_job("train", 2, "", TRAINING)
-    template = workload["spec"]["template"]
-    template["metadata"]["annotations"] = {"fusebox.dev/run-options": annotation}
-    variables = {"RANKS": 2, "PROGRAM": "/job/blocking_ranks.py"}
-    template["spec"] |= host_spec(["sh", "-c", script], {"/job": PROGRAMS}, torch_environment, variables)
-    template["spec"]["terminationGracePeriodSeconds"] = 3
-    job.apply([workload])
-    for epoch, (number, error) in enumerate([(signal.SIGKILL, "was killed by"), (signal.SIGUSR1, "a bad batch")], 1):
-        job.until("all ranks", lambda epoch=epoch: len(job.logs.lines("trains as")) == 4 * epoch)
-        rank = job.logs.lines("rank 3 trains")[-1]
-        job.shell(rank.pod, f"kill -{number} {rank.text.split()[-1]}")
-        job.until("the next epoch", lambda epoch=epoch: job.status()["epoch"] > epoch)
-        first = job.incidents()[0]["firstError"]
-        assert first["pod"] == rank.pod
-        assert error in str(first)
-
-
-def test_incident_names_the_memory_limit_whether_a_process_or_the_container_is_killed(job, injection):
-    grow = "exec busybox dd if=/dev/zero of=/dev/null bs=200M count=1"
-    script = f"until rm /grow 2>/dev/null; do sleep 1; done; {grow}"
-    watched = {"fusebox.dev/group": "training"}
-    workloads = [batch_job("process", 2, script, TRAINING), batch_job("container", 2, script, watched, backoffLimit=1)]
-    for each in workloads:
-        each["spec"]["template"]["spec"]["containers"][0]["resources"] = {"limits": {"memory": "64Mi"}}
-    job.apply(workloads)
-
-    def statuses():
-        return [group.get("status", {}) for group in job.groups()]
-
-    job.until("two groups", lambda: [status.get("fuse") for status in statuses()] == ["Intact"] * 2)
-    job.until("running pods", lambda: all(pod["status"]["phase"] == "Running" for pod in job.pods()))
-    for pod in (name for name in job.nodes() if "-1-" in name):
-        job.shell(pod, ": >/grow")
-    job.until(
-        "both incidents",
-        lambda: all(re.search("OOMKilled.*memory limit.*64Mi", str(each.get("incidents"))) for each in statuses()),
-    )

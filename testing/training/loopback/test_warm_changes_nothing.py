@@ -11,7 +11,7 @@ from driver import LocalAgents
 from driver.agents import Agent
 from driver.host import free_port
 
-OBSERVER = Path(__file__).parent / "observer/observer.py"
+OBSERVER = Path(__file__).parents[1] / "observer/observer.py"
 WAIT_SECONDS = 600
 FAILURE = r'steps aside|observer\.py", line|the command ended'
 FORMS = {"script": "observer.py", "module": "-m installed.observer", "command": "../bin/observe"}

@@ -1,0 +1,55 @@
+"""The README's six faults, no rank twice, and the emergency stop, with the settings that Fusebox ships.
+
+Each case is a generator with one yield. The parts before it start the jobs, and run in turn. The parts after it mostly
+wait, and run side by side.
+"""
+
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
+
+import double_faults
+import promised_faults
+import pytest
+from driver.host import empty_folder
+from testbed import Testbed
+
+CASES = [
+    promised_faults.emergency_stop,
+    promised_faults.hung_rank,
+    promised_faults.bad_node,
+    promised_faults.lost_node,
+    double_faults.no_rank_twice_on_a_deleted_node,
+    double_faults.no_rank_twice_with_a_stalled_agent,
+    promised_faults.frozen_pod,
+    promised_faults.killed_pod,
+    promised_faults.killed_rank,
+]
+
+
+@pytest.fixture(scope="module")
+def node_count():
+    return 7
+
+
+@pytest.fixture(scope="class")
+def outcomes(request, root, injection, torch_environment, kubectl_fusebox, cluster, installed_for_unattended):
+    """A future for each selected case."""
+    chosen = [item.callspec.params["case"] for item in request.session.items if item.cls is request.cls]
+    bed = Testbed(cluster, empty_folder(root / "target/jobs/promises"), print)
+    with pytest.MonkeyPatch.context() as patch, closing(bed), ThreadPoolExecutor(len(CASES)) as pool:
+        patch.setattr(cluster, "plugin", kubectl_fusebox.parent)
+
+        def begin(case):
+            parts = case(bed, torch_environment)
+            start = pool.submit(next, parts)
+            return start if start.exception() else pool.submit(list, parts)
+
+        yield {case: begin(case) for case in CASES if case in chosen}
+
+
+# The first run on a machine installs PyTorch.
+@pytest.mark.timeout(3600)
+class TestPromises:
+    @pytest.mark.parametrize("case", CASES)
+    def test_fusebox_keeps_its_promise(self, outcomes, case):
+        outcomes[case].result()

@@ -1,0 +1,53 @@
+"""Which suites each tier has, and which of them run side by side. testing/README.md describes the tiers."""
+
+from dataclasses import dataclass
+
+from runner import Runner, Suite
+
+
+@dataclass(frozen=True)
+class Stage:
+    """Its lanes run side by side, and a lane names suites that run in turn. Only one lane can have the cluster."""
+
+    lanes: list[str]
+    # Whether a failure ends the run after this stage.
+    is_gate: bool = False
+
+
+QUICK = [
+    Stage(["build-java", "probe"], is_gate=True),
+    Stage(
+        ["modules", "simulated-cluster traces", "fusebox-run python-client java-client", "plugin simulator"],
+        is_gate=True,
+    ),
+]
+REST = [
+    Stage(["java-lint", "lint build-kubernetes"], is_gate=True),
+    # The suites on the cluster mostly wait, and these watch no pod with tight timeouts.
+    Stage(["upgrade operator", "clients sources", "extras control-plane kubectl browser"]),
+    # Any work of normal priority would starve the agents of these suites.
+    Stage(["six-agents unattended end-to-end installed", "images"]),
+]
+RELEASE = [
+    Stage(["build-images"], is_gate=True),
+    Stage(
+        [
+            "embedded-cluster long-embedded-cluster long-installed",
+            "long-modules long-browser long-fusebox-run long-clients",
+        ]
+    ),
+    Stage(["long-unattended long-upgrade long-end-to-end long-controllers long-training", "long-seeds"]),
+]
+
+
+def names(stages: list[Stage]) -> list[str]:
+    return [name for stage in stages for lane in stage.lanes for name in lane.split()]
+
+
+def run(runner: Runner, stages: list[Stage], chosen: dict[str, Suite]) -> None:
+    for stage in stages:
+        runner.run(*([chosen[name] for name in lane.split() if name in chosen] for lane in stage.lanes))
+        if stage.is_gate and runner.total.failed:
+            later = [name for name in chosen if name not in runner.outcomes]
+            runner.total.skipped += [f"suite {name}: an earlier suite has failed" for name in later]
+            return
