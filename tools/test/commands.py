@@ -12,7 +12,7 @@ LONG_SECONDS = 4 * 3600
 _JVM = "-ea -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED -Djazzer.hooks=false"
 # The optimising compiler pays only in a simulation. tools/launch/lab explains these options.
 _SIMULATION = "-XX:+IgnoreUnrecognizedVMOptions -XX:MaxInlineLevel=3 -XX:InlineSmallCode=500"
-_SIMULATION += " -XX:+UseCompactObjectHeaders -XX:+UseTransparentHugePages"
+_SIMULATION += " -XX:+UnlockExperimentalVMOptions -XX:+UseCompactObjectHeaders -XX:+UseTransparentHugePages"
 
 
 def maven(name: str, options: str, stamps: str = "") -> Suite:
@@ -33,6 +33,8 @@ def maven(name: str, options: str, stamps: str = "") -> Suite:
 def junit(name: str, modules: str, needs: set[str], set_up: str = "", suffix: str = "IT") -> Suite:
     """Runs the modules' classes with that suffix. Unlike Maven, JUnit's launcher can run beside other suites."""
     tags = "long & !measurement" if _is_long(name) else "!long"
+    # The warnings that unit tests provoke would look like failures in the progress lines.
+    logs = '"--redirect-stdout=$REPORTS/$module/out" "--redirect-stderr=$REPORTS/$module/out"' * (suffix == "Test")
     command = f"""
         tools/test/build {modules}
         {set_up}
@@ -40,6 +42,7 @@ def junit(name: str, modules: str, needs: set[str], set_up: str = "", suffix: st
         [ $# -gt 0 ] || set -- --include-classname='.*{suffix}'
         for module in {modules}; do
             cd "$root/$module"
+            mkdir -p "$REPORTS/$module"
             case $module in
                 core | lab*) tuning="{_SIMULATION}" ;;
                 *) tuning="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m" ;;
@@ -49,10 +52,12 @@ def junit(name: str, modules: str, needs: set[str], set_up: str = "", suffix: st
                 -cp "$PWD/target/test-classes:$PWD/target/classes:$(cat target/test-classpath)" \
                 org.junit.platform.console.ConsoleLauncher execute --disable-banner --disable-ansi-colors \
                 --details=testfeed --scan-classpath=target/test-classes \
-                '--include-tag={tags}' "--reports-dir=$REPORTS/$module" "$@" || code=$(($? | code))
+                '--include-tag={tags}' "--reports-dir=$REPORTS/$module" {logs} "$@" || code=$(($? | code))
             # A JVM that has ended early leaves no report.
             [ -f "$REPORTS/$module/TEST-junit-jupiter.xml" ] || code=2
         done
+        # The runner prints the end of the log.
+        echo "$(grep -a -A 20 ':: FAILED$' "$REPORTS/log")"
         exit "$code"
     """
     return Suite(

@@ -19,6 +19,7 @@ from results import Case, Results
 PROGRESS_SECONDS = 30
 STOP_SECONDS = 20
 LOG_LINES_SHOWN = 300
+NEEDS_IN_WORDS = {"jdk": "a JDK >= 21", "clone": "a git clone", "history": "the git history (git fetch --unshallow)"}
 # While a suite has failed or not finished, this file in its folder holds the arguments that repeat the failure.
 REPEAT = "repeat.json"
 # After a suite has passed as a whole, this file in its folder holds the fingerprint of the product's code.
@@ -63,7 +64,8 @@ class Runner:
                     f"suite {suite.name}: it needs {lacking}"
                 )
         if unmet:
-            print(f"This machine lacks {', '.join(sorted(unmet))}. As root on Debian, --install adds missing packages.")
+            named = ", ".join(NEEDS_IN_WORDS.get(need, need) for need in sorted(unmet))
+            print(f"This machine lacks {named}. As root on Debian, --install adds missing packages.")
         return [suite for suite in suites if not suite.needs & unmet]
 
     def failed_parts(self, suites: list[Suite]) -> list[Suite]:

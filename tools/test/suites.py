@@ -15,6 +15,7 @@ INSTALLED = CLUSTER | AGENT | BROWSER | {"curl"}
 NEW_CLUSTER = "./fusebox cluster down; ./fusebox cluster up"
 WITH_IMAGES = f"tools/launch/build-images; {NEW_CLUSTER}"
 ALL_BUILT = "target/images-built testing/demo/target/built"
+BUILD_RELEASES = "grep -v '^#' testing/compat/releases.tsv | cut -f 1 | xargs -I @ testing/compat/build @ --images"
 
 MODULES = "operator agent core api identity client/java testing/sample testing/cluster/harness"
 SOURCES = "checks checks/chart checks/manual training/referees measure/jobset measure/rivals"
@@ -42,7 +43,7 @@ def in_idle_time(suite: Suite) -> Suite:
 _SUITES = [
     maven("build-java", "-Pquick package"),
     junit("modules", MODULES, set(), suffix="Test"),
-    junit("java-client", "client/java", set()),
+    junit("java-client", "client/java", set(), "tools/launch/build-agent"),
     pytest("probe", testing("checks/probe"), {"Linux"}),
     go("plugin", "plugin", set()),
     junit("simulator", "lab", set(), suffix="Test"),
@@ -74,6 +75,7 @@ _SUITES = [
     on_new_cluster("unattended", "unattended", nodes=7),
     on_new_cluster("upgrade", "upgrade", INSTALLED | HISTORY),
     maven("build-images", "-Pquick,extras,images pre-integration-test", ALL_BUILT),
+    Suite("build-releases", BUILD_RELEASES, frozenset(AGENT | HISTORY), has_tests=False),
     junit("long-modules", "core operator", set(), suffix="Test"),
     in_idle_time(junit("long-seeds", "lab lab/world", set(), suffix="Test")),
     go("long-fusebox-run", "run", AGENT, "-run=BesideBusyLoops ./cmd/fusebox-run -long"),

@@ -29,7 +29,8 @@ REST = [
     Stage(["six-agents unattended end-to-end installed", "images"]),
 ]
 RELEASE = [
-    Stage(["build-images"], is_gate=True),
+    # Two lanes must not build the same thing at once.
+    Stage(["build-images build-releases"], is_gate=True),
     Stage(
         [
             "embedded-cluster long-embedded-cluster long-installed",
