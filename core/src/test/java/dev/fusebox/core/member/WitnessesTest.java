@@ -36,6 +36,19 @@ class WitnessesTest {
     }
 
     @Test
+    void oneOfThreeWitnessesConfirmsNoContact() {
+        VirtualGroup four = new VirtualGroup(4, 4, 5).formed();
+        four.pause(1);
+        four.pause(2);
+        long sentNanos = four.now();
+
+        four.give(0, new Input.ContactWanted(epoch, 30_000));
+        four.run(50);
+
+        assertThat(four.node(0).member.contactNanos(epoch)).isLessThan(sentNanos);
+    }
+
+    @Test
     void memberOfAGroupThatIsNoMeshIsConfirmedByAboutTenWitnesses() {
         VirtualGroup large = new VirtualGroup(70, 35, 5).formed();
         long sentNanos = large.now();
