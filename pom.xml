@@ -501,6 +501,16 @@
   </build>
 
   <profiles>
+    <!-- The formatter parses with Maven's own JDK, and an older one cannot read these sources. -->
+    <profile>
+      <id>old-jdk</id>
+      <activation>
+        <jdk>(,21)</jdk>
+      </activation>
+      <properties>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+    </profile>
     <!-- The web demo and the measurements. Their commands in ./fusebox build them. -->
     <profile>
       <id>extras</id>
