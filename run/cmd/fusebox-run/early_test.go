@@ -146,7 +146,13 @@ func TestNothingRunsBeforeTheAgentAnswersWhenAnImportCouldDependOnIt(t *testing.
 			j := startWarm(t, test.warmSetup)
 			j.answer(test.line)
 			j.awaitLog(1, "job 4 ")
-			j.requireImports("4")
+			if test.library == noteImport {
+				// The successor for the next epoch imports the library too.
+				j.awaitLog(1, "is ready, with library")
+				j.requireImports("44")
+			} else {
+				j.requireImports("4")
+			}
 		})
 	}
 }
