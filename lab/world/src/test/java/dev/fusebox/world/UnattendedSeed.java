@@ -4,17 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Throwables;
 import dev.fusebox.operator.rules.Limits;
+import dev.fusebox.world.cluster.Release;
 import dev.fusebox.world.cluster.SimOwner;
 import dev.fusebox.world.cluster.SimPod;
 import dev.fusebox.world.cluster.UnattendedJob;
 import dev.fusebox.world.cluster.World;
 import dev.fusebox.world.fault.AgentKilled;
 import dev.fusebox.world.fault.AgentStopped;
+import dev.fusebox.world.fault.AgentsLoseOperator;
 import dev.fusebox.world.fault.ApiServerDown;
 import dev.fusebox.world.fault.ApiServerFlaky;
 import dev.fusebox.world.fault.EvictionsRefused;
 import dev.fusebox.world.fault.Fault;
 import dev.fusebox.world.fault.ImagePullSlow;
+import dev.fusebox.world.fault.KubeletFailsPod;
 import dev.fusebox.world.fault.KubeletSilent;
 import dev.fusebox.world.fault.LastingFault;
 import dev.fusebox.world.fault.LeaderLost;
@@ -23,12 +26,12 @@ import dev.fusebox.world.fault.NodeRebooted;
 import dev.fusebox.world.fault.OperatorPaused;
 import dev.fusebox.world.fault.OwnerPauses;
 import dev.fusebox.world.fault.PodEvicted;
+import dev.fusebox.world.fault.PodForceDeleted;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,6 +44,9 @@ final class UnattendedSeed {
     /** Is below the ten minutes after which commands hand over to their controller, so that this hides no deadlock. */
     private static final int RECOVERY_SECONDS = 480;
 
+    /** Outlasts Kubernetes' eviction from a silent node, and NCCL's ten minutes. The pods' grace is added. */
+    private static final int TIMERS_SECONDS = 660;
+
     private static final int STEADY_SECONDS = 3;
     private static final List<LastingFault> LASTING = List.of(LastingFault.values());
     private static final List<Fault> PASSING = Stream.concat(
@@ -51,6 +57,9 @@ final class UnattendedSeed {
                             new NodeRebooted(),
                             new KubeletSilent(),
                             new PodEvicted(),
+                            new PodForceDeleted(),
+                            new KubeletFailsPod(),
+                            new AgentsLoseOperator(),
                             new ImagePullSlow(),
                             new OwnerPauses(),
                             new EvictionsRefused(),
@@ -75,10 +84,17 @@ final class UnattendedSeed {
     /**
      * What a seed has shown.
      *
-     * @param stalled see {@link UnattendedJob#leftToAPerson}
+     * @param stalled why the job need not work again, if it does not
+     * @param excused whether Kubernetes has replaced pods that still ran
      * @param seconds from the first fault until all ranks worked again
      */
-    record Outcome(int seed, String faults, List<String> violations, Optional<String> stalled, double seconds) {
+    record Outcome(
+            int seed,
+            String faults,
+            List<String> violations,
+            Optional<String> stalled,
+            boolean excused,
+            double seconds) {
         @Override
         public String toString() {
             return "seed " + seed + ", " + faults + ": " + violations;
@@ -115,10 +131,10 @@ final class UnattendedSeed {
             world.log(world.nodes.size() + " nodes in " + zones + " zones");
             world.nodes.forEach(node -> node.setZone("z" + world.nodes.indexOf(node) % zones));
             try {
-                return play(world, start(world, shape), faults);
+                return play(world, start(world, shape), faults, shape.graceSeconds());
             } catch (RuntimeException | AssertionError thrown) {
                 world.log(Throwables.getStackTraceAsString(thrown));
-                return new Outcome(seed, faults, List.of("the run threw: " + thrown), Optional.empty(), 0);
+                return new Outcome(seed, faults, List.of("the run threw: " + thrown), Optional.empty(), false, 0);
             } finally {
                 atEnd.accept(world);
             }
@@ -129,26 +145,26 @@ final class UnattendedSeed {
         SimOwner owner = pick(List.of(SimOwner.values()));
         int nodes = pick(List.of(2, 2, 2, 3, 3, 3, 4, 4, 6));
         int podsPerNode = nodes <= 3 && random.nextInt(5) == 0 ? 2 : 1;
-        // A pod on a live node is replaced only while half of the agents are heard.
-        int pods = Math.max(
-                nodes * podsPerNode,
-                2 * (int) lasting.stream().filter(LastingFault::silencesAgent).count());
+        int pods = nodes * podsPerNode;
         boolean elastic = pods > 2 && !owner.recreatesAllPods() && random.nextBoolean();
         return new UnattendedJob.Shape(
                 owner,
                 pods,
                 podsPerNode,
                 elastic ? random.nextInt(2, pods) : pods,
-                pick(List.of(2, 5, 5, 10, 10, 30, 30, 30, 30, 90)),
+                pick(List.of(2, 5, 5, 10, 10, 30, 30, 30, 90, 600)),
                 random.nextBoolean(),
                 random.nextInt(16) == 0);
     }
 
-    /** Returns a size of the cluster that leaves the job room after its faults. */
+    /** Returns a size of the cluster that leaves the job room after its faults. One cluster in ten is full. */
     private int nodes(UnattendedJob.Shape shape, int zones, int lostZones) {
-        int needed = shape.pods() / shape.podsPerNode()
-                + lasting.stream().mapToInt(LastingFault::nodes).sum()
-                + random.nextInt(3);
+        int used = shape.pods() / shape.podsPerNode();
+        if (random.nextInt(10) == 0) {
+            return used;
+        }
+        int needed =
+                used + lasting.stream().mapToInt(fault -> fault.nodes(used)).sum() + random.nextInt(3);
         int nodes = lostZones == 0 ? needed : Math.ceilDiv(needed, zones - lostZones) * zones;
         // Only a tenth of the nodes may be tainted while they are alive.
         return Collections.frequency(lasting, LastingFault.BAD_NODE) > 1 ? 20 : nodes;
@@ -160,17 +176,25 @@ final class UnattendedSeed {
         // The leader's warm-up costs least without agents.
         world.run(Limits.WARM_UP_SECONDS - 10);
         UnattendedJob job = new UnattendedJob(world, shape);
-        int released = pick(List.of(0, 0, 0, 0, 0, 0, 1, shape.pods()));
+        int released = pick(List.of(0, 0, 0, 0, 1, shape.pods()));
+        job.job.release = pick(List.of(Release.V0_3, Release.V0_4, Release.V0_4));
         job.job.releasedPods = number -> number < released;
-        world.log(released + " pods of 0.3.0");
+        world.log(released + " pods of " + job.job.release);
         assertThat(world.runUntil(job::works, RECOVERY_SECONDS))
                 .as("the job starts")
                 .isTrue();
         world.run(random.nextDouble(3));
+        if (shape.owner().finishes() && random.nextInt(4) == 0) {
+            job.group
+                    .pods()
+                    .subList(pick(List.of(1, shape.pods() - 1)), shape.pods())
+                    .forEach(job.job::finishCommand);
+            world.run(random.nextDouble(5));
+        }
         return job;
     }
 
-    private Outcome play(World world, UnattendedJob job, String faults) {
+    private Outcome play(World world, UnattendedJob job, String faults, int graceSeconds) {
         double begunAt = world.now();
         SimPod first = pick(job.group.pods());
         if (random.nextInt(4) > 0) {
@@ -195,14 +219,19 @@ final class UnattendedSeed {
             });
         }
         world.run(calmAt);
-        boolean recovered = recovers(world, job);
+        double endAt = world.now() + TIMERS_SECONDS + graceSeconds;
+        // A long grace may pass for each of three faults.
+        boolean recovered =
+                recovers(world, job, RECOVERY_SECONDS + (graceSeconds > RECOVERY_SECONDS ? 3 * graceSeconds : 0));
+        double seconds = world.now() - STEADY_SECONDS - begunAt;
+        Optional<String> stalled = job.beyondRecovery().filter(why -> !recovered);
+        world.run(Math.max(0, endAt - world.now()));
         List<String> violations = new ArrayList<>(job.violations());
-        if (!recovered) {
+        if (!recovered && stalled.isEmpty()) {
             violations.add("the job does not run again: " + job.group.reason("RemediationAllowed") + ", "
                     + job.group.reason("Stalled"));
         }
-        Optional<String> stalled = job.leftToAPerson().filter(why -> !job.works());
-        return new Outcome(seed, faults, violations, stalled, world.now() - STEADY_SECONDS - begunAt);
+        return new Outcome(seed, faults, violations, stalled, job.job.referee.metKnownLimit(), seconds);
     }
 
     /** A further fault meets the first one's beginning, its detection, or its repair. */
@@ -214,11 +243,10 @@ final class UnattendedSeed {
         return job.group.pods().isEmpty() ? first : pick(job.group.pods());
     }
 
-    private static boolean recovers(World world, UnattendedJob job) {
-        double deadline = world.now() + RECOVERY_SECONDS;
-        BooleanSupplier rests = () -> job.works() || job.leftToAPerson().isPresent();
-        while (world.runUntil(rests, deadline - world.now())) {
-            if (!world.runUntil(() -> !rests.getAsBoolean(), STEADY_SECONDS)) {
+    private static boolean recovers(World world, UnattendedJob job, double seconds) {
+        double deadline = world.now() + seconds;
+        while (world.runUntil(job::getsOn, deadline - world.now())) {
+            if (!world.runUntil(() -> !job.getsOn(), STEADY_SECONDS)) {
                 return true;
             }
         }

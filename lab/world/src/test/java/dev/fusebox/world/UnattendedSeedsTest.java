@@ -104,8 +104,11 @@ class UnattendedSeedsTest {
         passed.stream()
                 .flatMap(run -> run.stalled().stream())
                 .collect(Collectors.groupingBy(why -> why, TreeMap::new, Collectors.counting()))
-                .forEach((why, count) -> System.out.println(count + " jobs are Stalled: " + why));
+                .forEach((why, count) -> System.out.println(count + " jobs do not work again: " + why));
         System.out.println(sorted.size() + " jobs work again");
+        System.out.println(
+                passed.stream().filter(UnattendedSeed.Outcome::excused).count()
+                        + " jobs ran on unheard while Kubernetes replaced their pods");
         if (!sorted.isEmpty()) {
             System.out.printf(
                     "from the first fault until all ranks work: median %.0f s, 99 %% %.0f s, at most %.0f s (seed %d)%n",

@@ -11,7 +11,6 @@ import dev.fusebox.operator.ingest.RosterDiffs;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.OrderResult;
-import dev.fusebox.proto.v1.SupervisorReport;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -63,21 +62,7 @@ final class AgentStream extends ClientCall<AgentMessage, OperatorMessage> {
         if (message.getOrderResult().getOutcome() == OrderResult.Outcome.OBEYED) {
             world.referee.onPodAction(pod, OperatorAction.Kind.RESTARTED);
         }
-        sendToOperator(pod.released ? asReleased(message.toBuilder()) : message);
-    }
-
-    private static AgentMessage asReleased(AgentMessage.Builder message) {
-        if (message.hasHello()) {
-            message.getHelloBuilder().clearHardLeases();
-        }
-        if (message.getIdle().hasSupervisors() || message.getHello().hasSupervisors()) {
-            (message.hasHello()
-                            ? message.getHelloBuilder().getSupervisorsBuilder()
-                            : message.getIdleBuilder().getSupervisorsBuilder())
-                    .getReportsBuilderList()
-                    .forEach(SupervisorReport.Builder::clearWholeSilence);
-        }
-        return message.build();
+        sendToOperator(pod.release.known(message));
     }
 
     void sendToOperator(AgentMessage message) {
@@ -92,7 +77,7 @@ final class AgentStream extends ClientCall<AgentMessage, OperatorMessage> {
             long epoch = message.getRoster().getGroupEpoch().getEpoch();
             pod.group.job.ifPresent(job -> job.referee.onRoster(epoch));
         }
-        OperatorMessage encoded = diffs.encode(message);
+        OperatorMessage encoded = pod.release.known(diffs.encode(message));
         assertThat(OperatorCodec.decode(encoded)).as(encoded::toString).isPresent();
         toAgent(() -> listener.onMessage(encoded));
     }

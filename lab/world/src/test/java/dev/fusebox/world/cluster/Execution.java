@@ -110,7 +110,7 @@ final class Execution {
     private void setTimer() {
         long now = process.nowNanos();
         long lateAt = machine.lease.lateAt();
-        boolean awaitsRenewal = tickAt == Nanos.NEVER || (supervisor.pod.released && lateAt > now);
+        boolean awaitsRenewal = tickAt == Nanos.NEVER || (supervisor.pod.release == Release.V0_3 && lateAt > now);
         timerAt = machine.limit(awaitsRenewal ? Math.min(tickAt, lateAt) : tickAt);
         cancelTimer.run();
         if (timerAt != Nanos.NEVER) {
@@ -128,7 +128,7 @@ final class Execution {
             heldMilliseconds = answer.hardLease().milliseconds();
             holdLease();
         }
-        if (machine.lease.renew(answer) || !supervisor.pod.released) {
+        if (machine.lease.renew(answer) || supervisor.pod.release != Release.V0_3) {
             advance();
         } else {
             setTimer();

@@ -1,5 +1,6 @@
 package dev.fusebox.world.cluster;
 
+import dev.fusebox.operator.roster.RunRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ public final class IndexedWorkload {
     /** Each sees every pod that gets a node, before its kubelet does. */
     public final List<Consumer<SimPod>> onScheduled = new ArrayList<>();
 
+    final RunRules rules;
     private final World world;
     private final SimGroup group;
     private final int podsPerNode;
@@ -37,12 +39,17 @@ public final class IndexedWorkload {
         this.world = world;
         this.group = group;
         this.podsPerNode = podsPerNode;
+        this.rules = LabelledWorkload.rules(group);
         Stream.generate(Place::new).limit(group.replicas).forEach(places::add);
     }
 
     /** Returns the scheduled pod with that index. */
     public SimPod pod(int index) {
         return places.get(index).pod.orElseThrow();
+    }
+
+    boolean lacksRoom() {
+        return places.stream().anyMatch(place -> place.unscheduled.isPresent());
     }
 
     void sync() {
@@ -58,10 +65,10 @@ public final class IndexedWorkload {
     }
 
     private void vacate(Place place, SimPod pod) {
-        if (pod.isReplaceable()) {
+        if (pod.isReplaceable() && (!pod.hasFailed() || group.owner.reusesNames())) {
             world.api.remove(pod.path);
             pod.giveUpName();
-        } else if (pod.isLive() || group.owner != SimOwner.REPLICA_SET) {
+        } else if (pod.isLive() || (group.owner != SimOwner.REPLICA_SET && !pod.hasFailed())) {
             return;
         }
         place.pod = Optional.empty();

@@ -118,6 +118,9 @@ final class Informers {
                     deleted
                             ? new HubInput.PodDeleted(object.at("/metadata/uid").asText())
                             : new HubInput.PodChanged(PodReader.fact(ApiServer.convert(object, Pod.class))));
+            if (change.before().isMissingNode()) {
+                readRules(object.path("metadata"));
+            }
         } else if (change.path().contains("/failuregroups/")) {
             FailureGroup group = ApiServer.convert(object, FailureGroup.class);
             if (deleted) {
@@ -131,6 +134,14 @@ final class Informers {
                 enqueue(GroupSync.key(group));
             }
         }
+    }
+
+    private void readRules(JsonNode pod) {
+        world.groups.stream()
+                .filter(group -> group.name.equals(pod.path("namespace").asText()))
+                .flatMap(group -> group.workload.stream())
+                .forEach(workload -> replica.submit(
+                        new HubInput.RulesRead(Map.of(pod.path("uid").asText(), workload.rules))));
     }
 
     void reconcileAll() {

@@ -2,8 +2,11 @@ package dev.fusebox.world.cluster;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Judges the commands of a job by what really happened, never by what agents or operator report. A command runs from
@@ -13,6 +16,11 @@ public final class JobReferee {
     /** How long a woken command may run, if its agent can ask the other members. */
     private static final double WAKING_SECONDS = 1.5;
 
+    /** The same if it reaches none. A released supervisor takes up to a minute. */
+    private static final double WAKING_ALONE_SECONDS = 7;
+
+    private static final double RELEASED_WAKING_ALONE_SECONDS = 62;
+
     /** The end of a supervisor this shortly before the first roster of an epoch cannot have reached the operator. */
     private static final double IN_FLIGHT_SECONDS = 1;
 
@@ -21,17 +29,18 @@ public final class JobReferee {
 
     private final World world;
     private final SimJob job;
-    private final KnownLimits limits;
+
     private final List<String> violations = new ArrayList<>();
     private final Map<String, Double> waitedUntil = new HashMap<>();
     private final Map<SimPod, Double> frozenUntil = new HashMap<>();
     private final Map<Long, Double> epochBegunAt = new HashMap<>();
     private long latestEpoch;
+    private Optional<Ranks> latestRanks = Optional.empty();
+    private final Set<SimCommand> excused = new HashSet<>();
 
     JobReferee(World world, SimJob job) {
         this.world = world;
         this.job = job;
-        this.limits = new KnownLimits(world, job);
     }
 
     /** Returns the broken invariants so far. */
@@ -44,9 +53,9 @@ public final class JobReferee {
         return latestEpoch;
     }
 
-    /** Returns whether commands have overlapped in a situation of {@link KnownLimits}. */
+    /** Returns whether commands have overlapped because Kubernetes replaced the pods of a silent job. */
     public boolean metKnownLimit() {
-        return limits.hasExcused();
+        return !excused.isEmpty();
     }
 
     void setWaiting(SimPod pod, boolean now) {
@@ -72,6 +81,7 @@ public final class JobReferee {
     void onStart(SimCommand command) {
         Ranks ranks = command.ranks;
         latestEpoch = Math.max(latestEpoch, ranks.epoch());
+        latestRanks = ranks.epoch() == latestEpoch ? Optional.of(ranks) : latestRanks;
         if (ranks.members().size() < job.settings.minMembers()) {
             violation("below minMembers: " + command + " starts with " + ranks.members());
         }
@@ -92,7 +102,7 @@ public final class JobReferee {
 
     /** A command saves on SIGTERM, and must not write over the checkpoints of a later epoch. */
     void onSigterm(SimCommand command) {
-        if (command.ranks.epoch() < latestEpoch && !limits.excuse(command)) {
+        if (command.ranks.epoch() < latestEpoch && !excuse(command)) {
             violation("stale save: " + command + " gets SIGTERM after epoch " + latestEpoch + " has started");
         }
     }
@@ -102,8 +112,8 @@ public final class JobReferee {
         SimPod frozen = wokeAt(first.pod) > wokeAt(second.pod) ? first.pod : second.pod;
         double awake = world.now() - wokeAt(frozen);
         boolean alone = wasAlone || (awake > 0 && !frozen.isReachable());
-        if (awake > (alone ? wakingAloneSeconds() : WAKING_SECONDS)) {
-            if (!limits.excuse(second)) {
+        if (awake > (alone ? wakingAloneSeconds(frozen) : WAKING_SECONDS)) {
+            if (!excuse(second)) {
                 violation(what + ": " + first + " runs beside " + second);
             }
             return;
@@ -116,12 +126,36 @@ public final class JobReferee {
     }
 
     boolean isFrozenOrWaking(SimPod pod) {
-        return world.now() - wokeAt(pod) <= wakingAloneSeconds();
+        return world.now() - wokeAt(pod) <= wakingAloneSeconds(pod);
     }
 
-    /** Returns how long a woken command may run if its agent reaches no peer: the timeout, and two renewals. */
-    private double wakingAloneSeconds() {
-        return job.timeoutSeconds + 2;
+    private static double wakingAloneSeconds(SimPod pod) {
+        return pod.release == Release.CURRENT ? WAKING_ALONE_SECONDS : RELEASED_WAKING_ALONE_SECONDS;
+    }
+
+    /** An overlap is Kubernetes' own if it has replaced a pod of a job that is silent as a whole. */
+    private boolean excuse(SimCommand old) {
+        boolean hasSuccessor = latestRanks
+                .filter(next -> !old.ranks.members().containsAll(next.members()))
+                .isPresent();
+        if (!old.pod.isLive()
+                && !old.pod.removedByOperator
+                && hasSuccessor
+                && wentSilentAsAWhole(old.ranks)
+                && excused.add(old)) {
+            world.log("a known limit excuses " + old);
+        }
+        return excused.contains(old);
+    }
+
+    boolean wentSilentAsAWhole() {
+        return latestRanks.filter(this::wentSilentAsAWhole).isPresent();
+    }
+
+    /** Returns whether no working rank reaches the operator, or has done so since it was told of the epoch's end. */
+    private boolean wentSilentAsAWhole(Ranks ranks) {
+        return job.unfinished(ranks).stream()
+                .noneMatch(pod -> pod.reachesOperator() || world.referee.notices.wasHeardAfterBurn(pod, ranks.epoch()));
     }
 
     private double wokeAt(SimPod pod) {

@@ -33,7 +33,7 @@ record PodManifest(SimGroup group, int host, OptionalInt index) {
         return """
                 {'metadata':{'name':'%9$s','uid':'%1$s','namespace':'%2$s','labels':{'app':'%2$s'%6$s},
                   'finalizers':[%8$s],'ownerReferences':
-                  [{'apiVersion':'apps/v1','kind':'%7$s','name':'%2$s','uid':'owner-%2$s','controller':true}]},
+                  [{'apiVersion':'%11$s','kind':'%7$s','name':'%2$s','uid':'owner-%2$s','controller':true}]},
                  'spec':{'nodeName':'%3$s',%5$s,
                   'initContainers':[{'name':'fusebox-agent','restartPolicy':'Always','restartPolicyRules':[%4$s]}]},
                  'status':{'phase':'Pending'%10$s}}
@@ -47,7 +47,8 @@ record PodManifest(SimGroup group, int host, OptionalInt index) {
                         group.owner.kind,
                         group.owner.finalizers(),
                         name(),
-                        node.isEmpty() ? unschedulable : "");
+                        node.isEmpty() ? unschedulable : "",
+                        group.owner.apiVersion());
     }
 
     private String indexLabel(int number) {

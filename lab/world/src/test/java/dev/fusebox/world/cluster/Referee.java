@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 public final class Referee {
     final ConditionReferee condition = new ConditionReferee();
     public final PlannedReferee planned;
+    public final NoticeReferee notices;
     public final ForcedDeletionReferee forced;
 
     /** Judges instead, in a world with an {@link UnattendedJob}. */
@@ -55,12 +56,16 @@ public final class Referee {
         this.world = world;
         this.planned = new PlannedReferee(this::violation);
         this.forced = new ForcedDeletionReferee(world);
+        this.notices = new NoticeReferee(world, this::violation);
         this.deadlines = new RepairDeadlines(world, this::violation);
-        world.everySecond(() -> replacements.ifPresentOrElse(ReplacementReferee::sample, () -> {
-            sample();
-            forced.sample();
-            deadlines.check();
-        }));
+        world.everySecond(() -> {
+            notices.sample();
+            replacements.ifPresentOrElse(ReplacementReferee::sample, () -> {
+                sample();
+                forced.sample();
+                deadlines.check();
+            });
+        });
     }
 
     /** Returns what the operator did, such as "evicted m0", "held n0" and "released n0". */
@@ -115,6 +120,7 @@ public final class Referee {
                 world.pods.stream().filter(pod -> !pod.isReplaceable()).toList();
         ApiRequests.Reply reply = request.get();
         present.stream().filter(SimPod::isReplaceable).forEach(pod -> {
+            pod.removedByOperator = true;
             forced.onDeletion(pod, live.contains(pod));
             replacements.ifPresent(referee -> referee.onForcedDeletion(pod));
         });
@@ -130,6 +136,7 @@ public final class Referee {
 
     void onPodAction(SimPod pod, OperatorAction.Kind kind) {
         record(new OperatorAction.ToPod(world.wall(), kind, pod.group.name, pod.name, pod.name, pod.node.name));
+        pod.removedByOperator = true;
         deadlines.onAction(pod.group);
         replacements.ifPresent(referee -> referee.onRemoval(pod, kind == OperatorAction.Kind.EVICTED));
     }

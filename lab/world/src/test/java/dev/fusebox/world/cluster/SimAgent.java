@@ -121,7 +121,8 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
                         lifecycle.supervision(),
                         lifecycle.restarts(),
                         link,
-                        (notice, nowNanos) -> world.referee.planned.onNotice(pod, notice)),
+                        (notice, nowNanos) -> world.referee.planned.onNotice(pod, notice),
+                        (notice, nowNanos) -> world.referee.notices.onNotice(pod, notice)),
                 link::report,
                 counts::count));
         lifecycle.start(this, Optional.of(link));
@@ -206,7 +207,19 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
 
     @Override
     public void send(MemberId to, Message message) {
-        perform(new Effect.Send(to, PeerCodec.decode(PeerCodec.encode(message)).orElseThrow()));
+        // A heartbeat has no new field, and is most of the traffic.
+        boolean same = message instanceof Message.Heartbeat;
+        perform(new Effect.Send(to, same ? message : asReceivedBy(to, message)));
+    }
+
+    private Message asReceivedBy(MemberId to, Message message) {
+        Release receiver = world.pods.stream()
+                .filter(other -> other.name.equals(to.value()))
+                .findFirst()
+                .orElseThrow()
+                .release;
+        return PeerCodec.decode((receiver == Release.CURRENT ? pod.release : receiver).known(PeerCodec.encode(message)))
+                .orElseThrow();
     }
 
     @Override

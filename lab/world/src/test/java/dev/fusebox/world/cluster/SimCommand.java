@@ -23,6 +23,7 @@ final class SimCommand {
     private boolean killed;
     private boolean exited;
     private boolean ended;
+    private boolean finished;
 
     /** Receives the exit of the first process, or the end of all, and then calls {@link SimCommand#exit}. */
     interface Parent {
@@ -60,6 +61,11 @@ final class SimCommand {
         return exited;
     }
 
+    /** Returns whether the first process has done its work, and exited with 0. */
+    boolean hasFinished() {
+        return finished;
+    }
+
     /** Returns whether no process is left. */
     boolean hasEnded() {
         return ended;
@@ -80,7 +86,8 @@ final class SimCommand {
             boolean stuck = job.unkillable.contains(pod);
             if (!terminated && !killed && !exited && (!stuck || (code != 0 && how.mayComeFromNode()))) {
                 crash = how;
-                world.referee.replacements.ifPresent(referee -> referee.onCrash(pod, how));
+                finished = code == 0;
+                world.referee.replacements.filter(any -> !finished).ifPresent(referee -> referee.onCrash(pod, how));
                 world.log(this + (code == 0 ? " is done" : " fails: " + how));
                 parent.onProcessEnd(code, !stuck && job.random.nextBoolean());
             }

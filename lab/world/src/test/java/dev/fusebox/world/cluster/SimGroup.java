@@ -103,6 +103,10 @@ public final class SimGroup {
         return policy;
     }
 
+    boolean burns() {
+        return !lastSpec.path("fate").asText().equals("None");
+    }
+
     boolean allowsActions() {
         return policy.mode() == RemediationPolicy.Mode.ENFORCE
                 && policy.pauseRequests().isEmpty();

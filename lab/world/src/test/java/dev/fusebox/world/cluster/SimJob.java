@@ -1,8 +1,10 @@
 package dev.fusebox.world.cluster;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -21,8 +23,13 @@ public final class SimJob {
     /** Draws how long commands take to end, and containers to start. */
     public RandomGenerator random;
 
-    /** Chooses, by their numbers, the pods that behave as those of 0.3.0. */
+    /** Chooses, by their numbers, the pods that behave as those of {@link #release}. */
     public IntPredicate releasedPods = number -> false;
+
+    public Release release = Release.V0_3;
+
+    /** Whether a pod whose command is done succeeds at once, as under a success policy. */
+    public boolean endsAlone;
 
     /** Its commands ignore SIGTERM, and all others end at once, so that no slow peer hides an overlap. */
     public Optional<SimPod> slowestPod = Optional.empty();
@@ -53,6 +60,7 @@ public final class SimJob {
     /** The commands of which a process can still run an instruction. */
     final List<SimCommand> commands = new ArrayList<>();
 
+    private final Map<SimPod, Map<Long, SimCommand>> everStarted = new HashMap<>();
     private final List<SupervisorTrace> traces = new ArrayList<>();
     private final List<SupervisorTrace> releasedTraces = new ArrayList<>();
     private final World world;
@@ -119,14 +127,28 @@ public final class SimJob {
     /** Gives the group the timeouts of the profile {@code training}. */
     public void usePatientSettings() {
         timeoutSeconds = 60;
-        group.edit("'detection':{'suspicionTimeoutMilliseconds':10000,'unresponsiveTimeoutMilliseconds':60000,"
-                + "'refusedTimeoutMilliseconds':0}");
+        group.edit("'detection':" + LabelledWorkload.settings("training").path("detection"));
     }
 
-    /** Returns the traces of the current supervisors, or of those of 0.3.0, with an empty line between two. */
+    /** Returns the traces of the current supervisors, or of the released ones, with an empty line between two. */
     public String traces(boolean released) {
         return (released ? releasedTraces : traces)
                 .stream().map(SupervisorTrace::toString).collect(Collectors.joining("\n"));
+    }
+
+    /** Returns the command that the pod has started in that epoch. */
+    Optional<SimCommand> command(SimPod pod, long epoch) {
+        return Optional.ofNullable(everStarted.getOrDefault(pod, Map.of()).get(epoch));
+    }
+
+    /** Returns the pods of these ranks whose commands have not finished. */
+    List<SimPod> unfinished(Ranks ranks) {
+        return world.pods.stream()
+                .filter(pod -> ranks.members().contains(pod.name)
+                        && command(pod, ranks.epoch())
+                                .filter(SimCommand::hasFinished)
+                                .isEmpty())
+                .toList();
     }
 
     void handedOver() {
@@ -137,12 +159,13 @@ public final class SimJob {
     }
 
     void addTrace(SimPod pod, SupervisorTrace trace) {
-        (pod.released ? releasedTraces : traces).add(trace);
+        (pod.release != Release.CURRENT ? releasedTraces : traces).add(trace);
     }
 
     void started(SimCommand command) {
         referee.onStart(command);
         commands.add(command);
+        everStarted.computeIfAbsent(command.pod, first -> new HashMap<>()).put(command.ranks.epoch(), command);
         onStart.accept(command);
         if (command.rank() == 0) {
             failsAfterSeconds.ifPresent(seconds -> command.exitAfter(seconds, 1));
@@ -150,7 +173,7 @@ public final class SimJob {
     }
 
     void stopped(SimCommand command) {
-        if (commands.remove(command) && settings.failsWithPeers()) {
+        if (commands.remove(command) && settings.failsWithPeers() && !command.hasFinished()) {
             commands.stream()
                     .filter(other -> other.ranks.epoch() == command.ranks.epoch())
                     .forEach(other -> other.crashAfter(world.random.nextDouble(3), Crash.LOST_PEER));

@@ -71,7 +71,7 @@ final class SimLocalApi implements NoticeListener {
     SimLocalApi(SimPod pod, SimProcess process, ProtocolLoop loop, PodLifecycle lifecycle) {
         this.pod = pod;
         this.self = pod.name;
-        this.released = pod.released;
+        this.released = pod.release == Release.V0_3;
         this.process = process;
         this.loop = loop;
         this.lifecycle = lifecycle;

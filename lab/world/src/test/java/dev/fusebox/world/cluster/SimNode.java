@@ -5,6 +5,7 @@ import dev.fusebox.operator.roster.NodeFact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -141,7 +142,8 @@ public final class SimNode {
     }
 
     boolean isShutDown() {
-        return taints().anyMatch(taint -> taint.path("key").asText().equals(SHUTDOWN));
+        return taints().anyMatch(taint -> Set.of(SHUTDOWN, "node.kubernetes.io/out-of-service")
+                .contains(taint.path("key").asText()));
     }
 
     public boolean isUnschedulable() {

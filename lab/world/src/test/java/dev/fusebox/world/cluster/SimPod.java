@@ -16,6 +16,11 @@ import java.util.Optional;
 
 /** A pod with an application and an agent, as its kubelet runs it. {@link #name} is its UID and its address. */
 public final class SimPod {
+    private static final String ENDED =
+            "{'phase':%s,'containerStatuses':[{'name':'app','state':{'terminated':{'exitCode':%d}}}]}";
+    private static final String FAILED = ENDED.formatted("'Failed','reason':'Evicted'", 137);
+    private static final String SUCCEEDED = ENDED.formatted("'Succeeded'", 0);
+
     public final SimGroup group;
     public final SimNode node;
     public final String name;
@@ -46,8 +51,10 @@ public final class SimPod {
     /** Whether a process has survived SIGKILL, so that the kubelet cannot end the pod. */
     boolean outlivesKill;
 
-    /** Whether supervisor and agent keep the lease as those of 0.3.0 do. */
-    final boolean released;
+    final Release release;
+
+    /** Whether the operator has evicted or deleted the pod. */
+    boolean removedByOperator;
 
     PersistedState state = PersistedState.NONE;
 
@@ -66,6 +73,11 @@ public final class SimPod {
     private boolean terminating;
     private String reportedStatus = "";
 
+    /** The status with which the kubelet ends the pod by itself; empty if it does not. */
+    private String lastStatus = "";
+
+    private boolean failed;
+
     SimPod(World world, PodManifest manifest, SimNode node) {
         this.world = world;
         this.manifest = manifest;
@@ -73,7 +85,10 @@ public final class SimPod {
         this.node = node;
         this.host = manifest.host();
         this.name = manifest.uid();
-        this.released = group.job.filter(job -> job.releasedPods.test(host)).isPresent();
+        this.release = group.job
+                .filter(job -> job.releasedPods.test(host))
+                .map(job -> job.release)
+                .orElse(Release.CURRENT);
         this.path = manifest.path();
         this.application = group.job
                 .<Application>map(job -> new SupervisedApplication(world, this, job))
@@ -91,22 +106,46 @@ public final class SimPod {
         path += "-" + name;
     }
 
-    /** Returns whether the pod exists and its deletion has not begun. */
+    /** Returns whether the pod exists, has not failed, and its deletion has not begun. */
     public boolean isLive() {
         JsonNode metadata = world.api.model.stored(path).path("metadata");
-        return !metadata.isMissingNode() && !metadata.has("deletionTimestamp");
+        return !failed && !metadata.isMissingNode() && !metadata.has("deletionTimestamp");
+    }
+
+    /** Returns whether the kubelet has marked the pod as failed. */
+    boolean hasFailed() {
+        return failed;
+    }
+
+    /** Lets the kubelet end the pod without a deletion, as under disk pressure. */
+    public void failByKubelet() {
+        if (started && !terminating && isLive()) {
+            endWith(FAILED);
+        }
+    }
+
+    /** Lets the kubelet end the agent of a pod whose work is done. */
+    void succeed() {
+        endWith(SUCCEEDED);
+    }
+
+    private void endWith(String status) {
+        lastStatus = status;
+        terminating = true;
+        application.terminate();
     }
 
     /** Returns whether the Pod is gone, or has failed and waits only for its finalizer. */
     boolean isReplaceable() {
         JsonNode pod = world.api.model.stored(path);
-        return pod.isMissingNode()
+        return failed
+                || pod.isMissingNode()
                 || (pod.at("/metadata/deletionGracePeriodSeconds").asLong(1) == 0
                         && pod.at("/status/phase").asText().equals("Failed"));
     }
 
     boolean isGone() {
-        return !started && !world.api.has(path);
+        return !started && (failed || !world.api.has(path));
     }
 
     boolean hasStarted() {
@@ -258,7 +297,14 @@ public final class SimPod {
 
     /** Does the kubelet's work. */
     void sync() {
-        if (isLive()) {
+        if (isLive() && terminating) {
+            if (application.hasTerminated() && !outlivesKill && !reportedStatus.equals(lastStatus)) {
+                kill(false);
+                reportedStatus = lastStatus;
+                failed = lastStatus.equals(FAILED);
+                world.api.mergeStatus(path, lastStatus);
+            }
+        } else if (isLive()) {
             if (world.now() < startsAt) {
                 return;
             }

@@ -192,6 +192,9 @@ final class SimSupervisor {
             exit("gives up");
         } else if (ended.machine.cause != SupervisorMachine.Cause.SUCCEEDED) {
             restart(ended);
+        } else if (job.endsAlone) {
+            exit("is done");
+            pod.succeed();
         } else if (job.settings.waitsForAll()) {
             report(State.PAUSED, ended.epoch, () -> awaitOthers(ended));
         } else {

@@ -50,7 +50,7 @@ final class SupervisorMachine {
         this.now = now;
         grace = World.nanos(settings.graceSeconds());
         saveWithin = World.nanos(settings.saveWithinSeconds());
-        lease = new CommandLease(first, Math.max(grace, saveWithin), command.pod.released, now);
+        lease = new CommandLease(first, Math.max(grace, saveWithin), command.pod.release == Release.V0_3, now);
     }
 
     /** Sets the time of the next event. */
@@ -104,7 +104,10 @@ final class SupervisorMachine {
 
     /** A supervisor of 0.3.0 lets any SIGTERM lift its deadline. */
     private boolean keepsDeadline() {
-        return !command.pod.released && cause == Cause.NONE && !senderOwnsDeadline && !lease.isTerminating();
+        return command.pod.release != Release.V0_3
+                && cause == Cause.NONE
+                && !senderOwnsDeadline
+                && !lease.isTerminating();
     }
 
     void onSigterm() {
@@ -168,7 +171,7 @@ final class SupervisorMachine {
             }
         } else if ((senderOwnsDeadline || lease.isTerminating()) && !fenced) {
             // A supervisor of 0.3.0 forgets the deadline.
-            liftedKillAt = command.pod.released ? Nanos.NEVER : Math.min(liftedKillAt, killAt);
+            liftedKillAt = command.pod.release == Release.V0_3 ? Nanos.NEVER : Math.min(liftedKillAt, killAt);
             killAt = Nanos.NEVER;
             if (command.hasExited() || (saves && mayTerminate)) {
                 terminate();

@@ -1,14 +1,15 @@
 package dev.fusebox.world.cluster;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.operator.rules.Grants;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** A job with the labels {@code fusebox.dev/run} and {@code fusebox.dev/group: unattended}, and its program's faults. */
 public final class UnattendedJob {
@@ -50,10 +51,8 @@ public final class UnattendedJob {
     public UnattendedJob(World world, Shape shape) {
         this.world = world;
         world.log(shape.toString());
-        group = world.addGroup(
-                "job",
-                shape.pods(),
-                "'replace':true,'podAction':'None','nodeAction':'Taint','maxActions':100,'minIntervalSeconds':0");
+        JsonNode profile = LabelledWorkload.settings("unattended");
+        group = world.addGroup("job", shape.pods(), "'podAction':'None'");
         group.owner = shape.owner();
         job = new SimJob(
                 world,
@@ -72,8 +71,7 @@ public final class UnattendedJob {
         job.agentWaitSeconds = 300;
         job.timeoutSeconds = 30;
         job.onStart = command -> crashIfDefective(command, world.random.nextDouble(2, CRASH_SECONDS));
-        group.edit("'detection':{'suspicionTimeoutMilliseconds':10000,'unresponsiveTimeoutMilliseconds':30000,"
-                + "'refusedTimeoutMilliseconds':0}");
+        group.edit("'detection':%s,'remediation':%s".formatted(profile.path("detection"), profile.path("remediation")));
         workload = new IndexedWorkload(world, group, shape.podsPerNode());
         workload.onScheduled.add(pod -> pod.startsAt = world.now() + world.random.nextDouble(3));
         group.workload = Optional.of(workload);
@@ -117,26 +115,47 @@ public final class UnattendedJob {
                                 && defects.keySet().stream().noneMatch(where -> where.test(pod)));
     }
 
-    /** Returns why the rules leave the job to a person. Empty unless the group is Stalled, and so calls for one. */
-    public Optional<String> leftToAPerson() {
-        if (!group.condition("Stalled").path("status").asText().equals("True")) {
-            return Optional.empty();
+    /** Returns whether all ranks work, or all that have not finished. */
+    public boolean getsOn() {
+        return works()
+                || job.commands.stream()
+                        .filter(command -> command.ranks.epoch() == job.referee.latestEpoch())
+                        .findFirst()
+                        .filter(first -> {
+                            List<SimPod> rest = job.unfinished(first.ranks);
+                            return rest.size() < first.ranks.members().size()
+                                    && rest.stream()
+                                            .allMatch(pod -> pod.reaches(first.pod)
+                                                    && job.command(pod, first.ranks.epoch())
+                                                            .filter(SimCommand::isUndisturbed)
+                                                            .isPresent());
+                        })
+                        .isPresent();
+    }
+
+    /** Returns what about the world frees the job from working again. */
+    public Optional<String> beyondRecovery() {
+        List<SimPod> present =
+                world.pods.stream().filter(pod -> !pod.isReplaceable()).toList();
+        if (workload.lacksRoom()) {
+            return Optional.of("no node has room");
         }
-        // A group has no fuse while all its pods terminate.
-        if (isUnheard()
-                && Set.of("Intact", "").contains(group.status().path("fuse").asText())) {
-            return Optional.of("all pods went silent before a burn");
+        if (present.stream().anyMatch(pod -> pod.operatorBlocked && pod.isReachable())) {
+            return Optional.of("an agent has lost only the operator");
         }
-        long silent = world.nodes.stream().filter(node -> !node.reachesApi()).count();
-        long heard = world.pods.stream().filter(SimPod::reachesOperator).count();
-        if (2 * silent > world.nodes.size() && 2 * heard < group.replicas) {
-            return Optional.of("most nodes and agents are silent");
+        if (job.referee.wentSilentAsAWhole()) {
+            return Optional.of("the job went silent as a whole");
         }
-        long bad =
-                world.nodes.stream().filter(node -> referee.crashesOn(node) > 0).count();
-        return bad > 1 && group.reason("Stalled").equals("RepeatedFailure")
-                ? Optional.of("two bad nodes look like a bug")
-                : Optional.empty();
+        if (2 * present.stream().filter(SimPod::reachesOperator).count() < group.replicas
+                && (2 * world.nodes.stream().filter(node -> !node.reachesApi()).count() > world.nodes.size()
+                        || present.stream().anyMatch(pod -> !pod.isReachable() && pod.node.reachesApi()))) {
+            return Optional.of("most agents are silent, on live nodes or with most nodes");
+        }
+        return Optional.of("two nodes are bad")
+                .filter(why -> world.nodes.stream()
+                                .filter(node -> referee.crashesOn(node) > 0)
+                                .count()
+                        > 1);
     }
 
     private boolean isUnheard() {
@@ -148,13 +167,9 @@ public final class UnattendedJob {
         return job.commands.stream().filter(SimCommand::isUndisturbed).count();
     }
 
-    /** Returns what all referees have found. {@link KnownLimits} excuses nothing here. */
+    /** Returns what all referees have found. */
     public List<String> violations() {
-        List<String> found = new ArrayList<>(job.referee.violations());
-        found.addAll(world.referee.violations());
-        if (job.referee.metKnownLimit()) {
-            found.add("two epochs: a known limit is no excuse for an unattended job");
-        }
-        return found;
+        return Stream.concat(job.referee.violations().stream(), world.referee.violations().stream())
+                .toList();
     }
 }

@@ -7,6 +7,7 @@ import dev.fusebox.world.cluster.UnattendedJob;
 import dev.fusebox.world.cluster.World;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /** The faults of an unattended job that never heal. Only a new pod gets away from them. */
 public enum LastingFault {
@@ -32,20 +33,20 @@ public enum LastingFault {
     /** Each command on the node crashes soon after its start. */
     BAD_NODE,
     /** The node is lost, and so is that of the next new pod, while that pod is Pending. */
-    REPLACEMENT_LOST;
+    REPLACEMENT_LOST,
+    /** All nodes of the job but that of one other pod lose their power, or become an island. */
+    MOST_LOST,
+    /** The pod reaches its peers, but not the operator. */
+    OPERATOR_LOST;
 
     /** Returns how many nodes the fault takes away. A zone's nodes are not counted. */
-    public int nodes() {
+    public int nodes(int ofJob) {
         return switch (this) {
-            case POD_CUT_OFF, POD_PARTITIONED, POD_FROZEN, UNKILLABLE, ZONE_ISLAND -> 0;
+            case POD_CUT_OFF, POD_PARTITIONED, POD_FROZEN, UNKILLABLE, ZONE_ISLAND, OPERATOR_LOST -> 0;
+            case MOST_LOST -> ofJob - 1;
             case NODE_LOST, NODE_CUT_OFF, MACHINE_STOPPED, NODE_DELETED, BAD_NODE -> 1;
             case RACK_LOST, RACK_ISLAND, REPLACEMENT_LOST -> 2;
         };
-    }
-
-    /** Returns whether an agent on a live node stops answering. */
-    public boolean silencesAgent() {
-        return this == POD_CUT_OFF || this == POD_PARTITIONED || this == POD_FROZEN;
     }
 
     /** Begins the fault at the pod or its node. */
@@ -69,6 +70,8 @@ public enum LastingFault {
             }
             case POD_PARTITIONED -> world.split(List.of(pod));
             case POD_FROZEN -> pod.setFrozen(true);
+            case OPERATOR_LOST -> pod.operatorBlocked = true;
+            case MOST_LOST -> loseMost(world, job, node);
             case UNKILLABLE -> {
                 job.job.unkillable.add(pod);
                 job.requestBurn(pod);
@@ -100,5 +103,21 @@ public enum LastingFault {
                 NODE_LOST.inject(world, job, next);
             }
         });
+    }
+
+    private static void loseMost(World world, UnattendedJob job, SimNode first) {
+        List<SimNode> lost = Stream.concat(
+                        Stream.of(first),
+                        job.group.pods().stream()
+                                .map(pod -> pod.node)
+                                .filter(node -> node != first)
+                                .distinct()
+                                .skip(1))
+                .toList();
+        if (world.random.nextBoolean()) {
+            lost.forEach(SimNode::powerOff);
+        } else {
+            world.isolate(lost);
+        }
     }
 }

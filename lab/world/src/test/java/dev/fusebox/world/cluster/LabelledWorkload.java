@@ -1,0 +1,86 @@
+package dev.fusebox.world.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.fusebox.operator.kubernetes.ApiServerModel;
+import dev.fusebox.operator.kubernetes.PodReader;
+import dev.fusebox.operator.kubernetes.Read;
+import dev.fusebox.operator.roster.RunRules;
+import dev.fusebox.operator.workload.NamespaceView;
+import dev.fusebox.operator.workload.ProfileGate;
+import dev.fusebox.operator.workload.Workload;
+import dev.fusebox.operator.workload.WorkloadFinder;
+import dev.fusebox.operator.workload.WorkloadPlan;
+import dev.fusebox.operator.workload.WorkloadPlanner;
+import dev.fusebox.operator.workload.WorkloadPod;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** Asks the operator's own profiles and workload adapters what a labelled workload gets. */
+final class LabelledWorkload {
+    private static final String JOB =
+            "{'spec':{'parallelism':%1$d,'completions':%1$d,'selector':{'matchLabels':{'app':'job'}},%2$s}}";
+    private static final String IGNORES_DISRUPTIONS =
+            "'podFailurePolicy':{'rules':[{'action':'Ignore','onPodConditions':[{'type':'DisruptionTarget'}]}]}";
+    private static final String JOB_SET =
+            "{'spec':{'failurePolicy':{'maxRestarts':100},'replicatedJobs':[{'name':'worker','template':%s}]}}";
+    private static final String POD_OF_A_JOB = """
+        {'metadata':{'name':'m0','uid':'m0','namespace':'job','labels':{'app':'job'},'ownerReferences':
+           [{'apiVersion':'batch/v1','kind':'Job','name':'job','uid':'owner-job','controller':true}]},
+         'spec':{'containers':[{'name':'app'}]}}
+        """;
+
+    private LabelledWorkload() {}
+
+    /** Returns the spec of the group that the operator creates under that built-in profile. */
+    static JsonNode settings(String profile) {
+        WorkloadPlan plan = planner(profile, POD_OF_A_JOB, SimOwner.JOB, 2).plan("m0");
+        return ((WorkloadPlan.Create) plan.write().orElseThrow()).document().path("spec");
+    }
+
+    /** Returns the rules of the group's pods. A ReplicaSet has no adapter, so its group is written by hand. */
+    static RunRules rules(SimGroup group) {
+        PodManifest first = new PodManifest(group, 0, OptionalInt.of(0));
+        return group.owner == SimOwner.REPLICA_SET
+                ? RunRules.NONE
+                : Objects.requireNonNull(planner("unattended", first.json(""), group.owner, group.replicas)
+                        .rules(0, Optional.empty())
+                        .get(first.uid()));
+    }
+
+    private static WorkloadPlanner planner(String profile, String podJson, SimOwner owner, int size) {
+        Pod pod = ApiServer.convert(parse(podJson), Pod.class);
+        pod.getMetadata().getLabels().put(WorkloadPod.GROUP, profile);
+        pod.getMetadata().getAnnotations().put("leaderworkerset.sigs.k8s.io/size", String.valueOf(size));
+        NamespaceView view = new NamespaceView(
+                List.of(WorkloadPod.of(pod, PodReader.fact(pod)).orElseThrow()), List.of());
+        Workload workload = new WorkloadFinder(
+                        view, Read.Absent::new, Read.Absent::new, new ProfileGate(true, () -> Optional.of(true)))
+                .find()
+                .getFirst();
+        JsonNode object = parse(object(owner, size));
+        object.withObjectProperty("metadata").put("uid", "owner-job");
+        return new WorkloadPlanner(workload, view, new Read.Found<>(object), new Read.Absent<>());
+    }
+
+    private static String object(SimOwner owner, int size) {
+        return switch (owner) {
+            case JOB -> JOB.formatted(size, IGNORES_DISRUPTIONS);
+            case JOB_SET -> JOB_SET.formatted(object(SimOwner.JOB, size));
+            case RESTARTING_JOB_SET -> JOB_SET.formatted(JOB.formatted(size, "'backoffLimit':0"));
+            case PYTORCH_JOB ->
+                "{'spec':{'pytorchReplicaSpecs':{'Worker':{'replicas':%d,'restartPolicy':'OnFailure'}}}}"
+                        .formatted(size);
+            case LEADER_WORKER_SET -> "{'spec':{'leaderWorkerTemplate':{'restartPolicy':'RecreateGroupOnPodRestart'}}}";
+            case STATEFUL_SET, REPLICA_SET ->
+                "{'spec':{'replicas':%d,'podManagementPolicy':'Parallel','selector':{'matchLabels':{'app':'job'}}}}"
+                        .formatted(size);
+        };
+    }
+
+    private static JsonNode parse(String json) {
+        return ApiServerModel.parse(json.replace('\'', '"'));
+    }
+}
