@@ -1619,6 +1619,37 @@ spec:
                 maximum: 9007199254740991
                 minimum: 0
                 type: integer
+              fence:
+                description: 'For the operator''s next leader: which commands may
+                  run, and for how long without contact.'
+                properties:
+                  epoch:
+                    description: The epoch for which the other fields hold.
+                    maximum: 9007199254740991
+                    minimum: 0
+                    type: integer
+                  gracePeriodSeconds:
+                    description: The longest grace period of these pods.
+                    maximum: 9007199254740991
+                    minimum: 0
+                    type: integer
+                  hardLeaseMilliseconds:
+                    description: The hard lease that all these commands hold; 0 if
+                      one may hold none.
+                    maximum: 3600000
+                    minimum: 0
+                    type: integer
+                  milliseconds:
+                    description: The fence time of these commands.
+                    maximum: 9007199254740991
+                    minimum: 0
+                    type: integer
+                  pods:
+                    description: The pods whose commands may run, as eight characters
+                      of a hash for each.
+                    maxLength: 16000
+                    type: string
+                type: object
               fuse:
                 description: 'The epoch''s state: Forming, Intact or Burnt.'
                 enum:

@@ -10,6 +10,7 @@ from contextlib import closing
 import double_faults
 import promised_faults
 import pytest
+import silent_ranks
 from driver.host import empty_folder
 from testbed import Testbed
 
@@ -18,6 +19,8 @@ CASES = [
     promised_faults.hung_rank,
     promised_faults.bad_node,
     promised_faults.lost_node,
+    silent_ranks.ranks_on_a_lost_node,
+    silent_ranks.silent_then_deleted,
     double_faults.no_rank_twice_on_a_deleted_node,
     double_faults.no_rank_twice_with_a_stalled_agent,
     promised_faults.frozen_pod,
@@ -28,7 +31,7 @@ CASES = [
 
 @pytest.fixture(scope="module")
 def node_count():
-    return 7
+    return 8
 
 
 @pytest.fixture(scope="class")

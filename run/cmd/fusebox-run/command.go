@@ -7,8 +7,10 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"time"
 
+	"fusebox.dev/run/internal/bounded"
 	"fusebox.dev/run/internal/options"
 	"fusebox.dev/run/internal/process"
 	"fusebox.dev/run/internal/ranks"
@@ -26,6 +28,8 @@ type command struct {
 	conventions ranks.Conventions
 	// replacements are the log lines about replaced variables that applied to the latest start.
 	replacements []string
+	// disk makes the calls on files that could otherwise delay a signal.
+	disk *bounded.Queue
 	// warm and checkWarm are nil without --warm.
 	warm      *warm.Folder
 	checkWarm func()
@@ -62,10 +66,10 @@ func (c *command) keepWarm(moreLibraries []string) {
 		return
 	}
 	c.warm = folder
-	c.OnOrphanExit(folder.Exited)
-	c.HasProxy = folder.HasProxy
+	c.OnOrphanExit(func(pid int, status syscall.WaitStatus) { c.disk.Do(func() { folder.Exited(pid, status) }) })
+	c.HasProxy = func(pid int) bool { return bounded.Ask(c.disk, false, func() bool { return folder.HasProxy(pid) }) }
 	c.checkWarm = sync.OnceFunc(func() {
-		if !folder.IsUsed() {
+		if !bounded.Ask(c.disk, true, folder.IsUsed) {
 			log("--warm has no effect, so the command starts as without it: " +
 				"it runs no script or module with Python >= 3.9, or hides PYTHONPATH from it")
 		}
@@ -85,11 +89,12 @@ func (c *command) variables(world ranks.World) []string {
 // close removes the folders of --warm and --watch-ranks. It may be called twice.
 func (c *command) close() {
 	if c.warm != nil {
-		c.warm.Remove()
+		c.disk.Do(c.warm.Remove)
 	}
 	if c.probes != nil {
-		c.probes.Close()
+		c.disk.Do(c.probes.Close)
 	}
+	c.disk.Flush(flushTimeout)
 }
 
 func (c *command) Start(world ranks.World) (<-chan int, error) {
@@ -101,7 +106,7 @@ func (c *command) Start(world ranks.World) (<-chan int, error) {
 		c.watchRanks(false)
 	}
 	if c.warm != nil {
-		c.warm.BeginRun()
+		c.disk.Do(c.warm.BeginRun)
 	}
 	c.memory = process.ReadMemory("")
 	if c.probes != nil {
@@ -112,6 +117,9 @@ func (c *command) Start(world ranks.World) (<-chan int, error) {
 }
 
 func (c *command) Ranks() *rankwatch.Run { return c.ranks }
+
+// RunsLauncher reads the memory of the first process, which blocks while that process waits for a stuck disk.
+func (c *command) RunsLauncher() bool { return bounded.Ask(c.disk, false, c.Host.RunsLauncher) }
 
 func (c *command) LogStacks() {
 	if c.probes != nil {
@@ -145,7 +153,7 @@ func (c *command) logReplacements(world ranks.World) {
 // Terminate is called until the command has ended.
 func (c *command) Terminate() {
 	if c.warm != nil {
-		c.warm.EndRun()
+		c.disk.Do(c.warm.EndRun)
 	}
 	c.Host.Terminate()
 }
@@ -154,7 +162,7 @@ func (c *command) Terminate() {
 func (c *command) DrainOutput() {
 	c.Host.DrainOutput()
 	if c.warm != nil {
-		c.warm.EndRun()
+		c.disk.Do(c.warm.EndRun)
 		c.checkWarm()
 	}
 }

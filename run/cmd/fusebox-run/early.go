@@ -28,7 +28,7 @@ func runBeforeAgent(o options.Options, file string) int {
 	if errors.As(err, new(rendezvous.AsideError)) {
 		log(err.Error())
 		cmd.close()
-		return logFailure(process.Exec(file, o.Command, os.Environ()))
+		return become(file, o.Command, os.Environ())
 	}
 	if noAgent := (rendezvous.NoAgentError{}); errors.As(err, &noAgent) {
 		err = fmt.Errorf("this pod's agent has not answered within --wait (%w), so the command does not start: "+

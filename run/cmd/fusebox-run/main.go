@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"fusebox.dev/run/internal/agent"
+	"fusebox.dev/run/internal/bounded"
 	"fusebox.dev/run/internal/diagnose"
 	"fusebox.dev/run/internal/install"
 	"fusebox.dev/run/internal/options"
@@ -36,7 +37,9 @@ func main() {
 	debug.SetGCPercent(gcPercent)
 	// With more processors, each event wakes a spare thread, and each processor keeps memory of its own.
 	runtime.GOMAXPROCS(1)
-	os.Exit(run())
+	code := run()
+	logQueue.Flush(flushTimeout)
+	os.Exit(code)
 }
 
 func run() int {
@@ -88,7 +91,7 @@ func runInPod(o options.Options, file string) int {
 	group, err := findGroup(o, signals)
 	if errors.As(err, new(rendezvous.AsideError)) {
 		log(err.Error())
-		return logFailure(process.Exec(file, o.Command, os.Environ()))
+		return become(file, o.Command, os.Environ())
 	}
 	var noAgent rendezvous.NoAgentError
 	if errors.As(err, &noAgent) && o.AgentOptional {
@@ -96,7 +99,7 @@ func runInPod(o options.Options, file string) int {
 		for _, line := range ranks.Alone().Replacements(os.Environ(), o.Conventions) {
 			log(line)
 		}
-		return logFailure(process.Exec(file, o.Command, ranks.Alone().Environment(os.Environ(), o.Conventions)))
+		return become(file, o.Command, ranks.Alone().Environment(os.Environ(), o.Conventions))
 	}
 	if err != nil {
 		return logFailure(err)
@@ -157,7 +160,7 @@ func newCommand(o options.Options, file string) *command {
 	host := process.NewHost()
 	host.KeptErrorLines, host.TerminateAll = o.ErrorLines, o.SigtermAll
 	cmd := &command{
-		Host: host, file: file, words: o.Command, conventions: o.Conventions, scope: o.FailWithRank,
+		Host: host, disk: bounded.NewQueue(), file: file, words: o.Command, conventions: o.Conventions, scope: o.FailWithRank,
 		environment: withTorchrunGrace(os.Environ(), o.LongestGrace()),
 	}
 	if o.WatchRanks || o.FailWithRank == options.AnyRank || o.FailWithRank == options.DirectRank && process.IsPython(o.Command) {
@@ -202,14 +205,7 @@ func superviseCommand(
 	code := supervisor.Run()
 	if supervisor.StepsAside {
 		cmd.close()
-		return logFailure(process.Exec(cmd.file, o.Command, os.Environ()))
+		return become(cmd.file, o.Command, os.Environ())
 	}
 	return code
 }
-
-func logFailure(err error) int {
-	log(err.Error())
-	return supervise.ExitCode(err)
-}
-
-func log(line string) { os.Stderr.WriteString("fusebox-run: " + line + "\n") }

@@ -34,6 +34,9 @@ type SupervisorState struct {
 	FailureLimit int `json:"failureLimit,omitempty"`
 	// HardLeaseMilliseconds is the length of the hard lease that the command holds; 0 for none.
 	HardLeaseMilliseconds int64 `json:"hardLeaseMilliseconds,omitempty"`
+	// OnJoin is burn or continue. With burn, the end of any rank ends the epoch. A supervisor that states it gets no
+	// intact epoch without its hard lease.
+	OnJoin string `json:"onJoin,omitempty"`
 }
 
 // Answer is the agent's answer to a SupervisorState. For a command that runs, it renews the lease.

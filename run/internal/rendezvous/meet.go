@@ -53,7 +53,7 @@ func (g *Group) MeetWithoutOperator(
 		case ctx.Err() != nil:
 			return Start{}, context.Cause(ctx)
 		case err == nil:
-			g.lastEpoch = start.Epoch
+			g.lastEpoch, g.firstLeaseMilliseconds = start.Epoch, start.Renewal.HardLeaseMilliseconds
 			return start, nil
 		case errors.As(err, new(finalError)) || agent.IsFinal(err):
 			return Start{}, err
@@ -107,7 +107,7 @@ func (w *wait) tryToStart(ctx context.Context) (Start, error) {
 	w.fullName = world.Group
 	renewal, err := w.Client.Report(ctx, w.state(agent.Running, world.Epoch))
 	if err == nil && !renewal.Intact && renewal.TimeoutMilliseconds != 0 {
-		err = fmt.Errorf("the agent is not sure that epoch %d is still intact", world.Epoch)
+		err = fmt.Errorf("the agent is not sure that epoch %d is still intact, or has no lease for it yet", world.Epoch)
 	}
 	world.MayShrink, world.FailWithRank = renewal.Advice.MayShrink, renewal.Advice.FailWithRank
 	return Start{World: world, Renewal: renewal}, err

@@ -44,6 +44,8 @@ type Group struct {
 	lifeline *agent.Lifeline
 	// lastEpoch is that of the latest command; 0 before the first.
 	lastEpoch int64
+	// firstLeaseMilliseconds is the length of the hard lease with which that command has started.
+	firstLeaseMilliseconds int64
 }
 
 // NoAgentError means that no agent answers at the endpoint.
@@ -144,7 +146,9 @@ func whyNoGroup(barrier agent.Answer) string {
 
 // HoldLease reports that the command of that epoch runs, and passes on each renewal until the context ends.
 func (g *Group) HoldLease(ctx context.Context, epoch int64, renewed func(agent.Answer)) {
-	g.Client.HoldLease(ctx, g.state(agent.Running, epoch), renewed)
+	state := g.state(agent.Running, epoch)
+	state.HardLeaseMilliseconds = g.firstLeaseMilliseconds
+	g.Client.HoldLease(ctx, state, renewed)
 }
 
 // Pause reports that the command of that epoch has ended, and that the supervisor does not wait for the next one yet.
@@ -154,9 +158,13 @@ func (g *Group) Pause(ctx context.Context, epoch int64) {
 }
 
 func (g *Group) state(state string, epoch int64) agent.SupervisorState {
+	onJoin := "burn"
+	if g.ContinueOnJoin {
+		onJoin = "continue"
+	}
 	return agent.SupervisorState{
 		Group: cmp.Or(g.fullName, g.Name), State: state, Epoch: epoch,
-		GraceMilliseconds: g.Grace.Milliseconds(), FailureLimit: g.FailureLimit,
+		GraceMilliseconds: g.Grace.Milliseconds(), FailureLimit: g.FailureLimit, OnJoin: onJoin,
 	}
 }
 

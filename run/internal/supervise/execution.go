@@ -35,11 +35,13 @@ type execution struct {
 }
 
 func (s *Supervisor) start() (*execution, error) {
+	// The lease runs while the program is loaded.
+	begunAt := time.Now()
 	exitCodes, err := s.Command.Start(s.world)
 	if err != nil {
 		return nil, err
 	}
-	x := &execution{Supervisor: s, begunAt: time.Now(), exitCodes: exitCodes, fromAgent: make(chan any)}
+	x := &execution{Supervisor: s, begunAt: begunAt, exitCodes: exitCodes, fromAgent: make(chan any)}
 	x.ranks = s.Command.Ranks()
 	x.state = machine{grace: s.Grace, saveWithin: s.SaveWithin, wait: s.Wait, world: s.world}
 	x.state.lease.grace = max(s.Grace, s.SaveWithin)

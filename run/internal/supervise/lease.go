@@ -7,6 +7,9 @@ import (
 	"fusebox.dev/run/internal/agent"
 )
 
+// wakingTime is how long a command that wakes after its fence time may run until its agent confirms the epoch.
+const wakingTime = 5 * time.Second
+
 // lease is a command's right to run. The agent renews it several times within the epoch's longest detection timeout.
 // Once it has expired, the other members may go on without this pod after the fence time: that timeout plus the grace.
 type lease struct {
@@ -15,14 +18,17 @@ type lease struct {
 	// now is the last time at which this process is known to have run.
 	now, renewedAt time.Time
 	// frozenFor is not 0 from the end of a freeze, at wokeAt, until the agent has confirmed the epoch.
-	frozenFor time.Duration
-	wokeAt    time.Time
+	frozenFor                 time.Duration
+	wokeAt, fenceBeforeFreeze time.Time
 }
 
 // wake starts the timeout again after a freeze: the agent could not be heard, and the whole job may have been suspended
 // and may now go on.
 func (l *lease) wake(now time.Time) {
 	if gap := now.Sub(l.now); l.timeout() > 0 && gap >= l.timeout() {
+		if !l.isStale() {
+			l.fenceBeforeFreeze = l.fenceAt()
+		}
 		l.frozenFor, l.wokeAt, l.renewedAt = l.frozenFor+gap, now, now
 	}
 	l.now = now
@@ -56,6 +62,8 @@ func (l *lease) whyExpired() string {
 		return fmt.Sprintf("the agent has heard too few other members for %v", l.timeout())
 	case l.isAgentLost():
 		return fmt.Sprintf("the agent has been silent for %v", min(l.timeout(), l.untilFence()))
+	case l.isStale() && l.now.Sub(l.wokeAt) >= wakingTime && !l.now.Before(l.fenceBeforeFreeze):
+		return "this pod was frozen past its fence time, and no member confirms its epoch"
 	}
 	return ""
 }

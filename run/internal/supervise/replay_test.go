@@ -109,20 +109,21 @@ func (p *tape) play(t *testing.T, event, arguments string) {
 	answer := []any{
 		&a.Intact, &a.Over, &a.Terminating, &a.TimeoutMilliseconds, &a.PeriodMilliseconds, &a.SilenceMilliseconds,
 	}
+	var requested time.Duration
+	if len(strings.Fields(arguments)) >= len(answer)+3 {
+		answer = append(answer, &a.HardLeaseMilliseconds, &a.HardLeaseEndMilliseconds, &requested)
+	}
 	switch event {
 	case "start":
 		var grace, saveWithin time.Duration
 		scan(t, arguments, append([]any{&grace, &saveWithin}, answer...)...)
+		a.RequestedAt = p.begunAt
 		x, _ := (&Supervisor{
 			Group: p, Lifeline: p, Command: p, Signals: p.outside, Grace: grace * s, SaveWithin: saveWithin * s,
 			Wait: forever, Restarts: 1, Log: func(string) {}, firstRenewal: a, closePort: func() {},
 		}).start()
 		go x.finish()
 	case "renewal":
-		var requested time.Duration
-		if len(strings.Fields(arguments)) > len(answer) {
-			answer = append(answer, &a.HardLeaseMilliseconds, &a.HardLeaseEndMilliseconds, &requested)
-		}
 		scan(t, arguments, answer...)
 		a.RequestedAt = p.begunAt.Add(requested)
 		p.renewed(a)

@@ -11,6 +11,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"syscall"
 	"time"
 
 	"fusebox.dev/run/internal/agent"
@@ -74,6 +75,8 @@ type Supervisor struct {
 	firstRenewal agent.Answer
 	// closePort closes the supervisor port of the latest command. It may be called again.
 	closePort func()
+	// reviewedEpoch is the epoch before which the last one was reviewed, until the command starts.
+	reviewedEpoch int64
 	// nextEpoch is the lowest epoch in which the command may start.
 	nextEpoch int64
 	// code is the exit code if the supervisor ends now.
@@ -128,9 +131,16 @@ func (s *Supervisor) awaitEpoch() state {
 		return s.exitOn(err)
 	}
 	s.world, s.firstRenewal = start.World, start.Renewal
-	if !s.reviewLastEpoch() {
-		return exited
+	if metAt := time.Now(); s.reviewedEpoch != s.world.Epoch {
+		if s.reviewedEpoch = s.world.Epoch; !s.reviewLastEpoch() {
+			return exited
+		}
+		if s.firstRenewal.TimeoutMilliseconds > 0 && time.Since(metAt) > milliseconds(s.firstRenewal.PeriodMilliseconds) {
+			// A slow agent has used up a part of the lease, so the command needs a new one.
+			return waiting
+		}
 	}
+	s.reviewedEpoch = 0
 	s.Log(fmt.Sprintf("rank %d of %d in %s, epoch %d", s.world.Rank, len(s.world.Hosts), s.world.Group, s.world.Epoch))
 	return running
 }
@@ -203,17 +213,24 @@ func (s *Supervisor) exitAfterSignal(x *execution) state {
 		s.code = ExitCode(signalError{x.state.endSignal})
 	}
 	if x.state.gotSIGTERM {
-		ctx, cancel := context.WithTimeout(context.Background(), preStopTimeout)
-		defer cancel()
-		s.Group.AwaitPlan(ctx)
+		s.awaitPreStop()
 	}
 	return exited
+}
+
+// awaitPreStop keeps the agent from taking the end of the lifeline for a failure.
+func (s *Supervisor) awaitPreStop() {
+	ctx, cancel := context.WithTimeout(context.Background(), preStopTimeout)
+	defer cancel()
+	s.Group.AwaitPlan(ctx)
 }
 
 // exitOn logs why no command can run, and chooses the exit code.
 func (s *Supervisor) exitOn(err error) state {
 	if !errors.As(err, new(signalError)) {
 		s.Log(err.Error())
+	} else if errors.Is(err, signalError{syscall.SIGTERM}) {
+		s.awaitPreStop()
 	}
 	s.StepsAside = errors.As(err, new(rendezvous.AsideError))
 	if code := ExitCode(err); code != ExitOwn || errors.As(err, new(rendezvous.HandOverError)) {

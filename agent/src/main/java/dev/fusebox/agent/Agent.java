@@ -170,7 +170,7 @@ final class Agent {
                                 credentials::isCertified),
                         input -> pod.supervision()
                                 .deliver(
-                                        input instanceof Input.RosterReceived(Roster roster)
+                                        input instanceof Input.RosterReceived(Roster roster, boolean needsAllRanks)
                                                 ? new Input.RosterReceived(TlsPinning.pin(roster, loop.rosters()))
                                                 : input),
                         pod,

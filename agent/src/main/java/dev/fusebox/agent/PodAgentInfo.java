@@ -137,4 +137,9 @@ public final class PodAgentInfo implements AgentInfo {
     public Map<GroupEpoch, Progress> progress() {
         return loop.progressForOperator();
     }
+
+    @Override
+    public Optional<Boolean> tookPart(GroupEpoch epoch) {
+        return loop.tookPart(epoch);
+    }
 }

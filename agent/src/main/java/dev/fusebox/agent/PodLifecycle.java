@@ -358,6 +358,11 @@ public final class PodLifecycle
     }
 
     @Override
+    public void departs() {
+        supervision.depart();
+    }
+
+    @Override
     public void failed(String reason) {
         application.checkFailed(reason);
     }

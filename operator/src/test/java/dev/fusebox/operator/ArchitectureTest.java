@@ -105,4 +105,14 @@ class ArchitectureTest {
             .callMethod(java.time.Instant.class, "now")
             .orShould()
             .callMethod(java.util.UUID.class, "randomUUID");
+
+    @ArchTest
+    static final ArchRule ONLY_THE_CONTROLLER_CAN_WRITE_TO_THE_FENCE = noClasses()
+            .that()
+            .resideOutsideOfPackage("dev.fusebox.operator.health.barrier")
+            .and()
+            .doNotHaveSimpleName("GroupController")
+            .should()
+            .dependOnClassesThat()
+            .haveSimpleName("CommandDeadlines");
 }

@@ -9,15 +9,28 @@ import java.util.Optional;
 
 /** Reads the phrases that releases up to 0.3.0 send and store in place of a trigger. No other class reads them. */
 public final class ReleasedPhrases {
+    /** The detail of a departure. A stored incident has no trigger, so this must not change either. */
+    public static final String DEPARTURE = "it leaves, and the job needs its rank";
+
     private static final Map<String, Trigger> SIGNALS = Map.of(
-            "(?s)(MemberHangs|AllRanksWait|JobHangs): .*", Trigger.HANG,
-            "rank \\d+ ended with exit code \\d+", Trigger.COMMAND_FAILED,
-            "rank \\d+ ended with exit code \\d+ after it lost a peer", Trigger.COMMAND_LOST_PEER,
-            "rank \\d+ has ended its command, because it lost its agent", Trigger.AGENT_LOST,
-            "a member joined", Trigger.JOINED,
-            "it was told to end, so all members save", Trigger.DEPARTS,
-            "another member's pod ends, so all members save", Trigger.OTHER_DEPARTS,
-            "the members changed, or the agent restarted, before a command had started", Trigger.MEMBERS_CHANGED);
+            "(?s)(MemberHangs|AllRanksWait|JobHangs): .*",
+            Trigger.HANG,
+            "rank \\d+ ended with exit code \\d+",
+            Trigger.COMMAND_FAILED,
+            "rank \\d+ ended with exit code \\d+ after it lost a peer",
+            Trigger.COMMAND_LOST_PEER,
+            "rank \\d+ has ended its command, because it lost its agent",
+            Trigger.AGENT_LOST,
+            "a member joined",
+            Trigger.JOINED,
+            "it was told to end, so all members save",
+            Trigger.DEPARTS,
+            DEPARTURE,
+            Trigger.DEPARTS,
+            "another member's pod ends, so all members save",
+            Trigger.OTHER_DEPARTS,
+            "the members changed, or the agent restarted, before a command had started",
+            Trigger.MEMBERS_CHANGED);
 
     private ReleasedPhrases() {}
 

@@ -72,6 +72,9 @@ public final class ApplicationHealth implements NoticeListener {
 
         /** Called on the pod's preStop hook, even after a failure. */
         void podTerminates();
+
+        /** Called just before the member leaves with its pod, unless the application has left by itself. */
+        void departs();
     }
 
     public ApplicationHealth(Environment environment) {
@@ -260,7 +263,7 @@ public final class ApplicationHealth implements NoticeListener {
         }
         terminating = true;
         if (everHeld && lifelines.isEmpty()) {
-            environment.accept(TERMINATES);
+            leaveWithPod();
         }
         lifelines.forgetFailures();
         exit.onPlanned();
@@ -279,7 +282,7 @@ public final class ApplicationHealth implements NoticeListener {
     /** Handles the agent's termination signal: the member leaves if a preStop request has announced it. */
     public void terminated() {
         if (terminating || exit.hasNetworkPrestop()) {
-            environment.accept(TERMINATES);
+            leaveWithPod();
         }
     }
 
@@ -291,12 +294,19 @@ public final class ApplicationHealth implements NoticeListener {
         epochSteps.onNotice(notice);
     }
 
+    private void leaveWithPod() {
+        if (!left) {
+            environment.departs();
+        }
+        environment.accept(TERMINATES);
+    }
+
     private void closed(Lifelines.Lifeline lifeline) {
         boolean awaited = lifeline.awaitsNormalExit();
         boolean planned = lifelines.remove(lifeline);
         if (terminating) {
             if (lifelines.isEmpty()) {
-                environment.accept(TERMINATES);
+                leaveWithPod();
             }
         } else if (!planned) {
             lifelines.addFailure(lifeline);

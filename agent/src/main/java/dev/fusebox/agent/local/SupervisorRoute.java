@@ -16,6 +16,7 @@ import dev.fusebox.agent.wire.PrintableText;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.time.Nanos;
 import dev.fusebox.proto.v1.RunAdvice;
+import dev.fusebox.proto.v1.SupervisorReport.OnJoin;
 import dev.fusebox.proto.v1.SupervisorReport.State;
 import java.io.IOException;
 import java.util.Map;
@@ -32,6 +33,7 @@ final class SupervisorRoute {
 
     private static final Map<String, State> STATES =
             Map.of("waiting", State.WAITING, "running", State.RUNNING, "paused", State.PAUSED);
+    private static final Map<String, OnJoin> ON_JOIN = Map.of("burn", OnJoin.BURN, "continue", OnJoin.CONTINUE);
 
     private final Supervision supervision;
     private final Supplier<String> whyDetached;
@@ -68,7 +70,13 @@ final class SupervisorRoute {
         } else {
             int limitedGrace = (int) Math.min(grace.getAsLong(), PodCodec.MAX_GRACE_MILLISECONDS);
             SupervisorState reported = new SupervisorState(
-                    group, state, epoch.getAsLong(), limitedGrace, (int) limit.orElse(0), (int) held.orElse(0));
+                    group,
+                    state,
+                    epoch.getAsLong(),
+                    limitedGrace,
+                    (int) limit.orElse(0),
+                    (int) held.orElse(0),
+                    ON_JOIN.getOrDefault(fields.getOrDefault("onJoin", ""), OnJoin.UNSTATED));
             supervision.report(caller.process(), reported);
             if (state == State.RUNNING) {
                 new Lease(reported).begin(responder);

@@ -120,6 +120,11 @@ public final class ProtocolLoop {
         return member.contactNanos(epoch);
     }
 
+    /** See {@link Member#tookPart}. On the loop's thread. */
+    public Optional<Boolean> tookPart(GroupEpoch epoch) {
+        return member.tookPart(epoch);
+    }
+
     /** See {@link Member#lastAnswers}. On the loop's thread. */
     public List<LastAnswer> lastAnswers() {
         return member.lastAnswers();

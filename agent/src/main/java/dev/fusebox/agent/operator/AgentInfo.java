@@ -14,6 +14,7 @@ import dev.fusebox.proto.v1.IdleSummary;
 import dev.fusebox.proto.v1.SupervisorReports;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The current state of this agent, for reports to the operator. On the loop's thread. */
 public interface AgentInfo {
@@ -61,5 +62,10 @@ public interface AgentInfo {
     /** Returns the progress of the epochs about which this agent informs the operator. */
     default Map<GroupEpoch, Progress> progress() {
         return Map.of();
+    }
+
+    /** See {@link dev.fusebox.core.member.Member#tookPart}. */
+    default Optional<Boolean> tookPart(GroupEpoch epoch) {
+        return Optional.empty();
     }
 }

@@ -148,7 +148,8 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     @Override
     public void onNotice(Notice notice, long nowNanos) {
         if (notice instanceof Notice.FuseBurnt burnt) {
-            reports.remember(burnt, agent.steps().last(burnt.groupEpoch()), nowNanos);
+            reports.remember(
+                    burnt, agent.steps().last(burnt.groupEpoch()), agent.tookPart(burnt.groupEpoch()), nowNanos);
             // The application may be going down with the epoch, and the next epoch must not start with it.
             reportChanges();
         }
@@ -308,7 +309,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         }
     }
 
-    /** The operator tells the other members of this pod's leave at once, unless this agent confirms that it does. */
+    /** An operator of 0.4.0 tells the other members of this pod's leave at once, unless this agent confirms that it does. */
     private void apply(Input.FactReported fact) {
         inputs.accept(fact);
         if (!leaving

@@ -43,13 +43,18 @@ final class ReportBuilder {
     private final Map<GroupEpoch, Detection> settings = new LinkedHashMap<>();
 
     private record BurnTiming(
-            long atNanos, long detectionNanos, Optional<Contact> contact, Optional<EpochSteps.Step> lastStep) {}
+            long atNanos,
+            long detectionNanos,
+            Optional<Contact> contact,
+            Optional<EpochSteps.Step> lastStep,
+            Optional<Boolean> tookPart) {}
 
-    void remember(Notice.FuseBurnt burnt, Optional<EpochSteps.Step> lastStep, long nowNanos) {
+    void remember(
+            Notice.FuseBurnt burnt, Optional<EpochSteps.Step> lastStep, Optional<Boolean> tookPart, long nowNanos) {
         putBounded(
                 timings,
                 burnt.groupEpoch(),
-                new BurnTiming(nowNanos, burnt.detectionNanos(), burnt.contact(), lastStep));
+                new BurnTiming(nowNanos, burnt.detectionNanos(), burnt.contact(), lastStep, tookPart));
     }
 
     /** Keeps an epoch's settings, for a later leader. */
@@ -71,6 +76,7 @@ final class ReportBuilder {
                 .setRosterDiffs(true)
                 .setAcks(true)
                 .setLeaveLists(true)
+                .setDepartures(true)
                 .setExitQuestions(true)
                 .setReadinessAndRanks(true)
                 .setHardLeases(true)
@@ -120,6 +126,7 @@ final class ReportBuilder {
         if (when != null) {
             report.setDetectionMilliseconds((int) Nanos.toMillis(when.detectionNanos()))
                     .setToldAgeMilliseconds(Nanos.toMillis(nowNanos - when.atNanos()));
+            when.tookPart().ifPresent(report::setTookPart);
             when.contact().map(ReportBuilder::lostContact).ifPresent(report::setLostContact);
             when.lastStep().ifPresent(step -> report.setLastStep(StepReporter.encode(step, when.atNanos())));
         }

@@ -8,6 +8,7 @@ import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.time.Nanos;
 import dev.fusebox.proto.v1.ContactRequest;
+import dev.fusebox.proto.v1.SupervisorReport.OnJoin;
 import dev.fusebox.proto.v1.SupervisorReport.State;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -103,6 +104,18 @@ public final class HardLeases {
         return new HardLease(lease.milliseconds, Nanos.toMillis(Math.max(0, endNanos - requestNanos)));
     }
 
+    /** Returns whether the supervisor's command needs a hard lease for its start, and no contact gives it one yet. */
+    boolean holdsUpStart(SupervisorState supervisor, long requestNanos) {
+        return supervisor.onJoin() != OnJoin.UNSTATED
+                && supervisor.hardLeaseMilliseconds() == 0
+                && supervisor
+                        .runsIn()
+                        .map(leases::get)
+                        .filter(lease -> lease.milliseconds > 0)
+                        .isPresent()
+                && of(supervisor, requestNanos).endMilliseconds() == 0;
+    }
+
     private void forgetUnused() {
         Map<String, Long> current = new HashMap<>();
         environment
@@ -143,7 +156,10 @@ public final class HardLeases {
         if (!over && (changed || peersNanos < nowNanos - ASK_PEERS_NANOS)) {
             environment.accept(new Input.ContactWanted(epoch, held));
         }
-        boolean begun = held > 0 || peersNanos != NO_CONTACT || lease.operatorContactNanos != NO_CONTACT;
+        boolean begun = held > 0
+                || peersNanos != NO_CONTACT
+                || lease.operatorContactNanos != NO_CONTACT
+                || (isIntact(epoch) && lease.sinceNanos < nowNanos - ASK_OPERATOR_NANOS);
         return (over || (begun && peersNanos < nowNanos - ASK_OPERATOR_NANOS))
                 ? Optional.of(ContactRequest.newBuilder()
                         .setGroupEpoch(GroupCodec.encode(epoch))
@@ -175,6 +191,10 @@ public final class HardLeases {
 
     private boolean runs(GroupEpoch epoch) {
         return supervisors.all().stream().anyMatch(one -> one.runsIn().equals(Optional.of(epoch)));
+    }
+
+    private boolean isIntact(GroupEpoch epoch) {
+        return status(epoch).filter(now -> now.fuse() == FuseState.INTACT).isPresent();
     }
 
     private boolean isOver(GroupEpoch epoch) {

@@ -4,11 +4,13 @@ import com.google.common.net.InetAddresses;
 import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.agent.loop.NoticeListener;
 import dev.fusebox.agent.wire.SupervisorPort;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.member.EpochStatus;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Notice;
+import dev.fusebox.core.member.RemovalReason;
 import dev.fusebox.core.roster.Fate;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
@@ -19,14 +21,17 @@ import dev.fusebox.proto.v1.BarrierStatus;
 import dev.fusebox.proto.v1.ContactRequest;
 import dev.fusebox.proto.v1.RunAdvice;
 import dev.fusebox.proto.v1.SupervisorReport;
+import dev.fusebox.proto.v1.SupervisorReport.OnJoin;
 import dev.fusebox.proto.v1.SupervisorReports;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Keeps the commands of two epochs apart in this pod. The member acknowledges a new epoch only when each supervisor of
@@ -105,19 +110,56 @@ public final class Supervision implements NoticeListener {
 
     /** Passes an input from the operator or a roster file to the member. A roster may have to wait. */
     public void deliver(Input input) {
-        if (input instanceof Input.RosterReceived(Roster roster) && isHeldUp(roster)) {
-            GroupEpoch next = roster.groupEpoch();
+        if (input instanceof Input.RosterReceived received) {
+            deliver(received.roster());
+            return;
+        }
+        if (input instanceof Input.GroupRemoved removed) {
+            group(removed.group()).heldBack = Optional.empty();
+            depart(name -> name.equals(removed.group())
+                    && removed.reason() == RemovalReason.NOT_SELECTED
+                    && supervisors.all().stream()
+                            .anyMatch(one -> one.isOf(name) && one.runsIn().isPresent()));
+        }
+        environment.accept(input);
+    }
+
+    private void deliver(Roster roster) {
+        GroupEpoch next = roster.groupEpoch();
+        if (isHeldUp(roster)) {
             group(next.group()).heldBack = Optional.of(roster);
             endEpoch(next.group(), next.epoch() - 1, "epoch " + next.epoch() + " has begun");
             return;
         }
-        if (input instanceof Input.RosterReceived(Roster roster)) {
-            group(roster.groupEpoch().group()).heldBack = Optional.empty();
-            compareFounders(roster);
-        } else if (input instanceof Input.GroupRemoved removed) {
-            group(removed.group()).heldBack = Optional.empty();
+        group(next.group()).heldBack = Optional.empty();
+        compareFounders(roster);
+        environment.accept(
+                new Input.RosterReceived(roster, needingAllRanks(next).anyMatch(one -> one.epoch() == next.epoch())));
+    }
+
+    /** Ends each epoch that needs this pod's rank. The pod is about to leave, and its work is not done. */
+    public void depart() {
+        depart(name -> true);
+    }
+
+    private void depart(Predicate<String> fromGroup) {
+        for (EpochStatus status : environment.epochs()) {
+            Roster roster = status.roster();
+            boolean founder = founders(roster).contains(environment.self());
+            // Under onLeave Burn, the leave itself is the cause.
+            if (fromGroup.test(roster.groupEpoch().group())
+                    && status.fuse() == FuseState.INTACT
+                    && !roster.burnOnLeave()
+                    && needingAllRanks(roster.groupEpoch()).anyMatch(one -> founder || one.epoch() == status.epoch())) {
+                environment.accept(
+                        new Input.Signalled(roster.groupEpoch().group(), Trigger.DEPARTS, BurnCause.DEPARTURE));
+            }
         }
-        environment.accept(input);
+    }
+
+    private Stream<SupervisorState> needingAllRanks(GroupEpoch epoch) {
+        return supervisors.all().stream()
+                .filter(one -> one.isOf(epoch.group()) && one.onJoin() == OnJoin.BURN && !environment.isAside());
     }
 
     /** Records the longest {@code --grace} of a group's members, which came with its roster. */
@@ -185,7 +227,8 @@ public final class Supervision implements NoticeListener {
                 .isPresent();
         return new SupervisorAnswer(
                 current.filter(now -> now.epoch() == state.epoch() && now.fuse() == FuseState.INTACT && !now.inDoubt())
-                        .isPresent(),
+                                .isPresent()
+                        && !hardLeases.holdsUpStart(state, requestNanos),
                 !toldByEvent && group.endedEpoch >= Math.max(1, state.epoch()),
                 timeout,
                 timeout > 0 ? Nanos.toMillis(current.orElseThrow().silenceNanos()) : 0,
@@ -222,6 +265,7 @@ public final class Supervision implements NoticeListener {
                     .setState(one.state())
                     .setGraceMilliseconds(one.graceMilliseconds())
                     .setWholeSilence(true)
+                    .setOnJoin(one.onJoin())
                     .setEpoch(one.epoch())
                     .setFailureLimit(one.failureLimit())
                     .setFenceMilliseconds((int) (timeout + grace));
@@ -258,7 +302,7 @@ public final class Supervision implements NoticeListener {
         environment.supervisorsChanged();
         List<Roster> held =
                 groups.values().stream().flatMap(g -> g.heldBack.stream()).toList();
-        held.stream().filter(roster -> !isHeldUp(roster)).forEach(roster -> deliver(new Input.RosterReceived(roster)));
+        held.stream().filter(roster -> !isHeldUp(roster)).forEach(this::deliver);
     }
 
     /** A founder's pod may end, and a new leader of the operator names all members as founders. */

@@ -5,7 +5,8 @@ import dev.fusebox.proto.v1.BarrierStatus;
 /**
  * The agent's answer to a supervisor's report. For a command that runs, it is the renewal of its lease.
  *
- * @param intact whether the supervisor's epoch is intact, and the agent cannot have missed its burn
+ * @param intact whether the supervisor's epoch is intact, the agent cannot have missed its burn, and a command that
+ *     is about to start gets the epoch's hard lease with this answer
  * @param over whether the supervisor's epoch has ended without an event, as after a dismissal or under fate None
  * @param timeoutMilliseconds how long the command may run without a renewal; 0 for any time, -1 if the agent is
  *     not sure of the epoch and so renews nothing

@@ -1,6 +1,7 @@
 package dev.fusebox.agent.supervisor;
 
 import dev.fusebox.core.roster.GroupEpoch;
+import dev.fusebox.proto.v1.SupervisorReport.OnJoin;
 import dev.fusebox.proto.v1.SupervisorReport.State;
 import java.util.Optional;
 
@@ -12,17 +13,24 @@ import java.util.Optional;
  * @param graceMilliseconds the option {@code --grace}
  * @param failureLimit the number of failures at which the user's own options end the command; 0 for none
  * @param hardLeaseMilliseconds the length of the hard lease that its command holds; 0 for none
+ * @param onJoin the option {@code --on-join}
  */
 public record SupervisorState(
-        String group, State state, long epoch, int graceMilliseconds, int failureLimit, int hardLeaseMilliseconds) {
-    /** Creates the state of a supervisor without a hard lease. */
+        String group,
+        State state,
+        long epoch,
+        int graceMilliseconds,
+        int failureLimit,
+        int hardLeaseMilliseconds,
+        OnJoin onJoin) {
+    /** Creates the state of a released supervisor without a hard lease. */
     public SupervisorState(String group, State state, long epoch, int graceMilliseconds, int failureLimit) {
-        this(group, state, epoch, graceMilliseconds, failureLimit, 0);
+        this(group, state, epoch, graceMilliseconds, failureLimit, 0, OnJoin.UNSTATED);
     }
 
     /** Returns the same state with a hard lease of that length. */
     public SupervisorState holding(int milliseconds) {
-        return new SupervisorState(group, state, epoch, graceMilliseconds, failureLimit, milliseconds);
+        return new SupervisorState(group, state, epoch, graceMilliseconds, failureLimit, milliseconds, onJoin);
     }
 
     /** Returns the epoch in which its command runs. Such a supervisor knows its group's full name. */
@@ -43,6 +51,6 @@ public record SupervisorState(
     }
 
     SupervisorState ended() {
-        return new SupervisorState(group, State.ENDED, epoch, graceMilliseconds, failureLimit);
+        return new SupervisorState(group, State.ENDED, epoch, graceMilliseconds, failureLimit, 0, onJoin);
     }
 }

@@ -34,6 +34,7 @@ public final class ContactCodec {
                 .setSentNanos(request.sentNanos())
                 .setRevision(request.revision())
                 .setWitnesses(request.witnesses())
+                .setAsksFinished(request.asksFinished())
                 .setHeldMilliseconds(request.heldMilliseconds())
                 .build();
     }
@@ -51,7 +52,8 @@ public final class ContactCodec {
                 wire.getSentNanos(),
                 FieldValidator.positive("revision", wire.getRevision()),
                 FieldValidator.inRange("witnesses", wire.getWitnesses(), 1, Roster.MAX_MEMBERS),
-                FieldValidator.inRange("hard lease", wire.getHeldMilliseconds(), 0, MAX_LEASE_MILLISECONDS));
+                FieldValidator.inRange("hard lease", wire.getHeldMilliseconds(), 0, MAX_LEASE_MILLISECONDS),
+                wire.getAsksFinished());
     }
 
     static Message.WitnessAnswer decode(WitnessAnswer wire) {

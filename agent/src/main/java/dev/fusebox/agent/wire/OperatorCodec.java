@@ -183,7 +183,7 @@ public final class OperatorCodec {
     private static FactsReported facts(ReportedFact wire) {
         Fact fact =
                 switch (wire.getKind()) {
-                    case POD_LEFT -> Fact.POD_LEFT;
+                    case POD_LEFT -> wire.getEndsEpoch() ? Fact.POD_DEPARTED : Fact.POD_LEFT;
                     case POD_GONE -> Fact.POD_GONE;
                     case POD_FAILED -> Fact.POD_FAILED;
                     case CONTAINER_RESTARTED -> Fact.CONTAINER_RESTARTED;

@@ -173,6 +173,7 @@ public final class PeerCodec {
             case Leave leave ->
                 wire.setLeave(dev.fusebox.proto.v1.Leave.newBuilder()
                         .setReason(leave.reason())
+                        .setStaysWitness(leave.staysWitness())
                         .addAllEpochs(GroupCodec.encodeEpochs(leave.epochs())));
             case Message.Return back ->
                 wire.setLeave(dev.fusebox.proto.v1.Leave.newBuilder()
@@ -210,6 +211,7 @@ public final class PeerCodec {
         }
         return new Leave(
                 GroupCodec.decodeEpochs(wire.getEpochsList()),
-                FieldValidator.text("reason", wire.getReason(), FieldValidator.MAX_TEXT_LENGTH));
+                FieldValidator.text("reason", wire.getReason(), FieldValidator.MAX_TEXT_LENGTH),
+                wire.getStaysWitness());
     }
 }

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 
 /** The agent around {@link ApplicationHealth}. Time advances only in {@link #run}. */
 public final class TestingEnvironment implements ApplicationHealth.Environment {
+
     final List<String> reported = new ArrayList<>();
     final List<String> resets = new ArrayList<>();
 
@@ -112,4 +113,9 @@ public final class TestingEnvironment implements ApplicationHealth.Environment {
 
     @Override
     public void podTerminates() {}
+
+    @Override
+    public void departs() {
+        // The tests of Supervision cover what follows.
+    }
 }

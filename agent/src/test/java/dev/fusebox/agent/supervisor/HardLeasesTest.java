@@ -9,6 +9,7 @@ import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.time.Nanos;
 import dev.fusebox.proto.v1.ContactRequest;
+import dev.fusebox.proto.v1.SupervisorReport;
 import dev.fusebox.proto.v1.SupervisorReport.State;
 import java.util.List;
 import java.util.function.Supplier;
@@ -105,5 +106,21 @@ class HardLeasesTest {
         supervision.hardLeases().onRoster(ROSTER, 30_000);
 
         assertThat(supervision.answer(RUNS).hardLease()).isEqualTo(HardLease.NONE);
+    }
+
+    @Test
+    void epochIsIntactForAStartingCommandOnlyOnceThereIsALease() {
+        SupervisorState starts =
+                new SupervisorState(EPOCH.group(), State.RUNNING, 1, 120_000, 0, 0, SupervisorReport.OnJoin.BURN);
+        start(30_000, starts);
+        assertThat(supervision.answer(starts).intact()).isFalse();
+        assertThat(supervision.answer(RUNS).intact())
+                .as("for a released supervisor")
+                .isTrue();
+
+        tickAt(5);
+        supervision.hardLeases().onConfirmed(EPOCH, agent.requests.getFirst().getSentNanos());
+
+        assertThat(supervision.answer(starts).intact()).isTrue();
     }
 }

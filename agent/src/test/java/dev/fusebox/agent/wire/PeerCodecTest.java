@@ -91,7 +91,8 @@ class PeerCodecTest {
                 new Message.ProbeQuery(A, B, -1, OptionalLong.empty(), List.of(G)),
                 new Message.ProbeReply(-1, 3, PROOF, List.of(G)),
                 new Message.Ack(0),
-                new Message.WitnessRequest(G, -5, 2, 10, 30_000),
+                new Message.WitnessRequest(G, -5, 2, 10, 30_000, true),
+                new Message.Reliable(1, 1, new Message.Leave(List.of(G), "done", true)),
                 new Message.WitnessAnswer(G, -5),
                 new Message.ProgressStatus(G, A, 1, Progress.UNKNOWN, PauseHistory.Pause.NONE, List.of()),
                 new Message.ProgressStatus(

@@ -57,6 +57,10 @@ public final class FailureGroupStatus {
     @JsonPropertyDescription("How long the job has run, interruptions included. With timeLost, it gives the goodput.")
     public RunTimeStatus runTime;
 
+    @JsonPropertyDescription(
+            "For the operator's next leader: which commands may run, and for how long without contact.")
+    public FenceStatus fence;
+
     @Size(max = 32)
     @JsonPropertyDescription("Failed members that are not yet back, ending or gone. At most 32.")
     public List<SuspectStatus> suspects = new ArrayList<>();

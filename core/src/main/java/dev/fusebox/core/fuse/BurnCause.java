@@ -32,6 +32,9 @@ public record BurnCause(
     /** Enough for a line. */
     public static final int MAX_DETAIL_LENGTH = 256;
 
+    /** The detail of a burn for a rank that leaves with work left. */
+    public static final String DEPARTURE = "it leaves, and the job needs its rank";
+
     /** The categories of causes. */
     public enum Kind {
         /** A verdict about a member. */

@@ -40,8 +40,17 @@ public sealed interface Input {
     /** A probe was not sent because of a local limit, so the missing answer says nothing about the subject. */
     record FreshProbeNotSent(MemberId subject, long nonce) implements Input {}
 
-    /** A roster arrived from the operator or a file. */
-    record RosterReceived(Roster roster) implements Input {}
+    /**
+     * A roster arrived from the operator or a file.
+     *
+     * @param needsAllRanks whether this pod runs a command that cannot go on without a member
+     */
+    record RosterReceived(Roster roster, boolean needsAllRanks) implements Input {
+        /** Creates the input for a pod without such a command. */
+        public RosterReceived(Roster roster) {
+            this(roster, false);
+        }
+    }
 
     /** This member was removed from the group, or the group was deleted. Not a failure. */
     record GroupRemoved(String group, RemovalReason reason) implements Input {
@@ -59,6 +68,8 @@ public sealed interface Input {
         /** The facts that the operator reports. */
         public enum Fact {
             POD_LEFT,
+            /** The pod has left, and the job needs its rank. */
+            POD_DEPARTED,
             POD_GONE,
             POD_FAILED,
             CONTAINER_RESTARTED,

@@ -61,9 +61,6 @@ public final class Member {
     /** The next deadline, in loop time. */
     private long dueLoopNanos;
 
-    /** The operator has reported that a pod left or failed, and no verdict has been reached since. */
-    private boolean podEndPending;
-
     /**
      * Creates a member.
      *
@@ -202,6 +199,11 @@ public final class Member {
         return groups.find(epoch).map(g -> g.witnesses().contactNanos()).orElse(Long.MIN_VALUE);
     }
 
+    /** Returns whether this member has not left that epoch before its burn; empty if this session cannot know. */
+    public Optional<Boolean> tookPart(GroupEpoch epoch) {
+        return groups.find(epoch).flatMap(g -> g.witnesses().tookPart());
+    }
+
     /** Returns this member's last answers as a witness, for the members that it answers no more. */
     public List<LastAnswer> lastAnswers() {
         List<LastAnswer> answers = new ArrayList<>();
@@ -256,7 +258,8 @@ public final class Member {
             case Input.FreshProbeRefused refusal -> receiver.refused(refusal.subject(), refusal.nonce());
             case Input.FreshProbeAccepted accepted -> receiver.accepted(accepted.subject(), accepted.nonce(), nowNanos);
             case Input.FreshProbeNotSent unsent -> receiver.notSent(unsent.subject(), unsent.nonce());
-            case Input.RosterReceived received -> rosterReceived(received.roster(), nowNanos);
+            case Input.RosterReceived received ->
+                groups.rosterReceived(received.roster(), received.needsAllRanks(), nowNanos);
             case Input.GroupRemoved removed -> groups.removed(removed.group(), removed.reason(), nowNanos);
             case Input.EpochEnded ended -> epochEnded(ended, nowNanos);
             case Input.FactReported fact -> factReported(fact, nowNanos);
@@ -267,8 +270,7 @@ public final class Member {
             case Input.Signalled signal -> signalled(signal, nowNanos);
             case Input.ApplicationEnded ended -> {
                 self.applicationEnded();
-                // The next input may begin a new life.
-                advance();
+                groups.all().forEach(g -> g.ends().judge(nowNanos));
             }
             case Input.ApplicationFailing failing ->
                 self.failUnlessLeaving(failing.reason(), nowNanos + OwnState.CHECK_GRACE_NANOS);
@@ -293,16 +295,8 @@ public final class Member {
         }
     }
 
-    /** The roster that drops a pod follows right after the report of its end, which needs its verdict first. */
-    private void rosterReceived(Roster roster, long nowNanos) {
-        if (podEndPending) {
-            advance();
-        }
-        groups.rosterReceived(roster, nowNanos);
-    }
-
     private void advance() {
-        podEndPending = false;
+
         long nowNanos = clock.nowNanos();
         EarliestDeadline next = new EarliestDeadline();
         self.advance(nowNanos, next);
@@ -338,27 +332,17 @@ public final class Member {
     }
 
     private void factReported(Input.FactReported fact, long nowNanos) {
-        podEndPending |=
-                fact.fact() == Input.FactReported.Fact.POD_LEFT || fact.fact() == Input.FactReported.Fact.POD_FAILED;
+        groups.find(fact.groupEpoch())
+                .ifPresentOrElse(
+                        g -> g.ends().reported(fact, nowNanos), () -> out.count(MetricCounter.DROPPED_WRONG_EPOCH));
         if (fact.subject().equals(self.id())) {
             // The end of the own pod holds in every epoch.
             switch (fact.fact()) {
-                case POD_LEFT -> leave(fact.detail(), nowNanos);
+                case POD_LEFT, POD_DEPARTED -> leave(fact.detail(), nowNanos);
                 case POD_FAILED -> self.podEnded(RemovalReason.POD_ENDING);
                 case POD_GONE -> self.podEnded(RemovalReason.POD_DELETED);
                 case CONTAINER_RESTARTED, NODE_GONE -> {}
             }
-        }
-        Optional<GroupProtocol> group = groups.find(fact.groupEpoch());
-        if (group.isEmpty()) {
-            out.count(MetricCounter.DROPPED_WRONG_EPOCH);
-        } else if (fact.fact() != Input.FactReported.Fact.POD_LEFT) {
-            if (fact.fact() == Input.FactReported.Fact.POD_FAILED) {
-                group.get().leaves().notLeft(fact.subject());
-            }
-            group.get().reported(fact, nowNanos);
-        } else if (!fact.subject().equals(self.id())) {
-            group.get().leaves().left(fact.subject());
         }
     }
 }

@@ -92,10 +92,16 @@ public sealed interface Message
      * The sender exits as planned.
      *
      * @param epochs the epochs that the sender leaves; later epochs are not affected
+     * @param staysWitness whether only the application has finished, so that the agent still answers as a witness
      */
-    record Leave(List<GroupEpoch> epochs, String reason) implements Payload {
+    record Leave(List<GroupEpoch> epochs, String reason, boolean staysWitness) implements Payload {
         public Leave {
             epochs = List.copyOf(epochs);
+        }
+
+        /** Creates a final leave. */
+        public Leave(List<GroupEpoch> epochs, String reason) {
+            this(epochs, reason, false);
         }
     }
 
@@ -203,8 +209,15 @@ public sealed interface Message
      * @param sentNanos the sender's monotonic time
      * @param revision that of the sender's roster, which determines its witnesses
      * @param heldMilliseconds the hard lease that the sender's commands hold; 0 if one of them holds none
+     * @param asksFinished whether the sender goes on asking a witness whose application has finished
      */
-    record WitnessRequest(GroupEpoch groupEpoch, long sentNanos, long revision, int witnesses, int heldMilliseconds)
+    record WitnessRequest(
+            GroupEpoch groupEpoch,
+            long sentNanos,
+            long revision,
+            int witnesses,
+            int heldMilliseconds,
+            boolean asksFinished)
             implements Message {}
 
     /** Confirms the request that was sent at that time. */

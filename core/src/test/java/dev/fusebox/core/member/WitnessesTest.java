@@ -85,10 +85,12 @@ class WitnessesTest {
         assertThat(group.node(1).member.lastAnswers()).isEmpty();
 
         burnAt(1);
-        group.give(1, new Input.Received(VirtualGroup.m(0), new Message.WitnessRequest(epoch, group.now(), 1, 4, 0)));
+        group.give(
+                1,
+                new Input.Received(VirtualGroup.m(0), new Message.WitnessRequest(epoch, group.now(), 1, 4, 0, true)));
 
         assertThat(group.node(1).member.lastAnswers()).singleElement().satisfies(last -> {
-            assertThat(last.request()).isEqualTo(new Message.WitnessRequest(epoch, sentNanos, 1, 4, 30_000));
+            assertThat(last.request()).isEqualTo(new Message.WitnessRequest(epoch, sentNanos, 1, 4, 30_000, true));
             assertThat(last.atNanos()).isBetween(sentNanos, group.now());
         });
     }
@@ -105,9 +107,9 @@ class WitnessesTest {
     }
 
     @Test
-    void witnessesThatHaveLeftCountAsAnswersUntilTheBurnAndNameNoLastOne() {
+    void witnessesWhosePodsEndCountAsAnswersUntilTheBurnAndNameNoLastOne() {
         assertThat(isConfirmed()).isTrue();
-        IntStream.range(1, 5).forEach(witness -> group.give(witness, new Input.ApplicationLeaving("done")));
+        IntStream.range(1, 5).forEach(witness -> group.give(witness, new Input.Leaving("done")));
         group.run(100);
         IntStream.range(2, 5).forEach(group::kill);
         assertThat(isConfirmed()).isTrue();
@@ -115,6 +117,35 @@ class WitnessesTest {
         burnAt(0);
 
         assertThat(isConfirmed()).isFalse();
+        assertThat(group.node(1).member.lastAnswers()).isEmpty();
+    }
+
+    @Test
+    void witnessesThatHaveFinishedMustStillAnswerAndNameTheirLastAnswer() {
+        IntStream.range(1, 5).forEach(witness -> group.give(witness, new Input.ApplicationLeaving("done")));
+        group.run(100);
+        assertThat(isConfirmed()).isTrue();
+        IntStream.range(2, 5).forEach(group::kill);
+        assertThat(isConfirmed()).isFalse();
+
+        burnAt(0);
+        group.run(50);
+
+        assertThat(group.node(1).member.lastAnswers()).hasSize(1);
+        assertThat(group.node(1).member.tookPart(epoch)).contains(false);
+        assertThat(group.node(0).member.tookPart(epoch)).contains(true);
+    }
+
+    @Test
+    void finishedWitnessNamesNoLastAnswerToAReleasedAgentWhichHasStoppedAsking() {
+        group.give(
+                1,
+                new Input.Received(
+                        VirtualGroup.m(0), new Message.WitnessRequest(epoch, group.now(), 1, 4, 30_000, false)));
+        group.give(1, new Input.ApplicationLeaving("done"));
+
+        burnAt(1);
+
         assertThat(group.node(1).member.lastAnswers()).isEmpty();
     }
 }

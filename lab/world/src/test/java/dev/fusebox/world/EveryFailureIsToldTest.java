@@ -163,4 +163,11 @@ class EveryFailureIsToldTest {
         pod.evict();
         expectNoBurnFor(90);
     }
+
+    @Test
+    void evictionBurnsNothingUnderOnJoinContinue() {
+        training().continuesOnJoin = true;
+        start(Operator.PRESENT).evict();
+        expectNoBurnFor(90);
+    }
 }

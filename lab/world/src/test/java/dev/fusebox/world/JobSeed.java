@@ -1,18 +1,19 @@
 package dev.fusebox.world;
 
 import dev.fusebox.world.cluster.JobSettings;
+import dev.fusebox.world.cluster.NoticeReferee;
 import dev.fusebox.world.cluster.SimGroup;
 import dev.fusebox.world.cluster.SimJob;
 import dev.fusebox.world.cluster.SimPod;
 import dev.fusebox.world.cluster.World;
 import dev.fusebox.world.fault.Fault;
+import dev.fusebox.world.fault.KubeletFailsPod;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * One random run of a small job under {@code fusebox-run}, with two or three faults so close together that they meet
- * each other and the barrier. Every third seed begins with a fault of the control plane in addition. The run ends as
- * soon as the faults are over and the job goes on.
+ * each other and the barrier. Every third seed begins with a fault of the control plane in addition.
  *
  * @param violations broken invariants, wrong actions, and a job that does not go on
  * @param epochs the latest epoch in which a command started
@@ -42,6 +43,7 @@ record JobSeed(int seed, List<String> faults, List<String> violations, long epoc
                 violations.add("the job does not go on: it waits for "
                         + group.status().path("waitingFor").asText());
             }
+            letTimersPass(world, job);
             violations.addAll(job.referee.violations());
             violations.addAll(world.referee.violations());
             return new JobSeed(seed, faults, violations, job.referee.latestEpoch(), world.now(), world.timeline());
@@ -79,7 +81,9 @@ record JobSeed(int seed, List<String> faults, List<String> violations, long epoc
             if ((names.isEmpty() || world.random.nextBoolean()) && !group.pods().isEmpty()) {
                 victim = world.pick(group.pods());
             }
-            Fault fault = world.pick(world.random.nextInt(3) == 0 ? Fault.all() : Fault.ofJobs());
+            Fault fault = world.random.nextInt(16) == 0
+                    ? new KubeletFailsPod()
+                    : world.pick(world.random.nextInt(3) == 0 ? Fault.all() : Fault.ofJobs());
             double seconds = world.random.nextDouble(0.2, world.pick(List.of(3, 12, 30, 60)));
             names.add(fault.getClass().getSimpleName());
             world.log("%s at %s for %d ms".formatted(names.getLast(), victim, (int) (1_000 * seconds)));
@@ -87,6 +91,12 @@ record JobSeed(int seed, List<String> faults, List<String> violations, long epoc
             end = Math.max(end, world.now() + seconds);
         }
         world.run(end - world.now());
+    }
+
+    /** All faults have healed, so only a fence or a notification can still be due. */
+    static void letTimersPass(World world, SimJob job) {
+        world.operators.busy = true;
+        world.run(Math.max(NoticeReferee.SILENT_SECONDS, job.fenceSeconds()) + STEADY_SECONDS);
     }
 
     static boolean awaitSteadyJob(World world, SimJob job) {

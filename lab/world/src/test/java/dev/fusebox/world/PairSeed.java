@@ -36,6 +36,7 @@ record PairSeed(int seed, List<Fault> faults, List<String> violations, SimJob jo
                 violations.add("the job does not go on: it waits for "
                         + group.status().path("waitingFor").asText());
             }
+            JobSeed.letTimersPass(world, job);
             violations.addAll(job.referee.violations());
             violations.addAll(world.referee.violations());
             return new PairSeed(seed, faults, violations, job, world.timeline());

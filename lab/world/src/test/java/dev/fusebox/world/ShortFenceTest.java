@@ -98,11 +98,11 @@ class ShortFenceTest {
     }
 
     @Test
-    void epochWithoutAnIslandThatCanConfirmItselfWaitsForItsGraceToo() {
+    void epochWithoutAnIslandThatCanConfirmItselfWaitsForTwoHardLeases() {
         add(SimOwner.JOB, 6, 1, 2);
         isolate(warmUp().subList(0, 4));
 
-        expectNextEpochBetween(150, 200);
+        expectNextEpochBetween(61, 80);
     }
 
     @Test
@@ -166,7 +166,8 @@ class ShortFenceTest {
                 .isTrue();
         world.operators.leader().orElseThrow().crash();
 
-        expectNextEpochBetween(30, 200);
+        // A released pod is deleted by force only after its whole fence time.
+        expectNextEpochBetween(released ? 0 : 30, 200);
     }
 
     @Test
@@ -243,9 +244,10 @@ class ShortFenceTest {
     }
 
     @Test
-    void lastCommandKeepsRunningWithoutOperatorAfterTheOthersHaveFinished() {
+    void lastCommandKeepsRunningWithoutOperatorAfterTheOtherPodsHaveSucceeded() {
         List<SimPod> pods = start(3);
         pods.forEach(pod -> pod.operatorBlocked = true);
+        job().endsAlone = true;
         pods.subList(1, 3).forEach(job()::finishCommand);
         world.run(5);
         pods.subList(1, 3).forEach(pod -> pod.node.powerOff());

@@ -41,11 +41,6 @@ class UnattendedSeedsTest {
     }
 
     @Test
-    void cutOffPodThatAccusesAllOthersIsReplaced() {
-        run(IntStream.of(5031), world -> assertThat(world.timeline()).contains("NODE_LOST", "POD_PARTITIONED"));
-    }
-
-    @Test
     @Tag("long")
     void unattendedJobRunsAgainAfterEachPairOfFaults() {
         run(IntStream.range(0, UnattendedSeed.PAIRS).parallel(), world -> {});

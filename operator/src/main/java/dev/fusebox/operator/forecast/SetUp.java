@@ -92,7 +92,8 @@ record SetUp(
                         weakest.command().options().container(),
                         !options.isEmpty() && options.stream().allMatch(RunOptions::watchesRanks),
                         !options.isEmpty() && options.stream().allMatch(RunOptions::savesFirst),
-                        options.stream().allMatch(RunOptions::restarts)),
+                        options.stream().allMatch(RunOptions::restarts),
+                        options.stream().allMatch(RunOptions::burnsOnJoin)),
                 pods.stream().anyMatch(SetUp::hasUnwatchedDevices),
                 pods.stream().map(PodFact::uid).anyMatch(agents::predatesHardLeases),
                 gaps);

@@ -2,7 +2,6 @@ package dev.fusebox.operator.health;
 
 import static dev.fusebox.operator.health.model.PodUids.uids;
 
-import dev.fusebox.operator.health.barrier.CommandDeadlines;
 import dev.fusebox.operator.health.epoch.CurrentEpoch;
 import dev.fusebox.operator.health.epoch.EpochReports;
 import dev.fusebox.operator.health.epoch.PodReplacements;
@@ -20,8 +19,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Records what agents report about failures: the burn, its incident, and the cases. */
-record FailureRecorder(
-        CurrentEpoch epoch, OpenFailureCases cases, CommandDeadlines deadlines, IncidentTracker incidents) {
+record FailureRecorder(CurrentEpoch epoch, OpenFailureCases cases, IncidentTracker incidents) {
     /** Burns the fuse at the first report of a burn, and adds later reports to the incident. Returns whether it burnt. */
     boolean recordBurns(Evaluation now) {
         if (epoch.fuse() == Fuse.NONE) {
@@ -31,7 +29,6 @@ record FailureRecorder(
         boolean burnsNow = !burns.isEmpty() && epoch.fuse() != Fuse.BURNT;
         if (burnsNow) {
             epoch.burn(now.nowNanos());
-            deadlines.burnt(now.nowNanos());
         }
         // Agents of version 0.1.0 burn an epoch that does not form.
         if (burns.stream().anyMatch(b -> b.getCause().getKind() == Cause.Kind.NOT_FORMED)) {
@@ -43,7 +40,7 @@ record FailureRecorder(
     /** Opens and closes cases, and returns the suspicions that they rest on. */
     SuspicionAggregator updateCases(Evaluation now) {
         SuspicionAggregator suspicions = epoch.suspicions(now.candidates());
-        deadlines.suspected(suspicions.all(), now.nowNanos());
+
         cases.discredit(epoch.number(), suspicions.discredited());
         List<HealthEvent> events =
                 cases.update(epoch.number(), suspicions.all(), recovered(), now.byUid(), now.nowNanos(), now.wall());

@@ -4,10 +4,12 @@ import dev.fusebox.operator.health.aside.WrappedCommands;
 import dev.fusebox.operator.health.barrier.AwaitedPod;
 import dev.fusebox.operator.health.barrier.CommandBarrier;
 import dev.fusebox.operator.health.barrier.CommandDeadlines;
+import dev.fusebox.operator.health.barrier.Fence;
+import dev.fusebox.operator.health.barrier.FenceInput;
 import dev.fusebox.operator.health.epoch.AgentNotifier;
 import dev.fusebox.operator.health.epoch.CurrentEpoch;
-import dev.fusebox.operator.health.epoch.EarlyLeaves;
 import dev.fusebox.operator.health.epoch.EpochFormation;
+import dev.fusebox.operator.health.epoch.EpochMembers;
 import dev.fusebox.operator.health.epoch.EpochTakeover;
 import dev.fusebox.operator.health.epoch.RosterReviser;
 import dev.fusebox.operator.health.incident.Crashes;
@@ -18,6 +20,7 @@ import dev.fusebox.operator.health.incident.TimeLostTracker;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.GroupPods;
+import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.HealthEvent;
@@ -29,7 +32,9 @@ import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.WorkloadState;
 import dev.fusebox.proto.v1.CommandFailure;
+import dev.fusebox.proto.v1.ContactRequest;
 import dev.fusebox.proto.v1.FirstStep;
+import dev.fusebox.proto.v1.LastAnswer;
 import dev.fusebox.proto.v1.ProgressReport;
 import dev.fusebox.proto.v1.RunAdvice;
 import java.time.Instant;
@@ -39,7 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.Function;
 
 /**
  * The state machine of one group: forms epochs from live members, keeps the roster in line with the pods, and records
@@ -50,6 +55,7 @@ import java.util.function.Predicate;
 public final class GroupController {
     private final AgentStates agentStates;
     private final CommandBarrier barrier;
+    private final CommandDeadlines fence;
     private final IncidentTracker incidents;
 
     private final CurrentEpoch epoch;
@@ -66,7 +72,11 @@ public final class GroupController {
     private List<HealthEvent> events = new ArrayList<>();
     private RemediationView remediation = RemediationView.EMPTY;
     private WorkloadState workload = WorkloadState.UNKNOWN;
-    private Predicate<String> isNodeReady = node -> false;
+    private Function<String, NodeState> nodes = node -> NodeState.NOT_READY;
+    private boolean leading = true;
+    /** The messages of which the fence has yet to learn. */
+    private List<AgentPush> sent = List.of();
+
     private Optional<GroupState> state = Optional.empty();
     private List<AwaitedPod> unended = List.of();
 
@@ -79,8 +89,8 @@ public final class GroupController {
     public GroupController(GroupSpec spec, RestoredStatus stored, AgentStates agentStates, long nowNanos) {
         OpenFailureCases cases = new OpenFailureCases(stored.cases());
         this.agentStates = agentStates;
-        this.barrier = new CommandBarrier(
-                spec.key(), stored.life().epoch(), agentStates, node -> isNodeReady.test(node), nowNanos);
+        this.fence = new CommandDeadlines(spec.key(), stored.fence(), agentStates, nowNanos);
+        this.barrier = new CommandBarrier(spec.key(), agentStates, fence);
         this.epoch = new CurrentEpoch(spec, stored.life(), agentStates, cases, nowNanos);
         TimeLostTracker timeLost = new TimeLostTracker(stored.timeLost(), stored.hasStep() ? epoch.number() : 0);
         this.incidents = new IncidentTracker(epoch, agentStates, stored.incidents(), timeLost);
@@ -89,7 +99,7 @@ public final class GroupController {
         }
         this.takeover = new EpochTakeover(epoch, agentStates, barrier, incidents::firstError);
         this.roster = new RosterReviser(epoch, barrier);
-        this.failures = new FailureRecorder(epoch, cases, barrier.deadlines(), incidents);
+        this.failures = new FailureRecorder(epoch, cases, incidents);
         this.recovery = new RecoveryRecorder(epoch, agentStates, cases, incidents);
         this.formation = new EpochFormation(epoch, agentStates, barrier, nowNanos);
         this.notifier = new AgentNotifier(epoch, agentStates, cases);
@@ -116,7 +126,8 @@ public final class GroupController {
         notifyAgents(now);
         state = Optional.of(describe(now));
         events.addAll(now.events());
-        return List.copyOf(now.pushes());
+        sent = List.copyOf(now.pushes());
+        return sent;
     }
 
     /** Phase 1: finds out which epoch is current, and who its members are. */
@@ -153,14 +164,31 @@ public final class GroupController {
         roster.revise(now, lastMissing());
         // Last: pending replacements hold up the next epoch, and the barrier tracks the commands of the revised roster.
         long before = epoch.number();
+        updateFence(now);
         formation.advance(now, () -> otherWait(now));
         if (epoch.number() > before) {
             notifier.epochBegins();
+            // The write that stores the epoch has its commands too.
+            updateFence(now);
             epoch.members().announce(incidents.firstError(before), incidents.blame());
             wrapped.epochBegins(now);
             lifeless.epochBegins();
         }
-        wrapped.update(now, remediation, isNodeReady);
+        wrapped.update(now, remediation, node -> nodes.apply(node) == NodeState.READY);
+    }
+
+    private void updateFence(Evaluation now) {
+        EpochMembers members = epoch.members();
+        FenceInput.Epoch current = new FenceInput.Epoch(
+                epoch.life(),
+                epoch.isInherited(),
+                hasEpoch() ? members.uids() : Set.of(),
+                members::hasJoinedLate,
+                epoch.ended()::mayBeExcused,
+                members.hardLeaseFor(spec(), agentStates::predatesHardLeases),
+                () -> epoch.suspicions(now.candidates()).all());
+        fence.update(new FenceInput(now, spec(), current, sent, nodes, leading));
+        sent = List.of();
     }
 
     /** Returns what the next epoch has to wait for, apart from its members. */
@@ -178,15 +206,15 @@ public final class GroupController {
         // First, because an agent that has a roster and no rule is ready.
         notifier.sendReadinessRules(now);
         notifier.sendDismissals(now);
+        notifier.repeatEnds(now);
         notifier.sendRosters(now);
-        barrier.deadlines().onSent(now.pushes());
     }
 
     /** Phase 5: updates the cases and describes the group. The other phases see new cases at the next evaluation. */
     private GroupState describe(Evaluation now) {
         SuspicionAggregator suspicions = failures.updateCases(now);
         recovery.observe(now, remediation);
-        return stateBuilder.build(now, suspicions, remediation, workload);
+        return stateBuilder.build(now, suspicions, remediation, workload).withFence(fence.toStore(now.pods()));
     }
 
     private List<MissingMember> lastMissing() {
@@ -207,9 +235,14 @@ public final class GroupController {
         workload = newest;
     }
 
-    /** Sets the source that says whether Kubernetes takes a node for ready. */
-    public void nodes(Predicate<String> isReady) {
-        isNodeReady = isReady;
+    /** Sets the source of the nodes' states, by name. */
+    public void nodes(Function<String, NodeState> states) {
+        nodes = states;
+    }
+
+    /** Sets whether this replica holds the leader's Lease at the next evaluation. */
+    public void leading(boolean now) {
+        leading = now;
     }
 
     /** Returns the advice of the last evaluation for the commands that a label wraps, by pod UID. */
@@ -263,8 +296,17 @@ public final class GroupController {
     }
 
     /** Returns what is known of the ends of the group's commands. */
-    public CommandDeadlines deadlines() {
-        return barrier.deadlines();
+    public Fence fence() {
+        return fence;
+    }
+
+    /** See {@link CommandDeadlines#confirm}. */
+    public boolean confirm(String uid, boolean podExists, ContactRequest request, long nowNanos) {
+        return fence.confirm(uid, podExists, request, nowNanos);
+    }
+
+    public void onLastAnswer(String witness, LastAnswer last, long nowNanos) {
+        fence.onLastAnswer(witness, last, nowNanos);
     }
 
     /** Returns the crashes that count against nodes. */
@@ -296,10 +338,6 @@ public final class GroupController {
         return notifier.aheadOfEvaluation(pod);
     }
 
-    public EarlyLeaves earlyLeaves() {
-        return notifier.earlyLeaves();
-    }
-
     /** Returns whether input about that many pods since the last evaluation could move the group to another phase. */
     public boolean mayMoveOn(int changedPods) {
         return switch (epoch.phase()) {
@@ -312,11 +350,6 @@ public final class GroupController {
     /** Returns whether an epoch is under way. */
     public boolean hasEpoch() {
         return epoch.phase().hasEpoch();
-    }
-
-    /** Returns whether the members depend on the pod: it is a member of an epoch that is under way. */
-    public boolean dependsOn(String uid) {
-        return hasEpoch() && epoch.members().uids().contains(uid);
     }
 
     /** Returns the number of members of the current epoch, or of the last one. */

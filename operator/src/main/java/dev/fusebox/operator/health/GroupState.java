@@ -7,6 +7,7 @@ import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.health.model.StoredFence;
 import dev.fusebox.operator.health.suspicion.MissingMember;
 import dev.fusebox.operator.health.suspicion.Suspicion;
 import dev.fusebox.operator.roster.PodDiagnosis.Kind;
@@ -14,6 +15,7 @@ import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.ProgressReport;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,6 +40,7 @@ import java.util.stream.Stream;
  * @param unreplaced terminating pods whose replacements the group lacks
  * @param progress whether the application makes progress; an empty report if that is unknown
  * @param protection what each kind of fault would do
+ * @param fence what the next leader needs to know of the commands
  */
 public record GroupState(
         String key,
@@ -61,7 +64,8 @@ public record GroupState(
         List<PodFact> unreplaced,
         TimeLost timeLost,
         ProgressReport progress,
-        Protection protection) {
+        Protection protection,
+        Optional<StoredFence> fence) {
 
     /** Creates the state as a controller knows it, without a forecast. */
     public GroupState(
@@ -108,20 +112,25 @@ public record GroupState(
                 unreplaced,
                 timeLost,
                 progress,
-                Protection.UNKNOWN);
+                Protection.UNKNOWN,
+                Optional.empty());
     }
 
     /** Returns a copy with that progress. */
     public GroupState with(ProgressReport known) {
-        return with(known, protection);
+        return with(known, protection, fence);
     }
 
     /** Returns a copy with that protection. */
     public GroupState with(Protection forecast) {
-        return with(progress, forecast);
+        return with(progress, forecast, fence);
     }
 
-    private GroupState with(ProgressReport known, Protection forecast) {
+    GroupState withFence(Optional<StoredFence> toStore) {
+        return with(progress, protection, toStore);
+    }
+
+    private GroupState with(ProgressReport known, Protection forecast, Optional<StoredFence> toStore) {
         return new GroupState(
                 key,
                 generation,
@@ -144,7 +153,8 @@ public record GroupState(
                 unreplaced,
                 timeLost,
                 known,
-                forecast);
+                forecast,
+                toStore);
     }
 
     /** Returns all cases that may need a repair: open cases first, then replacements. */

@@ -59,7 +59,9 @@ final class GroupStateBuilder {
             Evaluation now, SuspicionAggregator suspicions, RemediationView remediation, WorkloadState workload) {
         GroupSpec spec = epoch.spec();
         EpochReports reports = epoch.reports();
-        Set<String> members = epoch.members().uids();
+        List<String> members = epoch.members().uids().stream()
+                .filter(uid -> !epoch.ended().isSaving(uid))
+                .toList();
         List<MissingMember> missing = reports.missing(members, suspicions.missing());
         updateWait(now, missing);
         List<PodFact> selected = waiting.diagnosed(now.pods().selected(), epoch.fuse(), reports);
@@ -74,7 +76,7 @@ final class GroupStateBuilder {
                 epoch.fuse(),
                 now.pods().minMembers(),
                 selected,
-                List.copyOf(members),
+                members,
                 members.stream().filter(reports::isPresent).toList(),
                 countAttached(selected),
                 missing,

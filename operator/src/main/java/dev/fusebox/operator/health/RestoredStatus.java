@@ -4,7 +4,9 @@ import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.EpochState;
+import dev.fusebox.operator.health.model.StoredFence;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The part of a group's stored status from which a new leader continues.
@@ -15,9 +17,14 @@ import java.util.List;
  * @param hasStep whether the application had reported a step in that epoch
  */
 public record RestoredStatus(
-        EpochState life, List<Incident> incidents, List<Case> cases, TimeLost timeLost, boolean hasStep) {
+        EpochState life,
+        List<Incident> incidents,
+        List<Case> cases,
+        TimeLost timeLost,
+        boolean hasStep,
+        Optional<StoredFence> fence) {
     /** Returns a status with that epoch and fuse, and no incidents or cases. */
     public static RestoredStatus of(EpochState life) {
-        return new RestoredStatus(life, List.of(), List.of(), TimeLost.NONE, false);
+        return new RestoredStatus(life, List.of(), List.of(), TimeLost.NONE, false, Optional.empty());
     }
 }

@@ -62,10 +62,6 @@ record AgentReports(
                 if (agentStates.application(uid, message.getIdle().getApplication()) || supervisorsChanged) {
                     groups.agentStateChanged(uid);
                 }
-                if (message.getIdle().getLeaving()) {
-                    groups.of(uid)
-                            .forEach(group -> group.controller().earlyLeaves().confirmed(uid));
-                }
             }
             case PROBED -> {
                 // Agents repeat their results, and the ticks evaluate a group with a case anyway.
@@ -95,7 +91,7 @@ record AgentReports(
         for (ContactRequest request : idle.getContactRequestsList()) {
             boolean podExists = facts.pod(uid).isPresent();
             if (groups.get(request.getGroupEpoch().getGroup())
-                    .map(group -> group.controller().deadlines().confirm(uid, podExists, request, now.nanos()))
+                    .map(group -> group.controller().confirm(uid, podExists, request, now.nanos()))
                     .orElse(podExists)) {
                 OperatorMessage answer =
                         OperatorMessage.newBuilder().setContact(request).build();
@@ -106,7 +102,7 @@ record AgentReports(
 
     private void lastAnswer(String uid, LastAnswer last, long nowNanos) {
         groups.get(last.getRequest().getGroupEpoch().getGroup())
-                .ifPresent(group -> group.controller().deadlines().onLastAnswer(uid, last, nowNanos));
+                .ifPresent(group -> group.controller().onLastAnswer(uid, last, nowNanos));
     }
 
     private void firstStep(String uid, FirstStep first, long nowNanos) {

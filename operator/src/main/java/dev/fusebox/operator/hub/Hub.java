@@ -133,7 +133,7 @@ public final class Hub {
             loopLag.turned(now.nanos() - tickAtNanos, now.nanos());
             tickAtNanos = now.nanos() + TICK_NANOS;
             schedule.next();
-            send(groups.tick(schedule, now.nanos()));
+            groups.tick(schedule, now.nanos());
         }
         boolean evaluated = evaluateDirty();
         if ((evaluated || tick) && keptPods.removeIf(this::removePod)) {
@@ -351,8 +351,7 @@ public final class Hub {
             case HubInput.AgentAttached(AgentHello hello) -> agentAttached(hello);
             case HubInput.AgentDetached(String uid) -> {
                 agentStates.detached(uid, now.nanos());
-                groups.of(uid)
-                        .forEach(group -> send(group.controller().earlyLeaves().detached(uid)));
+
                 groups.agentStateChanged(uid);
                 if (facts.pod(uid).isEmpty()) {
                     // No deletion of a pod would ever remove this state.
@@ -411,8 +410,8 @@ public final class Hub {
         controller.apiServerStored(epochStoredNanos);
         List<PodFact> pods = group.pods(facts);
         evaluatedPods += group.size();
-        controller.deadlines().leading(now.leading());
-        controller.nodes(facts::isNodeReady);
+        controller.leading(now.leading());
+        controller.nodes(name -> facts.nodeState(name, now.nanos()));
         controller.crashes().nodes(facts::node);
         List<AgentPush> pushes = controller.evaluate(pods, facts.nodesGone(), now.nanos(), now.wall());
         // The advice comes before the roster with which the commands start.

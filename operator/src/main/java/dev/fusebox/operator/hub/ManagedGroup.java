@@ -126,7 +126,7 @@ final class ManagedGroup {
                 spec(),
                 state,
                 () -> pods(facts),
-                controller.deadlines(),
+                controller.fence(),
                 controller.crashes(),
                 controller.renewal(),
                 controller.unkillable(),

@@ -219,8 +219,8 @@ final class ManagedGroups {
         return group.size() > SMALL_GROUP && group.wave().isUnderWay();
     }
 
-    /** Marks the groups that are due on this tick. Returns the messages about leaves that no agent has confirmed. */
-    List<AgentPush> tick(TickSchedule schedule, long nowNanos) {
+    /** Marks the groups that are due on this tick.  */
+    void tick(TickSchedule schedule, long nowNanos) {
         dirty.addAll(dirtyAtTick);
         dirtyAtTick.clear();
         long busy = all().stream().filter(group -> group.periodTicks() == 1).count();
@@ -229,7 +229,6 @@ final class ManagedGroups {
                         .filter(group -> group.periodTicks() < TickSchedule.TICKS)
                         .count()
                 > CROWD;
-        List<AgentPush> pushes = new ArrayList<>();
         groups.forEach((key, group) -> {
             PodWave wave = group.wave();
             wave.tick();
@@ -239,19 +238,13 @@ final class ManagedGroups {
                     : wave.isDue(group.size()) || group.controller().mayMoveOn(wave.deferredPods());
             if (due) {
                 dirty.add(group);
-            } else {
-                pushes.addAll(group.controller().earlyLeaves().tick());
             }
         });
-        return pushes;
     }
 
     /** Marks the groups of a pod after its agent has attached or detached, or its application's state has changed. */
     void agentStateChanged(String uid) {
-        boolean live = facts.pod(uid).filter(PodFact::live).isPresent();
-        for (ManagedGroup group : of(uid)) {
-            reported(group, uid, !live || !group.controller().dependsOn(uid));
-        }
+        of(uid).forEach(group -> reported(group, uid, true));
     }
 
     /** Marks a group after input from that agent. During a wave, input that shows no failure waits with the pods. */

@@ -21,6 +21,7 @@ final class PodWave {
     private final Set<String> deferred = new HashSet<>();
 
     private int changes;
+    private int mostPods;
     private int ticksSinceChange;
     private int ticksSinceEvaluation;
 
@@ -52,12 +53,14 @@ final class PodWave {
         ticksSinceChange = Math.min(ticksSinceChange + 1, MAX_TICKS);
         if (ticksSinceChange == MAX_TICKS) {
             changes = 0;
+            mostPods = 0;
         }
     }
 
-    /** Returns whether the interval of a group of that size has passed. */
+    /** Returns whether the interval of a group of that size has passed. It does not shrink during a wave. */
     boolean isDue(int pods) {
-        return ticksSinceEvaluation >= Math.min(Math.ceilDiv(pods, PODS_PER_TICK), MAX_TICKS);
+        mostPods = Math.max(mostPods, pods);
+        return ticksSinceEvaluation >= Math.min(Math.ceilDiv(mostPods, PODS_PER_TICK), MAX_TICKS);
     }
 
     void evaluated() {

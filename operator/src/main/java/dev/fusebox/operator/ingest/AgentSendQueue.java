@@ -1,7 +1,9 @@
 package dev.fusebox.operator.ingest;
 
 import dev.fusebox.proto.v1.OperatorMessage;
+import dev.fusebox.proto.v1.ReportedFact;
 import io.grpc.stub.ServerCallStreamObserver;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -12,7 +14,7 @@ import java.util.function.UnaryOperator;
  * transport is ready, so that a slow agent costs a bounded number of messages. Thread-safe.
  */
 final class AgentSendQueue {
-    /** Maximum number of queued messages; on overflow the oldest fact is dropped, or else the oldest message. */
+    /** Maximum number of queued messages; on overflow the oldest leave is dropped, or else fact, or else message. */
     static final int CAPACITY = 256;
 
     private final ServerCallStreamObserver<OperatorMessage> stream;
@@ -40,12 +42,16 @@ final class AgentSendQueue {
             // A roster is sent only once, and may forbid restarts.
             waiting.remove(waiting.entrySet().stream()
                     .filter(queued -> queued.getValue().hasFact())
+                    .min(Comparator.comparing(queued -> burns(queued.getValue().getFact())))
                     .map(Map.Entry::getKey)
-                    .findFirst()
                     .orElse(waiting.keySet().iterator().next()));
         }
         waiting.put(key(message), message);
         drain();
+    }
+
+    private static boolean burns(ReportedFact fact) {
+        return fact.getKind() != ReportedFact.Kind.POD_LEFT || fact.getEndsEpoch();
     }
 
     synchronized void drain() {
@@ -87,7 +93,8 @@ final class AgentSendQueue {
                 "fact/" + message.getFact().getGroupEpoch().getGroup() + "/"
                         + message.getFact().getMember() + "/"
                         + message.getFact().getKind() + "/"
-                        + message.getFact().getOtherMembersCount();
+                        + message.getFact().getOtherMembersCount() + "/"
+                        + message.getFact().getEndsEpoch();
             case BARRIER -> "barrier/" + message.getBarrier().getGroup();
             case READINESS -> "readiness/" + message.getReadiness().getGroup();
             case CONTACT -> "contact/" + message.getContact().getGroupEpoch().getGroup();

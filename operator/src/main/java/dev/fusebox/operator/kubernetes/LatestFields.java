@@ -27,6 +27,7 @@ final class LatestFields {
     static FailureGroupStatus without(FailureGroupStatus original) {
         FailureGroupStatus status = StatusComposer.summary(original);
         status.problems = null;
+        status.fence = null;
         status.protection = null;
         if (status.hang != null) {
             status.hang = Serialization.clone(status.hang);

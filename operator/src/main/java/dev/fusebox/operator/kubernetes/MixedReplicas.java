@@ -2,6 +2,7 @@ package dev.fusebox.operator.kubernetes;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
+import dev.fusebox.operator.status.StatusComposer;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -20,7 +21,8 @@ import org.slf4j.LoggerFactory;
  * Keeps the {@link NewerFields} from replicas up to release 0.2.0, which can exit on a field that they do not know, and
  * from the CustomResourceDefinition of such a release, under which the API server refuses the whole status. A status gets
  * its first such field only while all replicas are known to run one image. The same holds for the {@link
- * LatestFields} and the definition of release 0.3.0. Thread-safe.
+ * LatestFields} and the definition of release 0.3.0. The fence is written only while all replicas run one
+ * image, and the definition has it. Thread-safe.
  */
 final class MixedReplicas {
     private static final Logger LOG = LoggerFactory.getLogger(MixedReplicas.class);
@@ -30,6 +32,8 @@ final class MixedReplicas {
     /** Matches the path of a field that came with release 0.3.0. */
     private static final Pattern NEWER_PATH =
             Pattern.compile("\\.(runTime|processes|how|members|timeline|lastStep|resumedStep)\\b");
+
+    private static final Pattern NOT_THE_FENCE = Pattern.compile("\\b(spec|status)\\.(?!fence\\b)\\w");
 
     private final Lock asking = new ReentrantLock();
     private volatile Optional<Answer> latest = Optional.empty();
@@ -41,6 +45,8 @@ final class MixedReplicas {
         OLDER,
         /** The definition lacks only the latest fields. */
         PREVIOUS_DEFINITION,
+        /** The definition is that of release 0.4.0. */
+        DEFINITION_WITHOUT_FENCE,
         /** The images differ, as during an upgrade to a later release. */
         DIFFERENT,
         /** The replicas cannot be listed. */
@@ -59,11 +65,22 @@ final class MixedReplicas {
                 ? latest.map(Answer::readers).orElse(Readers.ALIKE)
                 : readers(client, nowNanos);
         return switch (readers) {
-            case ALIKE -> status;
+            case ALIKE ->
+                latest.isEmpty() && stored.map(known -> known.fence).isEmpty() ? withoutFence(status) : status;
+            case DEFINITION_WITHOUT_FENCE -> withoutFence(status);
             case OLDER -> NewerFields.without(status);
             case PREVIOUS_DEFINITION -> LatestFields.without(status);
-            case DIFFERENT, UNKNOWN -> likeStored(status, stored);
+            case DIFFERENT, UNKNOWN -> withoutFence(likeStored(status, stored));
         };
+    }
+
+    private static FailureGroupStatus withoutFence(FailureGroupStatus original) {
+        if (original.fence == null) {
+            return original;
+        }
+        FailureGroupStatus status = StatusComposer.summary(original);
+        status.fence = null;
+        return status;
     }
 
     /** Every replica reads the stored fields already, and to remove them would erase the group's history. */
@@ -96,7 +113,10 @@ final class MixedReplicas {
     }
 
     private static Readers definitionWithout(String paths) {
-        return NEWER_PATH.matcher(paths).find() ? Readers.OLDER : Readers.PREVIOUS_DEFINITION;
+        if (NEWER_PATH.matcher(paths).find()) {
+            return Readers.OLDER;
+        }
+        return NOT_THE_FENCE.matcher(paths).find() ? Readers.PREVIOUS_DEFINITION : Readers.DEFINITION_WITHOUT_FENCE;
     }
 
     /** The groups that burn together share one request. */

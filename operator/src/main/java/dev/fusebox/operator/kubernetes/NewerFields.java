@@ -10,6 +10,7 @@ final class NewerFields {
 
     static boolean areIn(FailureGroupStatus status) {
         return status.runTime != null
+                || status.fence != null
                 || LatestFields.areIn(status)
                 || (status.hang != null && status.hang.processes != null)
                 || status.incidents.stream().anyMatch(incident -> incident.timeline != null);

@@ -1,6 +1,7 @@
 package dev.fusebox.operator.kubernetes;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
+import dev.fusebox.api.v1alpha1.FenceStatus;
 import dev.fusebox.api.v1alpha1.FirstErrorStatus;
 import dev.fusebox.api.v1alpha1.IncidentStatus;
 import dev.fusebox.api.v1alpha1.SuspectStatus;
@@ -11,6 +12,7 @@ import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.StoredFence;
 import dev.fusebox.operator.health.model.Vote;
 import dev.fusebox.proto.ReleasedPhrases;
 import dev.fusebox.proto.v1.CommandError;
@@ -19,10 +21,15 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a stored status, from which a new leader continues. Absent parts get the values of a new group. Pure. */
 final class StatusReader {
+    private static final Pattern HASH = Pattern.compile(".{1," + StoredFence.HASH_LENGTH + "}");
+
     private StatusReader() {}
 
     /**
@@ -36,7 +43,17 @@ final class StatusReader {
                 incidents(status),
                 cases(status, nowNanos),
                 status.map(TimeLostReader::timeLost).orElse(TimeLost.NONE),
-                status.map(s -> s.step).isPresent());
+                status.map(s -> s.step).isPresent(),
+                status.map(s -> s.fence).filter(fence -> fence.pods != null).map(StatusReader::fence));
+    }
+
+    private static StoredFence fence(FenceStatus stored) {
+        return new StoredFence(
+                number(stored.epoch),
+                HASH.matcher(stored.pods).results().map(MatchResult::group).collect(Collectors.toSet()),
+                number(stored.milliseconds),
+                number(stored.gracePeriodSeconds),
+                number(stored.hardLeaseMilliseconds));
     }
 
     /** Returns the epoch and fuse. */

@@ -29,6 +29,7 @@ final class WrappedCommandReader {
 
     private static final int DEFAULT_PERIOD_SECONDS = 10;
     private static final Pattern NO_RESTARTS = Pattern.compile("--restarts[=\\s]+0(\\s|$)");
+    private static final Pattern CONTINUES = Pattern.compile("-on-join(?![=\\s]+burn)");
     private static final Set<String> RANK_VARIABLES =
             Set.of("RANK", "NODE_RANK", "GROUP_RANK", "PET_NODE_RANK", "PET_RDZV_ENDPOINT", "TF_CONFIG");
     private static final Pattern READS_FUSEBOX = Pattern.compile("FUSEBOX_(RANK|WORLD_SIZE|MEMBERS|LEADER_ADDRESS)");
@@ -83,7 +84,8 @@ final class WrappedCommandReader {
                 container.getName().intern(),
                 all.contains("--watch-ranks") && !all.contains("--watch-ranks=false"),
                 all.contains("--save-within"),
-                !NO_RESTARTS.matcher(all).find());
+                !NO_RESTARTS.matcher(all).find(),
+                !CONTINUES.matcher(all).find());
     }
 
     /** A program in the image cannot be read, so it is taken to use the variables that its label asks for. */

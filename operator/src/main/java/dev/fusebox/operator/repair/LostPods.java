@@ -1,9 +1,9 @@
 package dev.fusebox.operator.repair;
 
 import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.health.input.Supervisor;
 import dev.fusebox.operator.health.model.Fuse;
-import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.EvidenceRule;
 import dev.fusebox.operator.rules.Lease;
@@ -41,9 +41,6 @@ final class LostPods {
     /** Whether most pods fail each other's probes. Two pods that do so may have a single fault between them. */
     final boolean mostAreSilent;
 
-    /** Whether all members have gone silent at once. They may still work together, and no fence would stop them. */
-    private final boolean mayWorkUnheard;
-
     /** Takes the pods whose agents have run. */
     LostPods(
             RepairPlanner.Group group,
@@ -61,13 +58,6 @@ final class LostPods {
         heard = live.stream().filter(cluster::hears).toList();
         hearsTooFew = 2 * heard.size() < live.size();
         mostAreSilent = live.stream().filter(silence::isSilent).count() > Math.max(2, live.size() / 2);
-        mayWorkUnheard = state.epoch() > 0
-                && state.incidents().stream().noneMatch(incident -> incident.epoch() == state.epoch())
-                && started.stream().noneMatch(pod -> cluster.hears(pod) && holdsEpoch(pod))
-                && started.stream()
-                                .filter(pod -> !cluster.hears(pod) && !isOff(pod))
-                                .count()
-                        >= state.minMembers();
     }
 
     /** Returns why the pod has to go, given what an earlier review has found. */
@@ -91,7 +81,10 @@ final class LostPods {
                         ground,
                         recorded.orElseGet(() -> nextId(pod)),
                         Stream.concat(
-                                        evicted.isPresent() ? Stream.empty() : doubt(pod, ground).stream(),
+                                        (mayWorkUnheard(pod, ground, recorded)
+                                                        ? Optional.of(Reason.OPERATOR_MAY_BE_CUT_OFF)
+                                                        : doubt(pod, ground).filter(any -> evicted.isEmpty()))
+                                                .stream(),
                                         mayStillSave(pod, ground)
                                                 ? Stream.of(Reason.WITHIN_FENCE_TIME)
                                                 : Stream.<Reason>empty())
@@ -137,6 +130,17 @@ final class LostPods {
         return state.fuse() != Fuse.INTACT || (leftOut && (!pod.running() || silence.hasLasted(pod, cluster.now())));
     }
 
+    /** No fence ends a command without a witness. A recorded eviction shows that some leader has had one. */
+    private boolean mayWorkUnheard(PodFact pod, Ground ground, Optional<RemovalId> recorded) {
+        boolean hadWitness = pod.ending()
+                && recorded.filter(id -> id.epoch() == state.epoch()).isPresent();
+        return !cluster.hears(pod)
+                && !group.fence().hasWitness(pod.uid())
+                && !hadWitness
+                && !isOff(pod)
+                && ground != Ground.UNKILLABLE;
+    }
+
     private Optional<Reason> doubt(PodFact pod, Ground ground) {
         if (ground == Ground.DELETED_NODE || isOff(pod)) {
             return Optional.empty();
@@ -144,7 +148,7 @@ final class LostPods {
         boolean mostNodesAreSilent =
                 2 * cluster.figures().stale() > cluster.figures().nodes();
         boolean hearsHalf = !hearsTooFew && !state.selected().isEmpty();
-        if (ground == Ground.SILENT_NODE ? mayWorkUnheard || (mostNodesAreSilent && !hearsHalf) : hearsTooFew) {
+        if (ground == Ground.SILENT_NODE ? mostNodesAreSilent && !hearsHalf : hearsTooFew) {
             return Optional.of(Reason.OPERATOR_MAY_BE_CUT_OFF);
         }
         if (cluster.lease(pod.node()) == Lease.UNKNOWN) {
@@ -182,8 +186,9 @@ final class LostPods {
     private boolean mayStillSave(PodFact pod, Ground ground) {
         return pod.ending()
                 && ground != Ground.UNKILLABLE
-                && cluster.now().nanos() < group.deadlines().mayRunUntilNanos(pod.uid())
-                && (cluster.hears(pod) || !group.deadlines().coversForcedDeletion(pod.uid()));
+                && (cluster.hears(pod) || !isOff(pod))
+                && cluster.now().nanos() < group.fence().mayRunUntilNanos(pod.uid())
+                && (cluster.hears(pod) || !group.fence().coversForcedDeletion(pod.uid()));
     }
 
     private boolean outlivesItsDeletion(PodFact pod) {
@@ -216,10 +221,6 @@ final class LostPods {
     }
 
     private boolean isOff(PodFact pod) {
-        return cluster.lease(pod.node()).isStale()
-                && cluster.facts()
-                        .node(pod.node())
-                        .filter(node -> node.closure() == NodeFact.Closure.POWERED_OFF)
-                        .isPresent();
+        return cluster.facts().nodeState(pod.node(), cluster.now().nanos()) == NodeState.OFF;
     }
 }

@@ -42,13 +42,19 @@ final class PeerSilence {
                 : heard.size() > 2 && sound.size() == 1;
         // The survivor of a pair finds itself cut off, so it is accused too.
         List<String> witnesses = sound.isEmpty() || disputed ? heard : sound;
+        // The only accuser of an agent that the operator hears may be the one that is cut off.
+        Set<String> loneAccusers = state.cases().stream()
+                .filter(open -> open.voters().size() == 1 && heard.size() > 2 && heard.contains(open.uid()))
+                .map(open -> open.voters().getFirst().observer())
+                .collect(Collectors.toSet());
         Map<String, Long> before = sinceNanos;
         sinceNanos = new HashMap<>();
         probers.clear();
         for (PodFact pod : started) {
             String uid = pod.uid();
             // A heartbeat is an answer too. On a busy node it arrives, while a probe's new connection times out.
-            boolean inDoubt = !watched.contains(uid) && (disputed || accused.contains(uid) || before.containsKey(uid));
+            boolean inDoubt = !watched.contains(uid)
+                    && (disputed || accused.contains(uid) || loneAccusers.contains(uid) || before.containsKey(uid));
             if (cluster.hears(pod) && !(pod.live() && inDoubt)) {
                 continue;
             }

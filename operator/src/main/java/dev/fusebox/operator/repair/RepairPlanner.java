@@ -1,7 +1,7 @@
 package dev.fusebox.operator.repair;
 
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.barrier.CommandDeadlines;
+import dev.fusebox.operator.health.barrier.Fence;
 import dev.fusebox.operator.health.incident.Crashes;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.LifelessRestarts;
@@ -54,7 +54,7 @@ public final class RepairPlanner {
             GroupSpec spec,
             GroupState state,
             Supplier<List<PodFact>> pods,
-            CommandDeadlines deadlines,
+            Fence fence,
             Crashes crashes,
             Optional<LifelessRestarts.Renewal> renewal,
             List<String> unkillable,

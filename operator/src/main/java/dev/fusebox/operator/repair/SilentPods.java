@@ -1,6 +1,6 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.health.barrier.CommandDeadlines.Silence;
+import dev.fusebox.operator.health.barrier.Fence.Silence;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.Evidence;
@@ -47,10 +47,6 @@ final class SilentPods {
                         pod.uid(), new Silence(nowNanos, pod.ending() ? Optional.of(nowNanos) : Optional.empty()));
             }
         });
-        for (PodFact pod : pods) {
-            Optional<Silence> silence = Optional.ofNullable(byUid.get(pod.uid()));
-            group.deadlines().onDeadNode(pod, silence.filter(s -> isOnDeadNode(pod, spec, cluster)), spec.detection());
-        }
     }
 
     boolean isEmpty() {
@@ -58,11 +54,12 @@ final class SilentPods {
     }
 
     Evidence.Silence of(PodFact pod, RepairPlanner.Group group, ClusterView cluster) {
-        if (!byUid.containsKey(pod.uid())) {
+        Silence silence = byUid.get(pod.uid());
+        if (silence == null) {
             return Evidence.Silence.UNCONFIRMED;
         }
         boolean ended = isOnDeadNode(pod, group.spec(), cluster)
-                && cluster.now().nanos() >= group.deadlines().mayRunUntilNanos(pod.uid());
+                && cluster.now().nanos() >= group.fence().onDeadNodeUntilNanos(pod, silence);
         return ended ? Evidence.Silence.FENCED : Evidence.Silence.CONFIRMED;
     }
 

@@ -1,10 +1,12 @@
 package dev.fusebox.operator.status;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
+import dev.fusebox.api.v1alpha1.FenceStatus;
 import dev.fusebox.api.v1alpha1.IncidentStatus;
 import dev.fusebox.api.v1alpha1.ProblemStatus;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.health.model.StoredFence;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -15,9 +17,9 @@ import java.util.stream.Collectors;
 
 /** Computes a FailureGroup's status from the group's state. Pure; existing timestamps come from the previous status. */
 public final class StatusComposer {
-    /** These are not written back if they cannot be read: the first three are composed anew, the rest has other writers. */
+    /** These are not written back if they cannot be read: the first four are composed anew, the rest has other writers. */
     private static final Set<String> NOT_KEPT =
-            Set.of("conditions", "problems", "protection", "repairs", "intent", "leaderEpoch");
+            Set.of("conditions", "problems", "protection", "fence", "repairs", "intent", "leaderEpoch");
 
     /** The reasons with which Ready is False although nothing is wrong. They must fire no alert. */
     private static final Set<String> IDLE = Set.of(ConditionReason.NO_PODS_SELECTED, ConditionReason.SCHEDULING_GATED);
@@ -57,6 +59,7 @@ public final class StatusComposer {
         status.timeLost = TimeLostComposer.timeLost(state.timeLost()).orElse(null);
         status.runTime = RunTimeComposer.runTime(status, before.orElseGet(FailureGroupStatus::new), now)
                 .orElse(null);
+        status.fence = state.fence().map(StatusComposer::fence).orElse(null);
         status.suspects = SuspectComposer.suspects(state);
         status.incidents = IncidentComposer.incidents(state, before);
         status.lastAction = state.remediation().done().stream()
@@ -111,6 +114,7 @@ public final class StatusComposer {
         summary.hang = stored.hang;
         summary.timeLost = stored.timeLost;
         summary.runTime = stored.runTime;
+        summary.fence = stored.fence;
         summary.suspects = stored.suspects;
         summary.incidents = stored.incidents;
         summary.lastAction = stored.lastAction;
@@ -129,5 +133,15 @@ public final class StatusComposer {
         last.result = done.result();
         last.at = done.at().truncatedTo(ChronoUnit.SECONDS).toString();
         return last;
+    }
+
+    private static FenceStatus fence(StoredFence known) {
+        FenceStatus fence = new FenceStatus();
+        fence.epoch = known.epoch();
+        fence.pods = known.pods().stream().sorted().collect(Collectors.joining());
+        fence.milliseconds = known.fenceMilliseconds();
+        fence.gracePeriodSeconds = known.gracePeriodSeconds();
+        fence.hardLeaseMilliseconds = known.hardLeaseMilliseconds();
+        return fence;
     }
 }

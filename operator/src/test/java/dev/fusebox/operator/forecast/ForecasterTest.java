@@ -131,14 +131,14 @@ class ForecasterTest {
 
     @Test
     void commandWithoutRestartsIsLeftToItsController() {
-        job.allPods(pod -> pod.command(TestingJob.wrapped(new RunOptions("train", true, false, false))));
+        job.allPods(pod -> pod.command(TestingJob.wrapped(new RunOptions("train", true, false, false, true))));
         assertThat(job.outcome(CRASH)).isEqualTo(NOTIFY);
     }
 
     @Test
     void drainRecommendsSavingFirstUntilTheCommandsDo() {
         assertThat(job.forecast(DRAIN).improve()).contains("--save-within");
-        job.allPods(pod -> pod.command(TestingJob.wrapped(new RunOptions("train", true, true, true))));
+        job.allPods(pod -> pod.command(TestingJob.wrapped(new RunOptions("train", true, true, true, true))));
         assertThat(job.forecast(DRAIN).improve()).isEmpty();
     }
 
@@ -219,7 +219,7 @@ class ForecasterTest {
         assertThat(job.outcome(HANG)).isEqualTo(REPORT);
 
         job.attach("a", "0.4.0");
-        job.allPods(pod -> pod.command(TestingJob.wrapped(new RunOptions("train", false, false, true))));
+        job.allPods(pod -> pod.command(TestingJob.wrapped(new RunOptions("train", false, false, true, true))));
         assertThat(job.outcome(HANG)).isEqualTo(REPORT);
 
         job.detection.setHangBurnAfterSeconds(600);

@@ -25,7 +25,8 @@ class ProtectionTrackerTest {
 
     @Test
     void protectionStaysTheSameWhilePodsAndAgentsComeAndGo() {
-        job.unattended().lastPod(pod -> pod.command(TestingJob.wrapped(new RunOptions("chief", true, false, true))));
+        job.unattended()
+                .lastPod(pod -> pod.command(TestingJob.wrapped(new RunOptions("chief", true, false, true, true))));
         job.pods.forEach(pod -> job.attach(pod.uid(), "0.4.0"));
         Protection atRest = job.protection();
         assertThat(atRest.wrappedContainers()).containsExactly("chief", "train");

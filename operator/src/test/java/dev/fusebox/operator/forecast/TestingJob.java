@@ -47,7 +47,7 @@ import java.util.function.UnaryOperator;
 final class TestingJob {
     static final Owner JOB_SET = new Owner("jobset.x-k8s.io/v1alpha2", "JobSet", "train", "o1");
     static final Owner DEPLOYMENT = new Owner("apps/v1", "Deployment", "train", "o1");
-    static final RunOptions TORCHRUN = new RunOptions("train", true, false, true);
+    static final RunOptions TORCHRUN = new RunOptions("train", true, false, true, true);
 
     final ClusterFacts facts = new ClusterFacts();
     final AgentStates agents = new AgentStates();

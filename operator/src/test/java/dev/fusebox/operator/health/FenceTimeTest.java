@@ -6,12 +6,14 @@ import static dev.fusebox.proto.v1.SupervisorReport.State.RUNNING;
 import static dev.fusebox.proto.v1.SupervisorReport.State.WAITING;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.barrier.CommandDeadlines;
+import dev.fusebox.operator.health.barrier.Fence;
+import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.proto.v1.FuseState;
+import dev.fusebox.proto.v1.SupervisorReport;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -134,7 +136,7 @@ class FenceTimeTest extends SupervisedGroupFixture {
         deleteByForceWithAGracePeriodOf30Seconds();
         assertThat(epochAfter(10_000)).isEqualTo(1);
 
-        cluster.controller.nodes(node -> false);
+        cluster.controller.nodes(node -> NodeState.NOT_READY);
 
         assertThat(epochAfter(200)).isEqualTo(2);
     }
@@ -151,7 +153,7 @@ class FenceTimeTest extends SupervisedGroupFixture {
 
     private void deleteByForceWithAGracePeriodOf30Seconds() {
         training(2);
-        cluster.controller.nodes(node -> true);
+        cluster.controller.nodes(node -> NodeState.READY);
         CommandFact saves =
                 new CommandFact(true, true, false, 30, Optional.empty(), Optional.empty(), RunRules.NONE, false);
         change(2, pod -> pod.command(saves));
@@ -178,22 +180,23 @@ class FenceTimeTest extends SupervisedGroupFixture {
     }
 
     @Test
-    void forcedDeletionByTheOperatorStartsNoSecondFenceTime() {
-        training(2);
+    void forcedDeletionOfAPodThatCannotKnowOfItsEvictionStartsNoSecondFenceTime() {
+        training(3);
         losePod1();
+        cluster.agentStates.detached(uid(1), cluster.nowNanos);
+        cluster.controller.nodes(node -> NodeState.SILENT);
         delete(1, 600);
-        assertThat(epochAfter(10_000)).isEqualTo(1);
+        epochAfter(10_000);
 
-        Optional<CommandDeadlines.Silence> neverTold =
-                Optional.of(new CommandDeadlines.Silence(cluster.nowNanos, Optional.empty()));
-        CommandDeadlines deadlines = cluster.controller.deadlines();
-        deadlines.onDeadNode(
-                Objects.requireNonNull(cluster.pods.get(uid(1))),
-                neverTold,
-                cluster.controller.spec().detection());
-        assertThat(deadlines.mayRunUntilNanos(uid(1))).isLessThan(cluster.nowNanos);
-        cluster.pods.remove(uid(1));
+        Fence.Silence neverTold = new Fence.Silence(cluster.nowNanos, Optional.empty());
+        assertThat(cluster.controller
+                        .fence()
+                        .onDeadNodeUntilNanos(Objects.requireNonNull(cluster.pods.remove(uid(1))), neverTold))
+                .isLessThan(cluster.nowNanos);
         cluster.agentStates.forget(uid(1));
+        cluster.pod(3, true, false);
+        attach(3);
+        supervisors(WAITING, 3);
 
         assertThat(epochAfter(200)).isEqualTo(2);
     }
@@ -228,6 +231,20 @@ class FenceTimeTest extends SupervisedGroupFixture {
 
         assertThat(epochAfter(6_900)).isEqualTo(1);
         assertThat(epochAfter(100)).isEqualTo(2);
+    }
+
+    @Test
+    void epochWithoutALastRankWaitsUntilItsMachineIsOffBecauseFinishedMembersProveNothing() {
+        training(2);
+        supervisors(SupervisorReport.State.PAUSED, 0, 2);
+        cluster.run(100);
+        losePod1();
+        assertThat(epochAfter(FIVE_MINUTES)).isEqualTo(1);
+        assertThat(cluster.state().waitingFor()).contains("cart-1 (the command may still run, and no member can tell");
+
+        cluster.controller.nodes(node -> NodeState.OFF);
+
+        assertThat(epochAfter(200)).isEqualTo(2);
     }
 
     @Test

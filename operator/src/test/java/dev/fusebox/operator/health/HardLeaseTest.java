@@ -3,12 +3,12 @@ package dev.fusebox.operator.health;
 import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.barrier.CommandDeadlines;
-import dev.fusebox.operator.health.model.AgentPush;
+import dev.fusebox.operator.health.barrier.Fence;
+import dev.fusebox.operator.health.model.EpochState;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.proto.v1.ContactRequest;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.LastAnswer;
-import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.WitnessRequest;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 
 /** The wait for pod 1, which is lost and deleted with a grace period of 120 s. Its witnesses are the pods 0 and 2. */
 class HardLeaseTest extends SupervisedGroupFixture {
-    private CommandDeadlines deadlines() {
-        return cluster.controller.deadlines();
+    private Fence fence() {
+        return cluster.controller.fence();
     }
 
     private GroupEpoch epoch(int number) {
@@ -38,7 +38,7 @@ class HardLeaseTest extends SupervisedGroupFixture {
                 .setRequest(request)
                 .setAgeMilliseconds(1_000 * secondsAgo)
                 .build();
-        deadlines().onLastAnswer(uid(witness), last, cluster.nowNanos);
+        cluster.controller.onLastAnswer(uid(witness), last, cluster.nowNanos);
     }
 
     private boolean confirm(String uid, boolean epochOver) {
@@ -47,12 +47,12 @@ class HardLeaseTest extends SupervisedGroupFixture {
                 .setHeldMilliseconds(30_000)
                 .setEpochOver(epochOver)
                 .build();
-        return deadlines().confirm(uid, cluster.pods.containsKey(uid), request, cluster.nowNanos);
+        return cluster.controller.confirm(uid, cluster.pods.containsKey(uid), request, cluster.nowNanos);
     }
 
     private long secondsLeft() {
         cluster.run(0);
-        return (deadlines().mayRunUntilNanos(uid(1)) - cluster.nowNanos) / 1_000_000_000L;
+        return (fence().mayRunUntilNanos(uid(1)) - cluster.nowNanos) / 1_000_000_000L;
     }
 
     @BeforeEach
@@ -66,9 +66,9 @@ class HardLeaseTest extends SupervisedGroupFixture {
 
     @Test
     void waitEnds31SecondsAfterAMajorityLastAnsweredAndAForcedDeletionDoesNotRestartIt() {
-        assertThat(deadlines().coversForcedDeletion(uid(1))).isFalse();
+        assertThat(fence().coversForcedDeletion(uid(1))).isFalse();
         answered(2, 11, request());
-        assertThat(deadlines().coversForcedDeletion(uid(1))).isTrue();
+        assertThat(fence().coversForcedDeletion(uid(1))).isTrue();
 
         assertThat(epochAfter(15_000)).isEqualTo(1);
         cluster.pods.remove(uid(1));
@@ -93,14 +93,22 @@ class HardLeaseTest extends SupervisedGroupFixture {
 
     @Test
     void answersProveNothingOnceThePodMayHaveALaterRoster() {
-        answered(2, 11, request());
-        OperatorMessage roster = OperatorMessage.newBuilder()
-                .setRoster(cluster.rosters(1).getLast().toBuilder().setRevision(9))
-                .build();
+        cluster = new VirtualCluster(new EpochState(0, Fuse.NONE));
+        training(2);
+        WitnessRequest.Builder earlier = request();
+        cluster.pod(3, true, false);
+        attach(3);
+        cluster.run(100);
+        losePod1();
+        delete(1, 120);
 
-        deadlines().onSent(List.of(new AgentPush(uid(1), roster)));
-
+        answered(0, 12, earlier);
+        answered(2, 11, earlier);
         assertThat(secondsLeft()).isEqualTo(122);
+
+        answered(0, 12, request());
+        answered(2, 11, request());
+        assertThat(secondsLeft()).isEqualTo(20);
     }
 
     @Test
@@ -133,7 +141,7 @@ class HardLeaseTest extends SupervisedGroupFixture {
     void replicaThatMayHaveBeenDeposedDoesNotCountOnTheHardLease() {
         answered(2, 11, request());
 
-        deadlines().leading(false);
+        cluster.controller.leading(false);
 
         assertThat(secondsLeft()).isEqualTo(122);
     }

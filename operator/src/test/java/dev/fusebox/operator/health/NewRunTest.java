@@ -15,6 +15,7 @@ import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.Roster;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,7 +125,8 @@ class NewRunTest {
 
     private void changeLeader() {
         GroupState state = cluster.state();
-        RestoredStatus stored = new RestoredStatus(state.life(), state.incidents(), List.of(), state.timeLost(), false);
+        RestoredStatus stored = new RestoredStatus(
+                state.life(), state.incidents(), List.of(), state.timeLost(), false, Optional.empty());
         cluster.controller = new GroupController(VirtualCluster.SPEC, stored, cluster.agentStates, cluster.nowNanos);
     }
 

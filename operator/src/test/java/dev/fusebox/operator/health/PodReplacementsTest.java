@@ -206,7 +206,7 @@ class PodReplacementsTest {
     void newLeaderContinuesPodReplacementsOnlyIfTheStoredIncidentCallsForThem() {
         burn(restartsPods());
         RestoredStatus stored = new RestoredStatus(
-                cluster.state().life(), cluster.state().incidents(), List.of(), TimeLost.NONE, false);
+                cluster.state().life(), cluster.state().incidents(), List.of(), TimeLost.NONE, false, Optional.empty());
         cluster.controller = new GroupController(restartsPods(), stored, cluster.agentStates, cluster.nowNanos);
         cluster.run(100);
         assertThat(toReplace()).hasSize(MEMBERS);

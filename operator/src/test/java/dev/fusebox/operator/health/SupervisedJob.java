@@ -34,6 +34,13 @@ public final class SupervisedJob extends SupervisedGroupFixture {
         });
     }
 
+    /** The pod alone reaches verdicts, and so accuses the others. */
+    public void cutFromPeersAndAccuseThem(int number) {
+        cutFromPeers.add(number);
+        agents(FuseState.BURNT, 0, 1, 2);
+        PODS.stream().filter(peer -> peer != number).forEach(peer -> cluster.accuse(number, peer, 1));
+    }
+
     public void cutFromOperator(int number) {
         cutFromOperator.add(number);
         cluster.agentStates.detached(VirtualCluster.uid(number), cluster.nowNanos);
@@ -71,7 +78,7 @@ public final class SupervisedJob extends SupervisedGroupFixture {
                 controller.spec(),
                 cluster.state(),
                 this::pods,
-                controller.deadlines(),
+                controller.fence(),
                 controller.crashes(),
                 controller.renewal(),
                 controller.unkillable(),

@@ -21,6 +21,7 @@ import dev.fusebox.proto.v1.RosterMember;
 import dev.fusebox.proto.v1.VerdictKind;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -239,8 +240,8 @@ class TakeoverTest {
         String verdict = Case.word(VerdictKind.APPLICATION_FAILED);
         Case failed = new Case(
                 uid(2), "cart-2", "node2", verdict, 0, 0, 0, failedInEpoch, 0, Instant.EPOCH, false, List.of());
-        RestoredStatus stored =
-                new RestoredStatus(new EpochState(7, Fuse.INTACT), List.of(), List.of(failed), TimeLost.NONE, false);
+        RestoredStatus stored = new RestoredStatus(
+                new EpochState(7, Fuse.INTACT), List.of(), List.of(failed), TimeLost.NONE, false, Optional.empty());
         VirtualCluster cluster = runningPods(Fuse.INTACT);
         cluster.controller = new GroupController(VirtualCluster.SPEC, stored, cluster.agentStates, cluster.nowNanos);
         cluster.attach(0, groupReport(7, 4, FuseState.INTACT));

@@ -208,7 +208,8 @@ class TimeLostTest {
 
     private void changeLeader(TimeLost lost, boolean hasStep) {
         GroupState state = cluster.state();
-        RestoredStatus stored = new RestoredStatus(state.life(), state.incidents(), List.of(), lost, hasStep);
+        RestoredStatus stored =
+                new RestoredStatus(state.life(), state.incidents(), List.of(), lost, hasStep, Optional.empty());
         cluster.controller = new GroupController(VirtualCluster.SPEC, stored, cluster.agentStates, cluster.nowNanos);
     }
 

@@ -299,7 +299,8 @@ class TimeWithoutProgressTest {
 
     private void changeLeader() {
         GroupState state = cluster.state();
-        RestoredStatus stored = new RestoredStatus(state.life(), state.incidents(), List.of(), state.timeLost(), false);
+        RestoredStatus stored = new RestoredStatus(
+                state.life(), state.incidents(), List.of(), state.timeLost(), false, Optional.empty());
         cluster.controller = new GroupController(VirtualCluster.SPEC, stored, cluster.agentStates, cluster.nowNanos);
     }
 }

@@ -21,6 +21,7 @@ import dev.fusebox.proto.v1.TimedStep;
 import dev.fusebox.proto.v1.VerdictKind;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -219,7 +220,8 @@ class TimelineTest extends SupervisedGroupFixture {
 
     private void changeLeader(long burnAgeMillis) {
         GroupState state = cluster.state();
-        RestoredStatus stored = new RestoredStatus(state.life(), state.incidents(), List.of(), state.timeLost(), false);
+        RestoredStatus stored = new RestoredStatus(
+                state.life(), state.incidents(), List.of(), state.timeLost(), false, Optional.empty());
         cluster = new VirtualCluster().pods(3);
         cluster.controller = new GroupController(VirtualCluster.SPEC, stored, cluster.agentStates, cluster.nowNanos);
         List.of(0, 1, 2).forEach(number -> {

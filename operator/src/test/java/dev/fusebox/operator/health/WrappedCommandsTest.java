@@ -4,6 +4,7 @@ import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static dev.fusebox.proto.v1.SupervisorReport.State.WAITING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
 import dev.fusebox.operator.roster.RunRules;
@@ -48,7 +49,7 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
     private void labelledTraining() {
         training(3);
         wrap(true, 0, 1, 2);
-        cluster.controller.nodes(node -> true);
+        cluster.controller.nodes(node -> NodeState.READY);
     }
 
     private RunAdvice advice(int number) {
@@ -135,7 +136,7 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
     @CsvSource({"true, EXIT", "false, WAIT"})
     void survivorsExitAfterTenMinutesOnlyIfTheUnreachableMembersNodeLives(boolean lives, Action action) {
         labelledTraining();
-        cluster.controller.nodes(node -> lives);
+        cluster.controller.nodes(node -> lives ? NodeState.READY : NodeState.NOT_READY);
         losePod1();
         epochAfter(599_000);
         assertThat(advice(0).getAction()).isEqualTo(Action.WAIT);

@@ -222,7 +222,7 @@ class FailureHistoryTest {
     }
 
     private RestoredStatus status() {
-        return new RestoredStatus(state().life(), incidents, List.of(), lost, false);
+        return new RestoredStatus(state().life(), incidents, List.of(), lost, false, Optional.empty());
     }
 
     private GroupState state() {

@@ -19,6 +19,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The work for one large job, and what its members are told while many of its pods come or go. */
 class LargeJobTest {
@@ -118,6 +120,24 @@ class LargeJobTest {
         assertLinear(100, LargeJobTest::deleteAll);
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, false", "true, false", "false, true", "true, true"})
+    void slowDeletionCostsAtMost100MessagesForEachPod(boolean burnt, boolean agentsEndFirst) {
+        TestingJob job = running(600);
+
+        if (burnt) {
+            job.burn();
+        }
+
+        Work work = job.measure(() -> {
+            job.delete(600, 100, agentsEndFirst ? 0 : 2_100);
+            job.runToTheEnd();
+        });
+
+        System.out.println(work.messages() / 600 + " messages for each pod");
+        assertThat(work.messages() / 600).isBetween(1L, 100L);
+    }
+
     @Test
     void epochBeginsWithinATickOfTheLastPodOfAWave() {
         for (int size = SIZE; size <= SIZE + 10; size += 10) {
@@ -181,30 +201,12 @@ class LargeJobTest {
     }
 
     @Test
-    void leaveInAWaveReachesAllAtOnceIfItsAgentIsAway() {
+    void leaveInAWaveReachesAllWithTheNextEvaluationIfItsAgentIsAway() {
         TestingJob job = inWave();
         job.detach(LEAVER);
         job.terminate(LEAVER);
-        assertThat(toldOf(job, SURVIVOR, Kind.POD_LEFT)).containsExactly(uid(LEAVER));
-        job.run(2_000);
+        job.run(5 * TICK_MILLIS);
         assertThat(toldOf(job, SURVIVOR, Kind.POD_LEFT)).containsOnlyOnce(uid(LEAVER));
-    }
-
-    @Test
-    void leaveInAWaveReachesAllWithinTwoTicksIfItsAgentDoesNotConfirm() {
-        TestingJob job = inWave();
-        job.frozen.add(uid(LEAVER));
-        job.terminate(LEAVER);
-        job.run(2 * TICK_MILLIS);
-        assertThat(toldOf(job, SURVIVOR, Kind.POD_LEFT)).containsExactly(uid(LEAVER));
-    }
-
-    @Test
-    void leaveInAWaveReachesAllAtOnceIfItsAgentDetachesBeforeItConfirms() {
-        TestingJob job = inWave();
-        job.terminate(LEAVER);
-        job.detach(LEAVER);
-        assertThat(toldOf(job, SURVIVOR, Kind.POD_LEFT)).containsExactly(uid(LEAVER));
     }
 
     @Test

@@ -32,7 +32,13 @@ class ManagedGroupTest {
     private ManagedGroup group(Case... open) {
         return new ManagedGroup(
                 CART,
-                new RestoredStatus(new EpochState(1, Fuse.INTACT), List.of(), List.of(open), TimeLost.NONE, false),
+                new RestoredStatus(
+                        new EpochState(1, Fuse.INTACT),
+                        List.of(),
+                        List.of(open),
+                        TimeLost.NONE,
+                        false,
+                        Optional.empty()),
                 facts.podsIn(CART.namespace()),
                 new AgentStates(),
                 0);
@@ -97,7 +103,8 @@ class ManagedGroupTest {
         there(pod("a"));
         TimeLost.Interruption ongoing = new TimeLost.Interruption(Instant.EPOCH, 1, 4, TimeLost.End.STEP);
         TimeLost lost = TimeLost.NONE.with(Optional.of(ongoing));
-        RestoredStatus stored = new RestoredStatus(new EpochState(2, Fuse.INTACT), List.of(), List.of(), lost, false);
+        RestoredStatus stored =
+                new RestoredStatus(new EpochState(2, Fuse.INTACT), List.of(), List.of(), lost, false, Optional.empty());
         ManagedGroup group = new ManagedGroup(CART, stored, facts.podsIn(CART.namespace()), new AgentStates(), 0);
         ProgressReport step = ProgressReport.newBuilder()
                 .setGroupEpoch(GroupEpoch.newBuilder().setEpoch(2))

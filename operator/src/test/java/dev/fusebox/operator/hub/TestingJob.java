@@ -44,9 +44,6 @@ final class TestingJob {
     /** The messages about facts and rosters that each pod's agent has got. */
     final Map<String, List<OperatorMessage>> received = new HashMap<>();
 
-    /** The agents that do not answer the fact that their pod leaves. */
-    final Set<String> frozen = new HashSet<>();
-
     private final PriorityQueue<Event> events =
             new PriorityQueue<>(Comparator.comparingLong(Event::atMillis).thenComparingLong(Event::order));
     private final Set<String> attached = new HashSet<>();
@@ -115,11 +112,15 @@ final class TestingJob {
 
     /** Begins to delete the first pods. Each agent ends 2 s later, and its pod is gone after 3 s. */
     void delete(int pods) {
+        delete(pods, GAP_MILLIS, 2_100);
+    }
+
+    void delete(int pods, long gapMillis, long agentEndsMillis) {
         for (int number = 0; number < pods; number++) {
             int pod = number;
-            after(100 + pod * GAP_MILLIS, () -> terminate(pod));
-            after(2_100 + pod * GAP_MILLIS, () -> endAgent(pod));
-            after(3_100 + pod * GAP_MILLIS, () -> receive(new HubInput.PodDeleted(uid(pod))));
+            after(100 + pod * gapMillis, () -> terminate(pod));
+            after(agentEndsMillis + pod * gapMillis, () -> endAgent(pod));
+            after(3_100 + pod * gapMillis, () -> receive(new HubInput.PodDeleted(uid(pod))));
         }
     }
 
@@ -231,7 +232,7 @@ final class TestingJob {
             received.computeIfAbsent(uid, any -> new ArrayList<>()).add(message);
         }
         ReportedFact fact = message.getFact();
-        if (fact.getKind() == ReportedFact.Kind.POD_LEFT && fact.getMember().equals(uid) && !frozen.contains(uid)) {
+        if (fact.getKind() == ReportedFact.Kind.POD_LEFT && fact.getMember().equals(uid)) {
             after(5, () -> idle(uid, IdleSummary.newBuilder().setLeaving(true)));
         }
         if (message.hasRoster()) {

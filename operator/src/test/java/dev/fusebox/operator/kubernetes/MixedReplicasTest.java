@@ -3,6 +3,7 @@ package dev.fusebox.operator.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
+import dev.fusebox.api.v1alpha1.FenceStatus;
 import dev.fusebox.api.v1alpha1.HangStatus;
 import dev.fusebox.api.v1alpha1.ProblemStatus;
 import dev.fusebox.api.v1alpha1.ProtectionStatus;
@@ -103,6 +104,23 @@ class MixedReplicasTest {
 
         assertThat(Serialization.asJson(List.of(written.runTime, written.hang, written.timeLost)))
                 .isEqualTo("[{'seconds':1},{'pods':[]},{'seconds':3,'ongoing':{}}]".replace('\'', '"'));
+    }
+
+    @Test
+    void fenceIsWrittenOnlyWhileAllReplicasRunOneImageAndTheDefinitionHasIt() throws IOException {
+        FailureGroupStatus status = withHistory();
+        status.fence = new FenceStatus();
+        status.protection = new ProtectionStatus();
+        replica("a", "operator:0.5.0", "Running", "0.5.0");
+        assertThat(replicas.protect(status, Optional.of(status), client, 0)).isSameAs(status);
+
+        replicas.writeFailed(new IOException(".status.fence: field not declared in schema"), 0);
+        FailureGroupStatus underOlderDefinition = replicas.protect(status, Optional.of(status), client, 0);
+        replica("b", "operator:0.4.0", "Running", "0.4.0");
+        FailureGroupStatus besideOlderReplica = new MixedReplicas().protect(status, Optional.of(status), client, 0);
+
+        assertThat(List.of(underOlderDefinition, besideOlderReplica))
+                .allMatch(written -> written.fence == null && written.protection != null);
     }
 
     @Test

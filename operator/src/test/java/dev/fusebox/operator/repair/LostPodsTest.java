@@ -91,6 +91,13 @@ class LostPodsTest {
     }
 
     @Test
+    void cutOffPodThatAccusesAllOthersIsLost() {
+        job.cutFromPeersAndAccuseThem(1);
+
+        assertThat(findingAfter(40).orElseThrow().doubts()).isEmpty();
+    }
+
+    @Test
     void podOfASilentJobIsLostBeyondDoubtOnceItsMachineIsOff() {
         SupervisedJob.PODS.forEach(job::cutFromOperator);
         silentNodes.addAll(SupervisedJob.PODS);

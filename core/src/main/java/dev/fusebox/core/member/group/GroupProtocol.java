@@ -12,7 +12,6 @@ import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.link.Backoff;
 import dev.fusebox.core.member.EffectCollector;
 import dev.fusebox.core.member.GroupView;
-import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.member.ObserverView;
@@ -29,7 +28,6 @@ import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.RosterMember;
 import dev.fusebox.core.time.EarliestDeadline;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,9 +59,7 @@ public final class GroupProtocol {
     private final VerdictBroadcast broadcast;
     private final LeaveTracker leaves;
     private final Witnesses witnesses;
-
-    /** Members that need a verdict regardless of votes: they left, failed locally, or were reported by the operator. */
-    private final Set<MemberId> toJudge = new HashSet<>();
+    private final MemberEnds ends;
 
     private long watchedChanges = -1;
 
@@ -92,8 +88,9 @@ public final class GroupProtocol {
         this.isolation = new SelfIsolationDetector(
                 self.id(), monitors, verdicts, flapDamping, this::finalProbe, prober::roundLengthNanos, nowNanos);
         this.feed = new DetectorFeed(fuse, members, monitors, self, peers, out, nowNanos);
-        this.witnesses = new Witnesses(members, peers);
+        this.witnesses = new Witnesses(members, peers, fuse.persisted());
         this.leaves = new LeaveTracker(self, members, fuseTable, verdicts, reported, isolation, peers, out);
+        this.ends = new MemberEnds(self, this, host, verdicts, reported, fuseTable);
     }
 
     // ---- queries ----
@@ -175,6 +172,8 @@ public final class GroupProtocol {
         }
         members.revised(nowNanos);
         leaves.revised();
+        witnesses.revised();
+        ends.revised();
         reported.retain(members::contains);
         joinTracker.revised(nowNanos);
         verdicts.revised();
@@ -194,6 +193,7 @@ public final class GroupProtocol {
         }
         onJoined(first, nowNanos);
         leaves.onAdvertised(peer, advertised.revision(), nowNanos);
+        witnesses.onAdvertised(peer);
     }
 
     private void onJoined(List<MemberId> first, long nowNanos) {
@@ -222,13 +222,8 @@ public final class GroupProtocol {
         members.moveOn(memberId);
     }
 
-    /** Records a fact from the operator that only Kubernetes knows. */
-    public void reported(Input.FactReported fact, long nowNanos) {
-        MemberId memberId = fact.subject();
-        boolean left = memberId.equals(self.id()) ? members.hasOwnLeave() : members.hasLeft(memberId);
-        if (members.contains(memberId) && !left) {
-            reported.add(fact, nowNanos);
-        }
+    public MemberEnds ends() {
+        return ends;
     }
 
     // ---- input from members ----
@@ -315,7 +310,7 @@ public final class GroupProtocol {
         }
     }
 
-    private void burn(Verdict verdict, long nowNanos) {
+    void burn(Verdict verdict, long nowNanos) {
         if (verdict.kind() == VerdictKind.LEFT && !fuse.roster().burnOnLeave()) {
             return;
         }
@@ -410,16 +405,7 @@ public final class GroupProtocol {
     }
 
     private void judge(boolean evaluatorSilent, boolean cutOff, long nowNanos, EarliestDeadline next) {
-        if (self.failure().isPresent()) {
-            toJudge.add(self.id());
-        }
-        toJudge.addAll(reported.details().keySet());
-        leaves.drainLeftTo(toJudge);
-        if (!toJudge.isEmpty()) {
-            toJudge.removeIf(member ->
-                    !members.contains(member) || verdicts.verdict(member).isPresent());
-            toJudge.forEach(verdicts::of);
-        }
+        ends.unjudged().forEach(verdicts::of);
         reported.advance(nowNanos, next);
         List<Verdict> fresh = verdicts.judge(
                 new VerdictEvaluator.EvaluationContext(

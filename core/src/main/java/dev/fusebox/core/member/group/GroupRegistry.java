@@ -140,11 +140,12 @@ public final class GroupRegistry implements GroupCallbacks {
         inForce.values().forEach(g -> g.onLongStall(nowNanos));
     }
 
-    public void rosterReceived(Roster roster, long nowNanos) {
+    public void rosterReceived(Roster roster, boolean needsAllRanks, long nowNanos) {
         GroupEpoch groupEpoch = roster.groupEpoch();
         boolean wasRetired =
                 fuseTable.retired().stream().anyMatch(old -> old.groupEpoch().equals(groupEpoch));
         Optional<GroupProtocol> before = find(groupEpoch.group());
+        find(groupEpoch).ifPresent(g -> g.ends().before(roster, needsAllRanks, nowNanos));
         carryOut(fuseTable.rosterReceived(roster, nowNanos), nowNanos);
         if (find(groupEpoch.group()).isEmpty()) {
             before.ifPresent(g -> notifyRemoval(g.groupEpoch(), RemovalReason.NOT_SELECTED));
@@ -204,8 +205,11 @@ public final class GroupRegistry implements GroupCallbacks {
 
     /** Announces a planned exit in the current epochs of all groups. */
     public void leave(String reason, long nowNanos) {
-        announce(all(), epochs -> new Leave(epochs, reason), nowNanos);
-        all().forEach(g -> g.members().ownLeave(true));
+        announce(all(), epochs -> new Leave(epochs, reason, !self.leaving()), nowNanos);
+        all().forEach(g -> {
+            g.members().ownLeave(true);
+            g.witnesses().onOwnLeave(!self.leaving());
+        });
     }
 
     /** Announces a planned exit in the burnt epochs only. */

@@ -60,7 +60,7 @@ public final class MembershipView {
     private long changes;
     private boolean ownLeave;
     private boolean everLeft;
-    private boolean leftBeforeBurn;
+
     private Optional<Set<MemberId>> witnesses = Optional.empty();
 
     /** The relations derived from the members that take part. */
@@ -148,7 +148,7 @@ public final class MembershipView {
         }
         ownLeave = left;
         everLeft |= left;
-        leftBeforeBurn |= left && !fuse.isBurnt();
+
         changed();
     }
 
@@ -160,11 +160,6 @@ public final class MembershipView {
     /** Returns whether this member has left this epoch at any time. Peers of earlier releases then send it no heartbeats. */
     boolean everLeft() {
         return everLeft;
-    }
-
-    /** Returns whether a peer can know of a leave of this member, and not of the burn. */
-    boolean leftBeforeBurn() {
-        return leftBeforeBurn;
     }
 
     // ---- joins ----

@@ -151,6 +151,15 @@ final class VerdictEvaluator {
         return fresh;
     }
 
+    /** Evaluates these members alone, and returns the new verdicts. */
+    List<Verdict> judgeOnly(Set<MemberId> subjects, EvaluationContext context) {
+        Set<MemberId> unreachable = unreachable();
+        return subjects.stream()
+                .filter(this::isWatched)
+                .flatMap(subject -> judge(of(subject), unreachable, context, new EarliestDeadline()).stream())
+                .toList();
+    }
+
     private Optional<Verdict> judge(
             Suspicion suspicion, Set<MemberId> unreachable, EvaluationContext context, EarliestDeadline next) {
         long now = context.nowNanos;

@@ -6,10 +6,13 @@ import dev.fusebox.core.message.Message.WitnessAnswer;
 import dev.fusebox.core.message.Message.WitnessRequest;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
+import dev.fusebox.core.roster.RosterMember;
 import dev.fusebox.core.time.Nanos;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -28,33 +31,78 @@ public final class Witnesses {
     private final Map<MemberId, Long> confirmedNanos = new HashMap<>();
 
     private final Map<MemberId, LastAnswer> given = new TreeMap<>();
-    private long askedNanos = Long.MIN_VALUE;
+
+    /** The members whose leave is final, so that their agents may have ended. */
+    private final Set<MemberId> resigned = new HashSet<>();
+
+    private final boolean restored;
+    private Role role = Role.WORKS;
+    private Optional<WitnessRequest> latest = Optional.empty();
     private long contactNanos = Long.MIN_VALUE;
 
-    Witnesses(MembershipView members, PeerConnections peers) {
+    /** The most that a peer can know of this member's leaves without knowing of the burn. */
+    private enum Role {
+        WORKS,
+        FINISHED,
+        RESIGNED
+    }
+
+    Witnesses(MembershipView members, PeerConnections peers, boolean restored) {
+        this.restored = restored;
         this.members = members;
         this.peers = peers;
     }
 
-    /** Sends a request to each witness. One that has left counts as if it answered, because its agent may have ended. */
+    /** Sends a request to each witness. One that has resigned counts as if it answered. */
     public void ask(int heldMilliseconds, long atNanos) {
         if (members.isBurnt()) {
             return;
         }
-        askedNanos = atNanos;
+
         Set<MemberId> witnesses = members.witnesses();
         Roster roster = members.roster();
-        WitnessRequest request =
-                new WitnessRequest(roster.groupEpoch(), atNanos, roster.revision(), witnesses.size(), heldMilliseconds);
+        WitnessRequest request = new WitnessRequest(
+                roster.groupEpoch(), atNanos, roster.revision(), witnesses.size(), heldMilliseconds, true);
+        latest = Optional.of(request);
         confirmedNanos.keySet().retainAll(witnesses);
         for (MemberId witness : witnesses) {
-            if (members.hasLeft(witness)) {
+            if (members.hasLeft(witness) && resigned.contains(witness)) {
                 confirmedNanos.put(witness, atNanos);
             } else {
                 peers.send(witness, request);
             }
         }
         count(atNanos);
+    }
+
+    /** Repeats the request to a witness that may have lacked the epoch, because the command's start waits for it. */
+    void onAdvertised(MemberId peer) {
+        latest.filter(request ->
+                        contactNanos == Long.MIN_VALUE && members.witnesses().contains(peer))
+                .ifPresent(request -> peers.send(peer, request));
+    }
+
+    void onLeave(MemberId member, boolean staysWitness) {
+        if (staysWitness) {
+            resigned.remove(member);
+        } else if (members.contains(member)) {
+            resigned.add(member);
+        }
+    }
+
+    void onOwnLeave(boolean staysWitness) {
+        if (!members.isBurnt() && role != Role.RESIGNED) {
+            role = staysWitness ? Role.FINISHED : Role.RESIGNED;
+        }
+    }
+
+    void revised() {
+        resigned.removeIf(member -> !members.contains(member));
+    }
+
+    /** Returns whether this member has not left before the burn; empty if an earlier session may have. */
+    public Optional<Boolean> tookPart() {
+        return restored && role == Role.WORKS ? Optional.empty() : Optional.of(role == Role.WORKS);
     }
 
     public void onRequest(MemberId from, WitnessRequest request, long atNanos) {
@@ -67,7 +115,10 @@ public final class Witnesses {
     }
 
     public void onAnswer(MemberId from, WitnessAnswer answer) {
-        if (!members.isBurnt() && members.witnesses().contains(from) && answer.sentNanos() <= askedNanos) {
+        if (!members.isBurnt()
+                && members.witnesses().contains(from)
+                && latest.filter(request -> answer.sentNanos() <= request.sentNanos())
+                        .isPresent()) {
             confirmedNanos.merge(from, answer.sentNanos(), Math::max);
             count(answer.sentNanos());
         }
@@ -78,12 +129,13 @@ public final class Witnesses {
         return contactNanos;
     }
 
-    /** Returns the answers that no further one follows. A witness that has left bounds nothing. */
+    /** Returns the answers that no further one follows. Only those count whose askers still need this witness. */
     public List<LastAnswer> lastAnswers() {
-        return given.isEmpty() || members.leftBeforeBurn()
+        return given.isEmpty() || role == Role.RESIGNED
                 ? List.of()
                 : given.values().stream()
-                        .filter(last -> !answers(last.member()))
+                        .filter(last -> !answers(last.member())
+                                && (role == Role.WORKS || last.request().asksFinished()))
                         .toList();
     }
 
@@ -96,8 +148,16 @@ public final class Witnesses {
         for (MemberId witness : members.witnesses()) {
             answers += confirmedNanos.getOrDefault(witness, Long.MIN_VALUE) >= sentNanos ? 1 : 0;
         }
-        if (2 * answers >= members.witnesses().size()) {
+        if (2 * answers >= members.witnesses().size() && !(restored && overlooksAWitness())) {
             contactNanos = Math.max(contactNanos, sentNanos);
         }
+    }
+
+    /** A restarted agent watches only the members that it has heard since, so the loss of another would burn no fuse. */
+    private boolean overlooksAWitness() {
+        return members.absent().stream()
+                .filter(members.witnesses()::contains)
+                .flatMap(absent -> members.roster().member(absent).stream())
+                .anyMatch(RosterMember::isFounder);
     }
 }

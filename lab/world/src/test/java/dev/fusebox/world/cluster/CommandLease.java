@@ -6,8 +6,10 @@ import java.util.List;
 
 /** A command's right to run. It follows {@code lease.go} in {@code run/internal/supervise}. Times are nanoseconds. */
 final class CommandLease {
+    private static final long WAKING = Nanos.ofMillis(5_000);
+
     private final long grace;
-    private final boolean released;
+    private final Release release;
     private SupervisorAnswer latest;
     private boolean over;
     private long renewedAt;
@@ -17,9 +19,10 @@ final class CommandLease {
     private long frozenFor;
 
     private long wokeAt;
+    private long fenceBeforeFreeze;
 
-    CommandLease(SupervisorAnswer first, long grace, boolean released, long now) {
-        this.released = released;
+    CommandLease(SupervisorAnswer first, long grace, Release release, long now) {
+        this.release = release;
         this.grace = grace;
         latest = first;
         over = first.over();
@@ -29,6 +32,7 @@ final class CommandLease {
 
     void wake(long now) {
         if (timeout() > 0 && now - awakeAt >= timeout()) {
+            fenceBeforeFreeze = frozenFor == 0 ? fenceAt() : fenceBeforeFreeze;
             frozenFor += now - awakeAt;
             wokeAt = now;
             renewedAt = now;
@@ -69,7 +73,11 @@ final class CommandLease {
     }
 
     boolean isExpired() {
-        return over || isAgentLost() || (timeout() > 0 && silence() >= timeout());
+        return over || isAgentLost() || mayBeReplaced() || (timeout() > 0 && silence() >= timeout());
+    }
+
+    private boolean mayBeReplaced() {
+        return release == Release.CURRENT && isStale() && awakeAt >= Math.max(wokeAt + WAKING, fenceBeforeFreeze);
     }
 
     private boolean isAgentLost() {
@@ -78,7 +86,7 @@ final class CommandLease {
 
     /** A supervisor of 0.3.0 waits for a silent agent also past the fence time. */
     private long byFence(long at) {
-        return released ? at : Math.min(at, fenceAt());
+        return release == Release.V0_3 ? at : Math.min(at, fenceAt());
     }
 
     boolean isTerminating() {

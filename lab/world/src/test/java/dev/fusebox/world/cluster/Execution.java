@@ -49,10 +49,13 @@ final class Execution {
         JobSettings settings = supervisor.job.settings;
         trace = new SupervisorTrace(process);
         trace.add("start " + settings.graceSeconds() + " " + settings.saveWithinSeconds() + " "
-                + SupervisorTrace.of(first));
+                + trace.of(first, process.nowNanos()));
         supervisor.job.addTrace(supervisor.pod, trace);
         command = new SimCommand(supervisor, ranks, trace, this::onProcessEnd);
         machine = new SupervisorMachine(command, settings, first, process.nowNanos());
+        machine.renew(first.hardLease(), process.nowNanos());
+        heldMilliseconds =
+                supervisor.pod.release == Release.CURRENT ? first.hardLease().milliseconds() : 0;
         holdLease();
         stopWatching = supervisor.watch(epoch, this::onEpochEnd);
         advance();

@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Judges the commands of a job by what really happened, never by what agents or operator report. A command runs from
@@ -35,7 +35,7 @@ public final class JobReferee {
     private final Map<SimPod, Double> frozenUntil = new HashMap<>();
     private final Map<Long, Double> epochBegunAt = new HashMap<>();
     private long latestEpoch;
-    private Optional<Ranks> latestRanks = Optional.empty();
+    private final NavigableMap<Long, Ranks> ranksByEpoch = new TreeMap<>();
     private final Set<SimCommand> excused = new HashSet<>();
 
     JobReferee(World world, SimJob job) {
@@ -81,7 +81,7 @@ public final class JobReferee {
     void onStart(SimCommand command) {
         Ranks ranks = command.ranks;
         latestEpoch = Math.max(latestEpoch, ranks.epoch());
-        latestRanks = ranks.epoch() == latestEpoch ? Optional.of(ranks) : latestRanks;
+        ranksByEpoch.putIfAbsent(ranks.epoch(), ranks);
         if (ranks.members().size() < job.settings.minMembers()) {
             violation("below minMembers: " + command + " starts with " + ranks.members());
         }
@@ -135,9 +135,9 @@ public final class JobReferee {
 
     /** An overlap is Kubernetes' own if it has replaced a pod of a job that is silent as a whole. */
     private boolean excuse(SimCommand old) {
-        boolean hasSuccessor = latestRanks
-                .filter(next -> !old.ranks.members().containsAll(next.members()))
-                .isPresent();
+        boolean hasSuccessor = !old.ranks
+                .members()
+                .containsAll(ranksByEpoch.lastEntry().getValue().members());
         if (!old.pod.isLive()
                 && !old.pod.removedByOperator
                 && hasSuccessor
@@ -149,7 +149,9 @@ public final class JobReferee {
     }
 
     boolean wentSilentAsAWhole() {
-        return latestRanks.filter(this::wentSilentAsAWhole).isPresent();
+        return ranksByEpoch.values().stream()
+                .anyMatch(ranks -> wentSilentAsAWhole(ranks)
+                        && !job.unfinished(ranks).stream().allMatch(SimPod::isReplaceable));
     }
 
     /** Returns whether no working rank reaches the operator, or has done so since it was told of the epoch's end. */

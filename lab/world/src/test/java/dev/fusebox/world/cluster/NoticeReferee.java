@@ -19,7 +19,7 @@ public final class NoticeReferee {
     private static final int ENDED_SECONDS = 5;
 
     /** The time for any other failure. The manual promises a minute for a frozen pod under the profile training. */
-    private static final int SILENT_SECONDS = 75;
+    public static final int SILENT_SECONDS = 75;
 
     /** A pod that has been silent for this long when it is deleted has failed. */
     private static final int BEFORE_DELETION_SECONDS = 5;
@@ -122,7 +122,9 @@ public final class NoticeReferee {
 
     private boolean isOverdue(SimPod member, SimPod pod, Peer peer, long epoch) {
         Optional<SimCommand> command = pod.group.job.flatMap(job -> job.command(pod, epoch));
-        if (command.filter(SimCommand::hasFinished).isPresent()) {
+        boolean dispensable = !pod.isLive()
+                && pod.group.job.filter(job -> job.continuesOnJoin).isPresent();
+        if (dispensable || command.filter(SimCommand::hasFinished).isPresent()) {
             return false;
         }
         boolean silent = !pod.agentRuns() || !pod.reaches(member);

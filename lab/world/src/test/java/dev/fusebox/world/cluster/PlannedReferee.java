@@ -40,7 +40,8 @@ public final class PlannedReferee {
     }
 
     void terminationBegins(SimPod pod) {
-        if (pod.isWell() && !pod.isBroken()) {
+        // A released supervisor that runs no command exits before the hook, so only the operator can explain its end.
+        if (pod.isWell() && !pod.isBroken() && (pod.release == Release.CURRENT || !pod.operatorBlocked)) {
             ending.add(pod.name);
         }
     }

@@ -31,6 +31,9 @@ public final class SimJob {
     /** Whether a pod whose command is done succeeds at once, as under a success policy. */
     public boolean endsAlone;
 
+    /** Whether the supervisors have {@code --on-join continue}. Only its effect on a leave is modelled. */
+    public boolean continuesOnJoin;
+
     /** Its commands ignore SIGTERM, and all others end at once, so that no slow peer hides an overlap. */
     public Optional<SimPod> slowestPod = Optional.empty();
 

@@ -7,6 +7,7 @@ import dev.fusebox.agent.supervisor.SupervisorAnswer;
 import dev.fusebox.agent.supervisor.SupervisorState;
 import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.proto.v1.RunAdvice;
+import dev.fusebox.proto.v1.SupervisorReport;
 import dev.fusebox.proto.v1.SupervisorReport.State;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +41,7 @@ final class SimSupervisor {
 
     private boolean holdsLifeline;
     private boolean hadLeft;
+    private boolean ending;
     private long nextEpoch;
     private long lastEpoch;
 
@@ -134,6 +136,9 @@ final class SimSupervisor {
     }
 
     private void onIntact(SimLocalApi.Intact intact, Runnable again) {
+        if (ending) {
+            return;
+        }
         long epoch = intact.ranks().epoch();
         if (epoch != burntEpoch && (intact.joinedLate() || hadLeft)) {
             world.log(pod + " has joined epoch " + epoch + " late");
@@ -150,6 +155,9 @@ final class SimSupervisor {
     }
 
     private void start(Ranks ranks, SupervisorAnswer renewal) {
+        if (ending) {
+            return;
+        }
         lastEpoch = ranks.epoch();
         execution = Optional.of(new Execution(this, ranks, renewal, failures < job.restarts));
         job.referee.setWaiting(pod, false);
@@ -186,8 +194,7 @@ final class SimSupervisor {
             default -> ended.epoch + 1;
         };
         if (ended.machine.gotSigterm) {
-            process.after(World.nanos(PRESTOP_SECONDS), () -> exit("has terminated"));
-            awaitPlan();
+            endAfterPrestop();
         } else if (ended.givesUp) {
             exit("gives up");
         } else if (ended.machine.cause != SupervisorMachine.Cause.SUCCEEDED) {
@@ -243,11 +250,35 @@ final class SimSupervisor {
     }
 
     SupervisorState state(State state, long epoch) {
-        return new SupervisorState(group, state, epoch, 1_000 * job.settings.longestGraceSeconds(), 0);
+        SupervisorReport.OnJoin onJoin =
+                job.continuesOnJoin ? SupervisorReport.OnJoin.CONTINUE : SupervisorReport.OnJoin.BURN;
+        return new SupervisorState(
+                group,
+                state,
+                epoch,
+                1_000 * job.settings.longestGraceSeconds(),
+                0,
+                0,
+                pod.release == Release.CURRENT ? onJoin : SupervisorReport.OnJoin.UNSTATED);
     }
 
     void onSigterm() {
-        process.after(0, () -> execution.ifPresentOrElse(Execution::onSigterm, () -> exit("has terminated")));
+        process.after(0, () -> execution.ifPresentOrElse(Execution::onSigterm, this::endWithoutCommand));
+    }
+
+    /** A released supervisor does not wait for the preStop hook here. */
+    private void endWithoutCommand() {
+        if (pod.release == Release.CURRENT) {
+            endAfterPrestop();
+        } else {
+            exit("has terminated");
+        }
+    }
+
+    private void endAfterPrestop() {
+        ending = true;
+        process.after(World.nanos(PRESTOP_SECONDS), () -> exit("has terminated"));
+        awaitPlan();
     }
 
     void setFrozen(boolean now) {

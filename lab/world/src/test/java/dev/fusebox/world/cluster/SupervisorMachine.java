@@ -50,7 +50,7 @@ final class SupervisorMachine {
         this.now = now;
         grace = World.nanos(settings.graceSeconds());
         saveWithin = World.nanos(settings.saveWithinSeconds());
-        lease = new CommandLease(first, Math.max(grace, saveWithin), command.pod.release == Release.V0_3, now);
+        lease = new CommandLease(first, Math.max(grace, saveWithin), command.pod.release, now);
     }
 
     /** Sets the time of the next event. */

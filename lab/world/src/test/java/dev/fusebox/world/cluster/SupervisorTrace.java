@@ -30,7 +30,7 @@ final class SupervisorTrace {
                         + (requestedAt - startNanos);
     }
 
-    static String of(SupervisorAnswer answer) {
+    private static String of(SupervisorAnswer answer) {
         return answer.intact() + " " + answer.over() + " " + answer.terminating() + " " + answer.timeoutMilliseconds()
                 + " " + answer.periodMilliseconds() + " " + answer.silenceMilliseconds();
     }

@@ -14,6 +14,8 @@ public record AwaitedPod(String name, Reason reason) {
         SLOW_TO_END("the command has outlasted its --grace; see the pod's log", false),
         TERMINATING("the pod terminates, and its command may save until the deletion deadline", true),
         FENCED("the command may still run, until the fence time has passed", true),
+        UNWITNESSED(
+                "the command may still run, and no member can tell; delete the pod by force once it has ended", true),
         NOT_STARTED("the application's container has not started", true),
         NOT_REPORTED("fusebox-run has not reported to the agent", false),
         PAUSED("fusebox-run pauses after repeated failures", true);

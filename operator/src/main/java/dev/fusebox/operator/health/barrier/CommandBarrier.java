@@ -14,7 +14,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,25 +35,23 @@ public final class CommandBarrier {
     private final Map<String, Long> expectedSinceNanos = new HashMap<>();
     private long nowNanos;
 
-    public CommandBarrier(
-            String group, long storedEpoch, AgentStates agentStates, Predicate<String> isNodeReady, long nowNanos) {
+    public CommandBarrier(String group, AgentStates agentStates, CommandDeadlines deadlines) {
         this.group = group;
         this.agentStates = agentStates;
-        this.deadlines = new CommandDeadlines(group, storedEpoch, agentStates, isNodeReady, nowNanos);
+        this.deadlines = deadlines;
     }
 
-    public CommandDeadlines deadlines() {
+    public Fence fence() {
         return deadlines;
     }
 
-    /** Learns what the supervisors do. There are no members if the epoch is over. */
-    public void update(Evaluation now, long epoch, Set<String> members) {
+    /** Learns what the supervisors do.  */
+    public void update(Evaluation now) {
         nowNanos = now.nowNanos();
         Set<String> expected =
                 PodUids.uids(now.pods().all().stream().filter(this::isExpected).toList());
         expectedSinceNanos.keySet().retainAll(expected);
         expected.forEach(uid -> expectedSinceNanos.putIfAbsent(uid, nowNanos));
-        deadlines.update(now, epoch, members);
     }
 
     /** Returns the longest grace that the supervisors of these pods report. */

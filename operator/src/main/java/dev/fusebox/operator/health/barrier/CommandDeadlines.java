@@ -1,52 +1,51 @@
 package dev.fusebox.operator.health.barrier;
 
+import static dev.fusebox.operator.health.barrier.Command.PAST;
+
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.Evaluation;
+import dev.fusebox.operator.health.input.GroupPods;
+import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.health.input.Supervisor;
 import dev.fusebox.operator.health.model.AgentPush;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.PodUids;
+import dev.fusebox.operator.health.model.StoredFence;
 import dev.fusebox.operator.health.suspicion.Suspicion;
 import dev.fusebox.operator.roster.CommandFact;
-import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.ContactRequest;
 import dev.fusebox.proto.v1.Detection;
+import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.LastAnswer;
+import dev.fusebox.proto.v1.Roster;
 import dev.fusebox.proto.v1.VerdictKind;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * Answers until when each pod's command may run, for the barrier, its messages and forced deletions. The argument is in
- * docs/develop/fence.md. A command counts from the beginning of its epoch, because the report of its start can be lost.
- * Not thread-safe; time is an argument.
+ * The {@link Fence} of one group. It changes only with a {@link FenceInput}, and with the agents' two messages about
+ * contacts. The argument is in docs/develop/fence.md. A command counts from the beginning of its epoch, because the
+ * report of its start can be lost. Not thread-safe; time is an argument.
  */
-public final class CommandDeadlines {
+public final class CommandDeadlines implements Fence {
     /** An agent repeats every second that a command outlives its epoch. */
     private static final long HEARD_NANOS = 3_000_000_000L;
-    /** The kubelet learns of a deletion a little later than the operator, and counts the grace period from then. */
-    private static final Duration KUBELET_DELAY = Duration.ofSeconds(2);
-    /** The largest difference between the clocks of operator and API server that cuts no save short. */
-    private static final Duration CLOCK_ERROR = Duration.ofMinutes(1);
-    /** Keeps a time in nanoseconds from overflowing. */
-    private static final long MAX_GRACE_SECONDS = 365 * 86_400L;
 
-    private static final long PAST = Long.MIN_VALUE;
+    private static final long FOR_EVER = Long.MAX_VALUE;
 
     private final String group;
     private final AgentStates agentStates;
-    private final Predicate<String> isNodeReady;
     private final Map<String, Command> commands = new HashMap<>();
-    private final Map<String, OnDeadNode> onDeadNodes = new HashMap<>();
     private final ConfirmedContacts contacts;
+    private final Succession succession;
+    private final CommandEvidence evidence;
+    private WorkingWitnesses witnesses;
     private Detection detection = Detection.getDefaultInstance();
     /** The hard lease that the spec asks for; 0 for none. */
     private int hardLeaseMilliseconds;
@@ -54,7 +53,7 @@ public final class CommandDeadlines {
     private long reportedRevision;
 
     private FenceTime fence = FenceTime.NONE;
-    /** Whether any supervisor of the group has reported. */
+    /** Whether any supervisor of the group has reported, to this leader or the last. */
     private boolean supervised;
 
     private boolean leading = true;
@@ -65,90 +64,193 @@ public final class CommandDeadlines {
     private Map<String, Long> suspectedSinceNanos = new HashMap<>();
     private Optional<Long> burntNanos = Optional.empty();
 
-    /** When this leader took over an epoch, of which it may not know all pods; empty once it has begun one itself. */
-    private Optional<Long> takeoverNanos;
-
-    /** Whether this leader has restored the epoch's roster, which leaves out the pods that it does not know. */
-    private boolean rosterRestored;
-
-    private static final class Command {
-        private final long epoch;
-
-        /** The pod as it was last seen. */
-        private PodFact pod;
-
-        private boolean podIsGone;
-
-        /** When the fence time began; empty while the pod is a member. */
-        private Optional<Long> overNanos = Optional.empty();
-
-        private long deletionDeadlineNanos = PAST;
-
-        /** Whether the container ran when the epoch ended, or later. An earlier end may precede an unseen restart. */
-        private boolean containerRan;
-
-        /** The pods that were live when the epoch ended for this one. Only they count as its witnesses. */
-        private Set<String> stayed = Set.of();
-
-        Command(PodFact pod, long epoch) {
-            this.pod = pod;
-            this.epoch = epoch;
-        }
-    }
-
-    /**
-     * What the probes of a quorum show of a pod that they cannot reach.
-     *
-     * @param toldNanos the latest time at which it can have learnt of its deletion; empty if it cannot know
-     */
-    public record Silence(long confirmedNanos, Optional<Long> toldNanos) {}
-
-    private record OnDeadNode(long leaseEndNanos, long saveEndNanos) {}
-
-    CommandDeadlines(
-            String group, long storedEpoch, AgentStates agentStates, Predicate<String> isNodeReady, long nowNanos) {
+    public CommandDeadlines(String group, Optional<StoredFence> stored, AgentStates agentStates, long nowNanos) {
         this.group = group;
         this.agentStates = agentStates;
-        this.isNodeReady = isNodeReady;
         this.contacts = new ConfirmedContacts(nowNanos);
-        this.takeoverNanos = storedEpoch == 0 ? Optional.empty() : Optional.of(nowNanos);
+        this.succession = new Succession(stored, nowNanos);
+        this.witnesses = new WorkingWitnesses(group, 0, agentStates);
+        this.evidence = new CommandEvidence(group, agentStates);
+        this.supervised = stored.isPresent();
     }
 
-    /** Returns the monotonic time until which the pod's command may run. New evidence can move it either way. */
+    // ---- answers ----
+
+    @Override
     public long mayRunUntilNanos(String uid) {
-        long endNanos = graceEndNanos(uid);
         Command command = commands.get(uid);
         if (command == null) {
-            return Math.max(endNanos, heardUntilNanos(uid));
+            return heardUntilNanos(uid);
         }
+        return command.leftToKubernetes || isWitnessed(command) ? endNanos(command) : FOR_EVER;
+    }
+
+    /** Returns when the command has been killed, provided that its fuse burns. */
+    private long endNanos(Command command) {
+        long endNanos = graceEndNanos(command);
         Optional<Long> hardEnd = hardLeaseEndNanos(command);
         if (hardEnd.isPresent() && !leading && hardEnd.get() > ledNanos) {
             // Another leader may confirm the pod's contacts by now.
             endNanos = Math.max(endNanos, hardEnd.get());
         } else if (hardEnd.isPresent()) {
             // The kubelet's SIGTERM may lift every other deadline.
-            boolean deleted = command.podIsGone || command.deletionDeadlineNanos != PAST;
-            endNanos = deleted ? hardEnd.get() : Math.min(endNanos, hardEnd.get());
+            endNanos = command.podIsGone || command.pod.ending() ? hardEnd.get() : Math.min(endNanos, hardEnd.get());
         }
         // The agent of a replaced pod may report for ever that SIGKILL has not ended its command.
-        return command.podIsGone && hardLeaseMilliseconds > 0 ? endNanos : Math.max(endNanos, heardUntilNanos(uid));
+        return command.podIsGone && hardLeaseMilliseconds > 0
+                ? endNanos
+                : Math.max(endNanos, heardUntilNanos(command.uid()));
     }
 
-    /** Returns whether every leader's barrier outlasts the pod's command, even if the pod is deleted by force now. */
-    public boolean coversForcedDeletion(String podUid) {
-        Command command = commands.get(podUid);
-        return nowNanos >= graceEndNanos(podUid)
-                || (command != null && hardLeaseEndNanos(command).isPresent());
+    @Override
+    public boolean mayHaveStarted(String uid) {
+        return commands.containsKey(uid);
+    }
+
+    @Override
+    public boolean hasWitness(String uid) {
+        Command command = commands.get(uid);
+        return command == null || (command.overNanos.isEmpty() ? witnesses.anyIsPresent() : isWitnessed(command));
+    }
+
+    @Override
+    public boolean coversForcedDeletion(String uid) {
+        Command command = commands.get(uid);
+        return command == null
+                || nowNanos >= graceEndNanos(command)
+                || hardLeaseEndNanos(command).isPresent();
+    }
+
+    @Override
+    public long onDeadNodeUntilNanos(PodFact pod, Silence silence) {
+        long periodNanos = Command.graceNanos(
+                pod.command().deletion().map(CommandFact.Deletion::graceSeconds).orElse(0L));
+        long saveEndNanos = silence.toldNanos().map(told -> told + periodNanos).orElse(PAST);
+        Command command = commands.get(pod.uid());
+        if (command != null) {
+            return hardLeaseEndNanos(command).isPresent()
+                    ? endNanos(command)
+                    : Math.max(endNanos(command), saveEndNanos);
+        }
+        // Without a report, the pod's grace period stands in for a supervisor's, or for the application's reaction.
+        FenceTime assumed = FenceTime.of(detection, evidence.hasSupervisor(pod) ? fence.graceNanos() : periodNanos);
+        long leaseEndNanos = silence.confirmedNanos() + Math.max(assumed.nanos(), fenceNanos());
+        return Math.max(Math.max(leaseEndNanos, saveEndNanos), heardUntilNanos(pod.uid()));
+    }
+
+    /** Returns what the next leader needs. An epoch may begin without a write, so it names the waiting pods too. */
+    public Optional<StoredFence> toStore(GroupPods pods) {
+        if (!supervised) {
+            return Optional.empty();
+        }
+        List<Command> open = commands.values().stream()
+                .filter(command -> command.overNanos.isEmpty() || nowNanos < mayRunUntilNanos(command.uid()))
+                .toList();
+        return succession.toStore(
+                Stream.concat(
+                                open.stream().map(command -> command.pod),
+                                pods.candidates().stream().filter(evidence::hasSupervisor))
+                        .toList(),
+                Math.max(
+                        fenceNanos(),
+                        FenceTime.of(detection, fence.graceNanos()).nanos()),
+                open.stream()
+                        .mapToInt(command -> command.heldMilliseconds)
+                        .reduce((one, other) -> one == other ? one : 0)
+                        .orElse(hardLeaseMilliseconds),
+                awaitsUnseenPod());
+    }
+
+    /** Returns the pods outside of the next epoch whose commands may run. Its members' agents hold it up themselves. */
+    List<AwaitedPod> awaited(Set<String> next) {
+        List<AwaitedPod> awaited = new ArrayList<>();
+        commands.forEach((uid, command) -> {
+            if (!next.contains(uid) && nowNanos < mayRunUntilNanos(uid)) {
+                awaited.add(new AwaitedPod(command.pod.name(), whyItMayRun(command)));
+            }
+        });
+        if (awaitsUnseenPod()) {
+            awaited.add(new AwaitedPod("any pod that only the operator's last leader knew", AwaitedPod.Reason.FENCED));
+        }
+        return awaited;
+    }
+
+    /** The last leader may have replaced a pod at once. If its owner has replaced all others, none reports a timeout. */
+    private boolean awaitsUnseenPod() {
+        int lease = Math.max(hardLeaseMilliseconds, contacts.longestHeldMilliseconds());
+        long assumedNanos = lease == 0 || !supervised
+                ? 0
+                : Math.max(
+                        ConfirmedContacts.fenceNanos(lease),
+                        FenceTime.of(detection, fence.graceNanos()).nanos());
+        return succession.awaitsUnseenPod(Math.max(assumedNanos, fenceNanos()), hardLeaseMilliseconds > 0, nowNanos);
+    }
+
+    private AwaitedPod.Reason whyItMayRun(Command command) {
+        boolean heard = nowNanos < heardUntilNanos(command.uid());
+        if (!heard && hardLeaseEndNanos(command).isPresent()) {
+            return AwaitedPod.Reason.FENCED;
+        }
+        if (nowNanos < command.saveEndNanos) {
+            return AwaitedPod.Reason.TERMINATING;
+        }
+        if (nowNanos < leaseEndNanos(command)) {
+            return heard ? AwaitedPod.Reason.ENDING : AwaitedPod.Reason.FENCED;
+        }
+        return heard ? AwaitedPod.Reason.SLOW_TO_END : AwaitedPod.Reason.UNWITNESSED;
+    }
+
+    private boolean isWitnessed(Command command) {
+        return command.witnessedNanos.isPresent() || hardLeaseEndNanos(command).isPresent();
     }
 
     /** Returns when the command has been killed even without a hard lease. */
-    private long graceEndNanos(String uid) {
-        return Math.max(leaseEndNanos(uid), saveEndNanos(uid));
+    private long graceEndNanos(Command command) {
+        return Math.max(leaseEndNanos(command), command.saveEndNanos);
     }
 
-    private Optional<Long> hardLeaseEndNanos(Command command) {
-        return contacts.leaseEndNanos(command.pod.uid(), command.epoch, command.stayed, reportedRevision);
+    private long leaseEndNanos(Command command) {
+        long earliestNanos =
+                command.witnessedNanos.map(at -> at - fence.timeoutNanos() / 2).orElse(PAST);
+        return command.overNanos
+                .map(over -> Math.max(over, earliestNanos) + fenceNanos())
+                .orElse(FOR_EVER);
     }
+
+    private long fenceNanos() {
+        return Math.max(fence.nanos(), succession.fenceNanos());
+    }
+
+    /** A majority's last answers give the earlier time. A single witness gives one too. */
+    private Optional<Long> hardLeaseEndNanos(Command command) {
+        if (command.overNanos.isEmpty()) {
+            return Optional.empty();
+        }
+        return contacts.leaseEndNanos(command.uid(), command.epoch, command.stayed, reportedRevision)
+                .or(() -> command.witnessedNanos
+                        .filter(at -> command.heldMilliseconds > 0)
+                        .map(at -> contacts.endAfterWitnessNanos(command.uid(), command.heldMilliseconds, at)));
+    }
+
+    private long heardUntilNanos(String uid) {
+        return lastHeardNanos(uid)
+                .filter(at -> agentStates.supervisors(uid).isRunning(group))
+                .map(at -> at + HEARD_NANOS)
+                .orElse(PAST);
+    }
+
+    /** Returns the time of the attached agent's last message, unless that came before the end of its epoch. */
+    private Optional<Long> lastHeardNanos(String uid) {
+        long overNanos =
+                Optional.ofNullable(commands.get(uid)).flatMap(c -> c.overNanos).orElse(PAST);
+        return agentStates
+                .connection(uid)
+                .filter(AgentStates.Connection::attached)
+                .map(AgentStates.Connection::lastMessageNanos)
+                .filter(at -> at >= overNanos);
+    }
+
+    // ---- input ----
 
     /**
      * Returns whether the leader may confirm the contact, and if so records it. A pod that was deleted by force is
@@ -157,7 +259,7 @@ public final class CommandDeadlines {
     public boolean confirm(String uid, boolean podExists, ContactRequest request, long atNanos) {
         Command command = commands.get(uid);
         boolean confirms = podExists
-                || (command != null && atNanos + request.getHeldMilliseconds() * 1_000_000L < leaseEndNanos(uid));
+                || (command != null && atNanos + request.getHeldMilliseconds() * 1_000_000L < leaseEndNanos(command));
         if (confirms) {
             contacts.onConfirmed(uid, request, command == null || command.overNanos.isEmpty(), atNanos);
         }
@@ -168,111 +270,47 @@ public final class CommandDeadlines {
         contacts.onLastAnswer(witness, last, atNanos);
     }
 
-    /** Learns which rosters the pods may have. */
-    public void onSent(Collection<AgentPush> pushes) {
-        for (AgentPush push : pushes) {
-            if (push.message().hasRoster()) {
-                contacts.onRosterSent(push.uid(), push.message().getRoster().getRevision());
-            }
-        }
-    }
-
-    /** Sets whether this replica holds the leader's Lease at the next evaluation. */
-    public void leading(boolean now) {
-        leading = now;
-    }
-
-    public void spec(GroupSpec spec) {
-        detection = spec.detection();
-        hardLeaseMilliseconds = ConfirmedContacts.hardLeaseMilliseconds(spec, detection);
-    }
-
-    private long leaseEndNanos(String uid) {
-        return Optional.ofNullable(commands.get(uid))
-                .map(command ->
-                        command.overNanos.map(over -> over + fence.nanos()).orElse(Long.MAX_VALUE))
-                .or(() -> Optional.ofNullable(onDeadNodes.get(uid)).map(OnDeadNode::leaseEndNanos))
-                .orElse(PAST);
-    }
-
-    /** A command whose pod knows of its deletion needs no lease, and may save until the kubelet kills it. */
-    private long saveEndNanos(String uid) {
-        return Optional.ofNullable(onDeadNodes.get(uid))
-                .map(OnDeadNode::saveEndNanos)
-                .or(() -> Optional.ofNullable(commands.get(uid)).map(command -> command.deletionDeadlineNanos))
-                .orElse(PAST);
-    }
-
-    private long heardUntilNanos(String uid) {
-        long overNanos =
-                Optional.ofNullable(commands.get(uid)).flatMap(c -> c.overNanos).orElse(PAST);
-        return agentStates
-                .connection(uid)
-                .filter(stream -> stream.attached() && stream.lastMessageNanos() >= overNanos)
-                .filter(stream -> agentStates.supervisors(uid).isRunning(group))
-                .map(stream -> stream.lastMessageNanos() + HEARD_NANOS)
-                .orElse(PAST);
-    }
-
-    /** Returns the pods outside of the next epoch whose commands may run. Its members' agents hold it up themselves. */
-    List<AwaitedPod> awaited(Set<String> next) {
-        List<AwaitedPod> awaited = new ArrayList<>();
-        commands.forEach((uid, command) -> {
-            if (!next.contains(uid) && nowNanos < mayRunUntilNanos(uid)) {
-                awaited.add(new AwaitedPod(command.pod.name(), whyItMayRun(uid, command)));
-            }
-        });
-        if (takeoverNanos
-                .filter(since -> nowNanos - since < takeoverFenceNanos())
-                .isPresent()) {
-            awaited.add(new AwaitedPod("any pod that only the operator's last leader knew", AwaitedPod.Reason.FENCED));
-        }
-        return awaited;
-    }
-
-    /** The last leader may have replaced a pod at once. If its owner has replaced all others, none reports a timeout. */
-    private long takeoverFenceNanos() {
-        int lease = Math.max(hardLeaseMilliseconds, contacts.longestHeldMilliseconds());
-        if (lease == 0 || !supervised) {
-            return fence.nanos();
-        }
-        long assumedNanos = FenceTime.of(detection, fence.graceNanos()).nanos();
-        return Math.max(ConfirmedContacts.fenceNanos(lease), Math.max(fence.nanos(), assumedNanos));
-    }
-
-    private AwaitedPod.Reason whyItMayRun(String uid, Command command) {
-        if (nowNanos >= heardUntilNanos(uid) && hardLeaseEndNanos(command).isPresent()) {
-            return AwaitedPod.Reason.FENCED;
-        }
-        if (nowNanos < saveEndNanos(uid)) {
-            return AwaitedPod.Reason.TERMINATING;
-        }
-        if (nowNanos < leaseEndNanos(uid)) {
-            return nowNanos < heardUntilNanos(uid) ? AwaitedPod.Reason.ENDING : AwaitedPod.Reason.FENCED;
-        }
-        return AwaitedPod.Reason.SLOW_TO_END;
-    }
-
-    public boolean mayHaveStarted(String uid) {
-        return commands.containsKey(uid);
-    }
-
-    /** Learns which commands run. There are no members if the epoch is over. */
-    void update(Evaluation now, long epoch, Set<String> members) {
+    /** Learns which commands run, and what is known of their ends. */
+    public void update(FenceInput input) {
+        Evaluation now = input.now();
         nowNanos = now.nowNanos();
+        leading = input.leading();
         ledNanos = leading ? nowNanos : ledNanos;
+        detection = input.spec().detection();
+        hardLeaseMilliseconds = ConfirmedContacts.hardLeaseMilliseconds(input.spec(), detection);
+        followEpoch(input);
         reportedRevision = 0;
-        now.byUid().keySet().forEach(uid -> readReports(uid, epoch));
-        if (!members.isEmpty()) {
-            restartTakeoverFence(nowNanos);
-            rosterRestored = true;
+        now.byUid().keySet().forEach(uid -> readReports(uid, input.epoch().number()));
+        now.pods().all().forEach(pod -> track(pod, input));
+        if (!commands.isEmpty()) {
+            List<Command> gone = commands.values().stream()
+                    .filter(command -> !now.byUid().containsKey(command.uid()))
+                    .toList();
+            gone.forEach(command -> onPodGone(command, input));
+            findWitnesses(input);
+            countFromSuspicions(input.epoch().suspicions().get());
+            gone.stream().filter(this::hasEndedWithoutPod).map(Command::uid).forEach(commands::remove);
         }
-        now.pods().all().forEach(pod -> update(pod, epoch, members.contains(pod.uid()), now.wall()));
-        recordWitnesses(now, members);
-        commands.values()
-                .removeIf(command -> !now.byUid().containsKey(command.pod.uid()) && hasEndedWithoutPod(command));
         contacts.retain(uid -> now.byUid().containsKey(uid) || commands.containsKey(uid));
-        onDeadNodes.keySet().retainAll(now.byUid().keySet());
+    }
+
+    private void followEpoch(FenceInput input) {
+        for (AgentPush push : input.sent()) {
+            if (push.message().hasRoster()) {
+                Roster roster = push.message().getRoster();
+                contacts.onRosterSent(push.uid(), roster.getRevision(), roster.getHardLeaseMilliseconds() > 0);
+            }
+        }
+        if (witnesses.epoch() != input.epoch().number()) {
+            witnesses = new WorkingWitnesses(group, input.epoch().number(), agentStates);
+            burntNanos = Optional.empty();
+            suspectedSinceNanos.clear();
+            fence = input.epoch().inherited() ? fence : FenceTime.NONE;
+        }
+        if (input.epoch().life().fuse() == Fuse.BURNT && burntNanos.isEmpty()) {
+            burntNanos = Optional.of(nowNanos);
+        }
+        succession.update(input);
     }
 
     private void readReports(String uid, long epoch) {
@@ -286,25 +324,20 @@ public final class CommandDeadlines {
                 .ifPresent(report -> reportedRevision = Math.max(reportedRevision, report.getRevision()));
     }
 
-    private void recordWitnesses(Evaluation now, Set<String> members) {
-        Set<String> live = Set.of();
-        for (Command command : commands.values()) {
-            if (command.stayed.isEmpty() && !members.contains(command.pod.uid())) {
-                live = live.isEmpty() ? PodUids.uids(now.candidates()) : live;
-                command.stayed = live;
-            }
-        }
-    }
-
-    private void update(PodFact pod, long epoch, boolean member, Instant wall) {
+    private void track(PodFact pod, FenceInput input) {
         String uid = pod.uid();
-        Supervisor supervisor = agentStates.supervisors(uid).state(pod, group);
+        FenceInput.Epoch epoch = input.epoch();
+
         Command command = commands.get(uid);
-        boolean begins = member
-                ? (command == null || command.overNanos.isPresent()) && mayStartCommand(supervisor, pod)
-                : command == null && (isReportedRunning(supervisor, pod) || terminatesUnheard(pod));
+        boolean member = epoch.members().contains(uid) || epoch.lacksRoster();
+        boolean inherited = evidence.isUnheard(pod) && succession.mayHaveStarted(pod);
+        boolean begins = member || inherited
+                ? (command == null || command.overNanos.isPresent() || command.epoch != epoch.number())
+                        && (inherited || evidence.mayStartCommand(pod))
+                : command == null && (isReportedRunning(pod) || (pod.ending() && evidence.runsUnheard(pod)));
         if (begins) {
-            command = new Command(pod, epoch);
+            command = new Command(pod, epoch.number());
+            command.heldMilliseconds = epoch.hardLeaseMilliseconds() == 0 ? 0 : succession.heldMilliseconds(uid);
             commands.put(uid, command);
         }
         if (command == null) {
@@ -312,129 +345,114 @@ public final class CommandDeadlines {
         }
         command.pod = pod;
         command.containerRan = pod.command().running() || (command.containerRan && !member);
-        if (member) {
+        if (member && (epoch.hardLeaseMilliseconds() == 0 || evidence.waitsForItsLease(pod))) {
+            command.heldMilliseconds = epoch.hardLeaseMilliseconds();
+        }
+        if (!member) {
+            command.overNanos = command.overNanos.or(() -> Optional.of(nowNanos));
+        }
+        if (!member && evidence.hasEnded(command)) {
+            commands.remove(uid);
+        } else {
+            followDeletion(command, input);
+        }
+    }
+
+    /** A pod learns of its deletion only from its kubelet or from the operator. */
+    private void followDeletion(Command command, FenceInput input) {
+        PodFact pod = command.pod;
+        pod.command()
+                .deletion()
+                .filter(deletion -> command.saveEndNanos == PAST
+                        && (agentStates.isAttached(pod.uid())
+                                || !input.nodeOf(pod).isSilent()))
+                .filter(deletion -> evidence.runsUnheard(pod) || nowNanos < mayRunUntilNanos(pod.uid()))
+                .ifPresent(deletion -> command.beginSave(deletion, input.now()));
+    }
+
+    private void findWitnesses(FenceInput input) {
+        witnesses.update(input);
+        List<Command> over = commands.values().stream()
+                .filter(command -> command.overNanos.isPresent())
+                .toList();
+        if (over.isEmpty()) {
             return;
         }
-        command.overNanos = command.overNanos.or(() -> Optional.of(nowNanos));
-        if (hasEnded(pod, supervisor, command)) {
-            commands.remove(uid);
-        } else if (command.deletionDeadlineNanos == PAST
-                && (terminatesUnheard(pod) || nowNanos < mayRunUntilNanos(uid))) {
-            command.deletionDeadlineNanos =
-                    pod.command().deletion().map(d -> deadlineNanos(d, wall)).orElse(PAST);
+        GroupPods pods = input.now().pods();
+        Set<String> stayed = PodUids.uids(pods.all().stream()
+                .filter(input.spec()::selects)
+                .filter(input.epoch().mayBeExcused().negate())
+                .toList());
+        boolean hasNewPod = pods.candidates().stream()
+                .anyMatch(pod -> agentStates.isAttached(pod.uid()) && !witnesses.knows(pod.uid()));
+        for (Command command : over) {
+            PodFact pod = command.pod;
+            command.stayed = command.stayed.isEmpty() ? stayed : command.stayed;
+            if (command.heldMilliseconds == 0 && input.epoch().hardLeaseMilliseconds() > 0) {
+                command.heldMilliseconds = contacts.heldMilliseconds(pod.uid(), command.epoch);
+            }
+            command.witnessedNanos = command.witnessedNanos.or(() -> witnessedNanos(command, input));
+            command.leftToKubernetes |= !pod.live() && hasNewPod;
         }
     }
 
-    /** Only supervisor and kubelet can prove an end. The phase proves none, because the pod collector sets it too. */
-    private boolean hasEnded(PodFact pod, Supervisor supervisor, Command command) {
-        boolean idle = supervisor == Supervisor.WAITING || supervisor == Supervisor.PAUSED;
-        boolean staysDown = pod.finished() && pod.containers().mayFinish();
-        return supervisor == Supervisor.ENDED
-                || (supervisor == Supervisor.NONE && !terminatesUnheard(pod) && !mayBeReplacedUnheard(pod))
-                || (idle && agentStates.burnt(pod.uid(), group, command.epoch))
-                || (pod.command().terminated() && (command.containerRan || staysDown));
+    /** No witness is needed for a machine that is off, for a supervisor that is idle, or without a lease. */
+    private Optional<Long> witnessedNanos(Command command, FenceInput input) {
+        String uid = command.uid();
+        Supervisor supervisor = evidence.supervisor(command.pod);
+        boolean idle = supervisor != Supervisor.RUNNING
+                && supervisor != Supervisor.EXPECTED
+                && lastHeardNanos(uid).isPresent();
+        if (idle || input.nodeOf(command.pod) == NodeState.OFF || input.spec().fate() == Fate.NONE) {
+            return command.overNanos;
+        }
+        return Optional.of(nowNanos)
+                .filter(now -> agentStates.burnt(uid, group, command.epoch) || witnesses.haveTurnedFrom(command));
     }
 
-    private boolean isReportedRunning(Supervisor supervisor, PodFact pod) {
-        return supervisor == Supervisor.RUNNING && (pod.command().running() || nowNanos < heardUntilNanos(pod.uid()));
+    private boolean isReportedRunning(PodFact pod) {
+        return evidence.supervisor(pod) == Supervisor.RUNNING
+                && (pod.command().running() || nowNanos < heardUntilNanos(pod.uid()));
     }
 
-    /** Returns whether the pod's command may save, although its agent has never reached this leader. */
-    private boolean terminatesUnheard(PodFact pod) {
-        return pod.command().deletion().isPresent() && runsUnheard(pod);
-    }
-
-    private boolean mayBeReplacedUnheard(PodFact pod) {
-        return hardLeaseMilliseconds > 0 && runsUnheard(pod);
-    }
-
-    private boolean runsUnheard(PodFact pod) {
-        return pod.command().supervised()
-                && pod.command().running()
-                && agentStates.connection(pod.uid()).isEmpty();
-    }
-
-    private boolean mayStartCommand(Supervisor supervisor, PodFact pod) {
-        return switch (supervisor) {
-            case RUNNING, PAUSED, WAITING -> true;
-            case EXPECTED -> pod.command().running();
-            case NONE -> mayBeReplacedUnheard(pod);
-            case ENDED -> false;
-        };
-    }
-
-    /** A node that is not ready is assumed to have missed the deletion, so only the fence time counts there. */
     private boolean hasEndedWithoutPod(Command command) {
-        PodFact pod = command.pod;
-        if (!command.podIsGone) {
-            onPodGone(command);
-        }
-        if (!isNodeReady.test(pod.node()) || pod.command().terminated()) {
-            command.deletionDeadlineNanos = PAST;
-        }
-        return agentStates.supervisors(pod.uid()).state(pod, group) == Supervisor.ENDED
-                || nowNanos >= mayRunUntilNanos(pod.uid());
+        return evidence.supervisor(command.pod) == Supervisor.ENDED || nowNanos >= endNanos(command);
     }
 
     /**
      * A supervisor that hears of a deletion by force needs the fence time once more. One that does not hear of it takes
-     * the kubelet's SIGTERM for an ordinary deletion, and lets its command save for the pod's grace period.
+     * the kubelet's SIGTERM for an ordinary deletion, and lets its command save for the pod's grace period. A node that
+     * is not ready is assumed to have missed the deletion, so only the fence time counts there.
      */
-    private void onPodGone(Command command) {
-        String uid = command.pod.uid();
-        command.podIsGone = true;
-        command.deletionDeadlineNanos = saveEndNanos(uid);
-        boolean restarts = nowNanos < command.deletionDeadlineNanos
-                && hardLeaseEndNanos(command).isEmpty();
-        if (restarts || command.overNanos.isEmpty()) {
-            command.overNanos = Optional.of(nowNanos);
-            suspectedSinceNanos.remove(uid);
+    private void onPodGone(Command command, FenceInput input) {
+        if (!command.podIsGone) {
+            command.podIsGone = true;
+            command.leftToKubernetes = true;
+            if (command.overNanos.isEmpty()
+                    || (nowNanos < command.saveEndNanos
+                            && hardLeaseEndNanos(command).isEmpty())) {
+                command.overNanos = Optional.of(nowNanos);
+                suspectedSinceNanos.remove(command.uid());
+            }
         }
-        if (command.deletionDeadlineNanos == PAST && nowNanos < leaseEndNanos(uid)) {
-            long seconds = Math.clamp(command.pod.command().gracePeriodSeconds(), 0, MAX_GRACE_SECONDS);
-            command.deletionDeadlineNanos =
-                    nowNanos + KUBELET_DELAY.plusSeconds(seconds).toNanos();
+        if (input.nodeOf(command.pod) != NodeState.READY
+                || command.pod.command().terminated()) {
+            command.saveEndNanos = PAST;
+        } else if (command.saveEndNanos == PAST && nowNanos < leaseEndNanos(command)) {
+            command.saveEndNanos =
+                    nowNanos + Command.untilKillNanos(command.pod.command().gracePeriodSeconds());
         }
-    }
-
-    /** Counts on the operator's own clock. The deadline serves only a new leader, which did not see the deletion. */
-    private long deadlineNanos(CommandFact.Deletion deletion, Instant wall) {
-        long secondsLeft =
-                Duration.between(wall.minus(CLOCK_ERROR), deletion.deadline()).toSeconds();
-        long seconds = Math.clamp(secondsLeft, -KUBELET_DELAY.toSeconds(), graceSeconds(deletion));
-        return nowNanos + KUBELET_DELAY.plusSeconds(seconds).toNanos();
-    }
-
-    private static long graceSeconds(CommandFact.Deletion deletion) {
-        return Math.clamp(deletion.graceSeconds(), 0, MAX_GRACE_SECONDS);
-    }
-
-    /** Sets or clears the evidence that a pod which may be deleted by force is silent together with its node. */
-    public void onDeadNode(PodFact pod, Optional<Silence> silence, Detection detection) {
-        onDeadNodes.remove(pod.uid());
-        silence.ifPresent(known -> {
-            long periodNanos = 1_000_000_000L
-                    * pod.command().deletion().map(d -> graceSeconds(d)).orElse(0L);
-            // Without a report, the pod's grace period stands in for a supervisor's, or for the application's reaction.
-            boolean reported =
-                    agentStates.supervisors(pod.uid()).of(group).findAny().isPresent();
-            FenceTime assumed = FenceTime.of(detection, reported ? fence.graceNanos() : periodNanos);
-            long saveEndNanos =
-                    known.toldNanos().map(told -> told + periodNanos).orElse(PAST);
-            long leaseEndNanos = known.confirmedNanos() + Math.max(assumed.nanos(), fence.nanos());
-            onDeadNodes.put(pod.uid(), new OnDeadNode(leaseEndNanos, saveEndNanos));
-        });
     }
 
     /**
      * Moves the fence time of an unreachable member back to its first suspicion, but to at most half a timeout before
      * the burn: a silent member may have heard the burn, and then uses its whole grace.
      */
-    public void suspected(List<Suspicion> suspicions, long atNanos) {
+    private void countFromSuspicions(List<Suspicion> suspicions) {
         Map<String, Long> before = suspectedSinceNanos;
         suspectedSinceNanos = new HashMap<>();
         for (Suspicion suspicion : suspicions) {
-            long sinceNanos = before.getOrDefault(suspicion.uid(), atNanos);
+            long sinceNanos = before.getOrDefault(suspicion.uid(), nowNanos);
             suspectedSinceNanos.put(suspicion.uid(), sinceNanos);
             Command command = commands.get(suspicion.uid());
             if (command != null && suspicion.verdict() == VerdictKind.UNREACHABLE && burntNanos.isPresent()) {
@@ -442,27 +460,5 @@ public final class CommandDeadlines {
                 command.overNanos = command.overNanos.map(over -> Math.min(over, silentNanos));
             }
         }
-    }
-
-    public void burnt(long atNanos) {
-        restartTakeoverFence(atNanos);
-        burntNanos = Optional.of(atNanos);
-    }
-
-    /** Records that another leader's epoch is given up. Its members are unknown, and one may have started a command. */
-    public void givenUpAtTakeover(long atNanos) {
-        takeoverNanos = Optional.of(atNanos);
-    }
-
-    /** The lease of an unknown pod is renewed until the fuse burns, or the other members stop talking to it. */
-    private void restartTakeoverFence(long atNanos) {
-        takeoverNanos = takeoverNanos.map(since -> rosterRestored ? since : atNanos);
-    }
-
-    public void epochBegins() {
-        takeoverNanos = Optional.empty();
-        burntNanos = Optional.empty();
-        suspectedSinceNanos.clear();
-        fence = FenceTime.NONE;
     }
 }

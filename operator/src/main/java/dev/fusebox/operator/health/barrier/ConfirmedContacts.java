@@ -36,6 +36,8 @@ public final class ConfirmedContacts {
         private Optional<ContactRequest> afterEpoch = Optional.empty();
         /** Of the last roster that this leader has sent to the pod; 0 for none. */
         private long sentRevision;
+        /** Of the last such roster without a hard lease, in the same epoch; 0 for none. */
+        private long liftedRevision;
 
         Contacts(long byOperatorNanos) {
             this.byOperatorNanos = byOperatorNanos;
@@ -63,6 +65,28 @@ public final class ConfirmedContacts {
         return leaseMilliseconds == 0 ? 0 : leaseMilliseconds * 1_000_000L + MARGIN_NANOS;
     }
 
+    /** Returns how long after a witness has turned away such a command has been killed. Its fuse burns within a lease. */
+    static long afterWitnessNanos(int leaseMilliseconds) {
+        return leaseMilliseconds * 1_000_000L + fenceNanos(leaseMilliseconds);
+    }
+
+    /** Returns when a command has been killed from whose pod a witness has turned away at that time. */
+    long endAfterWitnessNanos(String uid, int heldMilliseconds, long witnessedNanos) {
+        long byOperatorNanos = of(uid).map(contacts -> contacts.byOperatorNanos).orElse(startNanos);
+        return Math.max(
+                witnessedNanos + afterWitnessNanos(heldMilliseconds), byOperatorNanos + fenceNanos(heldMilliseconds));
+    }
+
+    /** Returns the lease that any witness has seen the pod's command hold, and that no roster has lifted since. */
+    int heldMilliseconds(String uid, long epoch) {
+        return of(uid).stream()
+                .flatMap(contacts -> contacts.byWitness.values().stream()
+                        .filter(one -> one.epoch() == epoch && one.revision() > contacts.liftedRevision))
+                .mapToInt(Answer::heldMilliseconds)
+                .max()
+                .orElse(0);
+    }
+
     /** Returns the longest lease that a witness has reported, also of a pod that this leader has never seen. */
     int longestHeldMilliseconds() {
         return longestHeldMilliseconds;
@@ -77,8 +101,11 @@ public final class ConfirmedContacts {
     }
 
     /** A roster may change the pod's witnesses, lift its lease, or take it back into its epoch. */
-    void onRosterSent(String uid, long revision) {
+    void onRosterSent(String uid, long revision, boolean hasHardLease) {
         of(uid).ifPresent(contacts -> {
+            if (!hasHardLease || revision == 1) {
+                contacts.liftedRevision = hasHardLease ? 0 : revision;
+            }
             contacts.sentRevision = revision;
             contacts.afterEpoch = Optional.empty();
         });

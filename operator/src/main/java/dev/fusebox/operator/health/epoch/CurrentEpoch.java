@@ -21,6 +21,7 @@ public final class CurrentEpoch {
     private final OpenFailureCases cases;
 
     private final Takeover takeover;
+    private final EndedMembers ended;
     private final PersistedEpoch persisted;
     private final PodReplacements replacements = new PodReplacements();
     private GroupSpec spec;
@@ -28,6 +29,7 @@ public final class CurrentEpoch {
     private Fuse fuse;
     private EpochMembers members;
     private long burntNanos;
+    private boolean inherited;
     private String resumeAtBurn;
 
     public CurrentEpoch(
@@ -38,10 +40,12 @@ public final class CurrentEpoch {
         this.persisted = new PersistedEpoch(stored, nowNanos);
         this.spec = spec;
         this.number = stored.epoch();
+        this.inherited = number > 0;
         this.fuse = stored.fuse();
         this.members = new EpochMembers(number, spec);
         this.burntNanos = nowNanos - NextEpoch.REFORM_DELAY_NANOS;
         this.resumeAtBurn = spec.resume();
+        this.ended = new EndedMembers(this, agentStates);
     }
 
     // ---- transitions ----
@@ -53,6 +57,7 @@ public final class CurrentEpoch {
     /** Moves on to an epoch that another leader began, and takes it over. */
     void adopt(long later) {
         number = later;
+        inherited = true;
         fuse = Fuse.FORMING;
         takeover.repeat();
     }
@@ -66,6 +71,7 @@ public final class CurrentEpoch {
     /** Begins the next epoch with these members in its first revision. */
     void begin(List<PodFact> first) {
         number++;
+        inherited = false;
         fuse = Fuse.FORMING;
         members = EpochMembers.first(number, spec, first);
         members.chooseRanks(agentStates::knowsReadinessAndRanks);
@@ -100,6 +106,15 @@ public final class CurrentEpoch {
 
     public Fuse fuse() {
         return fuse;
+    }
+
+    /** Returns whether another leader began this epoch. */
+    public boolean isInherited() {
+        return inherited;
+    }
+
+    public EndedMembers ended() {
+        return ended;
     }
 
     Takeover takeover() {

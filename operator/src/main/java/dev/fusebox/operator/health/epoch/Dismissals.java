@@ -90,9 +90,7 @@ public final class Dismissals {
                 continue;
             }
             if (now != PodState.NOT_SELECTED) {
-                PodFactReporter.end(uid, pod)
-                        .facts()
-                        .forEach(fact -> pushes.add(new AgentPush(uid, fact.message(groupEpoch))));
+                PodEnd.of(uid, pod).facts().forEach(fact -> pushes.add(new AgentPush(uid, fact.message(groupEpoch))));
             }
             Reason reason = now == PodState.NOT_SELECTED ? Reason.NOT_SELECTED : Reason.REASON_UNSPECIFIED;
             pushes.add(AgentPush.dismissal(uid, spec.key(), reason));
@@ -125,7 +123,7 @@ public final class Dismissals {
     public static List<AgentPush> podGone(String uid, String group) {
         // The agent is in no epoch of the group any more, so any number does.
         GroupEpoch any = GroupEpoch.newBuilder().setGroup(group).setEpoch(1).build();
-        OperatorMessage fact = PodFactReporter.end(uid, null).facts().getFirst().message(any);
+        OperatorMessage fact = PodEnd.of(uid, null).facts().getFirst().message(any);
         return List.of(new AgentPush(uid, fact), AgentPush.dismissal(uid, group, Reason.REASON_UNSPECIFIED));
     }
 }

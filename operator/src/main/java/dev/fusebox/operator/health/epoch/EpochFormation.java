@@ -56,9 +56,7 @@ public final class EpochFormation {
      * @param otherWait what else the next epoch has to wait for; asked once, when the barrier is up to date
      */
     public void advance(Evaluation now, Supplier<Optional<String>> otherWait) {
-        barrier.deadlines().spec(epoch.spec());
-        barrier.update(
-                now, epoch.number(), epoch.phase().hasEpoch() ? epoch.members().uids() : Set.of());
+        barrier.update(now);
         Optional<String> awaited = otherWait.get();
         switch (epoch.phase()) {
             case TAKING_OVER -> waiting.on("the agents to connect to the operator's new leader");
@@ -118,7 +116,7 @@ public final class EpochFormation {
 
         barrierMessages.epochBegins();
         waiting.forms(nowNanos);
-        barrier.deadlines().epochBegins();
+
         epoch.members().longestGrace(barrier.longestGraceMilliseconds(first));
     }
 

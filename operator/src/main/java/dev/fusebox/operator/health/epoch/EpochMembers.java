@@ -242,6 +242,13 @@ public final class EpochMembers {
         return pods.containsKey(uid);
     }
 
+    /** Returns whether the pod is a member, and known not to be a first one. */
+    public boolean hasJoinedLate(String uid) {
+        return entries.get(uid) instanceof RosterMember entry
+                && entry.getJoinedRevision() > 1
+                && !unreported.contains(uid);
+    }
+
     boolean isEmpty() {
         return pods.isEmpty();
     }
@@ -287,12 +294,14 @@ public final class EpochMembers {
         return changes;
     }
 
-    /** Asks for the hard lease if the spec does, unless a member's agent could not answer as a witness. */
+    /** Returns the hard lease that the spec asks for, or 0 if a member's agent could not answer as a witness. */
+    public int hardLeaseFor(GroupSpec current, Predicate<String> predatesHardLeases) {
+        int length = ConfirmedContacts.hardLeaseMilliseconds(current, detection);
+        return length > 0 && uids().stream().anyMatch(predatesHardLeases) ? 0 : length;
+    }
+
     void chooseHardLease(Predicate<String> predatesHardLeases) {
-        int length = ConfirmedContacts.hardLeaseMilliseconds(wanted, detection);
-        if (length > 0 && uids().stream().anyMatch(predatesHardLeases)) {
-            length = 0;
-        }
+        int length = hardLeaseFor(wanted, predatesHardLeases);
         if (length != hardLeaseMilliseconds && !sentRevision.isEmpty()) {
             revision++;
         }

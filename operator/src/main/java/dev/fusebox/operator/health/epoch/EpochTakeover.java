@@ -29,23 +29,8 @@ public record EpochTakeover(
             restoreRoster(now.candidates());
             if (!canGoOn(now.candidates())) {
                 epoch.giveUp();
-                barrier.deadlines().givenUpAtTakeover(now.nowNanos());
-            } else if (epoch.fuse() == Fuse.INTACT && epoch.spec().burnOnLeave()) {
-                reportLeaves(now);
             }
         }
-    }
-
-    /**
-     * Reports the pods that are being deleted, because the restored roster would drop them without a burn. An agent
-     * ignores the leave of a pod that its roster lacks.
-     */
-    private void reportLeaves(Evaluation now) {
-        List<String> leaving = now.pods().all().stream()
-                .filter(pod -> pod.ending() && epoch.spec().selects(pod))
-                .map(PodFact::uid)
-                .toList();
-        now.pushes().addAll(FactBroadcast.in(epoch, agentStates).ofLeaves(leaving));
     }
 
     private void restoreRoster(List<PodFact> candidates) {

@@ -1,8 +1,11 @@
 package dev.fusebox.operator.health.epoch;
 
+import dev.fusebox.operator.health.epoch.PodFactReporter.Fact;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.proto.v1.BarrierStatus;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.ReportedFact;
@@ -12,8 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** Chooses the members of an epoch that get a fact which only Kubernetes knows. */
+/** Turns facts that only Kubernetes knows into the messages for these members of an epoch. */
 record FactBroadcast(GroupEpoch groupEpoch, Fuse fuse, Set<String> members, AgentStates agentStates) {
     private static final int SMALL_GROUP = 64;
 
@@ -22,24 +27,51 @@ record FactBroadcast(GroupEpoch groupEpoch, Fuse fuse, Set<String> members, Agen
                 epoch.groupEpoch(), epoch.fuse(), epoch.members().uids(), agentStates);
     }
 
-    List<AgentPush> of(List<PodFactReporter.Fact> facts) {
-        return facts.stream().flatMap(fact -> of(fact).stream()).toList();
+    FactBroadcast to(Set<String> some) {
+        return new FactBroadcast(groupEpoch, fuse, some, agentStates);
     }
 
-    /**
-     * Returns the messages about pods that are being deleted. In a large group, an agent that can read a list gets one
-     * message for all of them.
-     */
-    List<AgentPush> ofLeaves(List<String> uids) {
-        List<PodFactReporter.Fact> facts =
-                uids.stream().map(PodFactReporter::leave).toList();
-        if (facts.size() < 2 || members.size() <= SMALL_GROUP) {
-            return of(facts);
+    /** Returns the messages about these ends. A released agent learns of a departure as the end of its epoch. */
+    List<AgentPush> ofEnds(List<EndedMembers.End> ends) {
+        List<AgentPush> pushes = new ArrayList<>();
+        if (fuse != Fuse.BURNT
+                && ends.stream().anyMatch(end -> end.ofMember() && end.how().isDeparture())) {
+            OperatorMessage over = OperatorMessage.newBuilder()
+                    .setBarrier(BarrierStatus.newBuilder()
+                            .setGroup(groupEpoch.getGroup())
+                            .setEndedEpoch(groupEpoch.getEpoch()))
+                    .build();
+            members.stream()
+                    .filter(to -> agentStates.predatesDepartures(to)
+                            && agentStates.supervisors(to).supported())
+                    .forEach(to -> pushes.add(new AgentPush(to, over)));
         }
+        pushes.addAll(
+                of(ends.stream().flatMap(end -> end.how().facts().stream()).toList()));
+        return pushes;
+    }
+
+    /** If members or facts are many, an agent that can read a list gets one message for all facts that are alike. */
+    List<AgentPush> of(List<Fact> facts) {
+        int listed = Math.max(members.size(), facts.size()) > SMALL_GROUP ? GroupSpec.MAX_MEMBERS : 1;
+        return facts.stream()
+                .collect(Collectors.groupingBy(
+                        fact -> new Fact("", fact.kind(), fact.detail(), fact.endsEpoch()),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .values()
+                .stream()
+                .flatMap(alike -> IntStream.iterate(0, from -> from < alike.size(), from -> from + listed)
+                        .mapToObj(from -> alike.subList(from, Math.min(alike.size(), from + listed))))
+                .flatMap(alike -> ofAlike(alike).stream())
+                .toList();
+    }
+
+    private List<AgentPush> ofAlike(List<Fact> facts) {
         Map<String, OperatorMessage> singles = new LinkedHashMap<>();
         facts.forEach(fact -> singles.put(fact.uid(), fact.message(groupEpoch)));
         OperatorMessage.Builder builder = facts.getFirst().message(groupEpoch).toBuilder();
-        builder.getFactBuilder().addAllOtherMembers(uids.subList(1, uids.size()));
+        facts.stream().skip(1).map(Fact::uid).forEach(builder.getFactBuilder()::addOtherMembers);
         OperatorMessage list = builder.build();
         List<AgentPush> pushes = new ArrayList<>();
         for (String to : members) {
@@ -54,19 +86,11 @@ record FactBroadcast(GroupEpoch groupEpoch, Fuse fuse, Set<String> members, Agen
         return pushes;
     }
 
-    private List<AgentPush> of(PodFactReporter.Fact fact) {
-        OperatorMessage message = fact.message(groupEpoch);
-        return members.stream()
-                .filter(to -> to.equals(fact.uid()) || isFor(to, fact))
-                .map(to -> new AgentPush(to, message))
-                .toList();
-    }
-
     /**
      * A member that has missed the burn must go on watching a pod that leaves, whose silence then notifies it. An epoch
      * that was given up must not become intact because its members stop waiting for a pod.
      */
-    private boolean isFor(String member, PodFactReporter.Fact fact) {
+    private boolean isFor(String member, Fact fact) {
         return switch (fuse) {
             case FORMING, INTACT -> true;
             case BURNT ->

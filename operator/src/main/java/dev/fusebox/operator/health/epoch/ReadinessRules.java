@@ -32,7 +32,7 @@ final class ReadinessRules {
     }
 
     /** Returns the rules that are due. A pod that terminates keeps its rule, so it does not become ready again. */
-    List<AgentPush> update(GroupSpec spec, GroupPods pods) {
+    List<AgentPush> update(GroupSpec spec, GroupPods pods, int saving) {
         List<String> unselected = sent.keySet().stream()
                 .filter(uid -> {
                     PodFact pod = pods.byUid().get(uid);
@@ -40,7 +40,8 @@ final class ReadinessRules {
                 })
                 .toList();
         List<AgentPush> due = new ArrayList<>(withdraw(spec.key(), unselected));
-        int fullSize = spec.groupReadiness() ? spec.minMembers() : 0;
+        // A member whose pod terminates is still in the roster, but must not keep its group ready.
+        int fullSize = spec.groupReadiness() ? Math.min(GroupSpec.MAX_MEMBERS, spec.minMembers() + saving) : 0;
         for (PodFact pod : pods.selected()) {
             String uid = pod.uid();
             if (sent.getOrDefault(uid, -1) != fullSize

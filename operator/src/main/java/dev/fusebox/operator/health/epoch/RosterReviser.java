@@ -28,7 +28,7 @@ public record RosterReviser(CurrentEpoch epoch, CommandBarrier barrier) {
         List<String> first = members.firstMembers();
         Set<String> gone = uids(first, leaving(now, missing)::contains);
         boolean tooFew = first.size() - gone.size() < now.pods().minMembers();
-        boolean started = gone.stream().anyMatch(barrier.deadlines()::mayHaveStarted);
+        boolean started = gone.stream().anyMatch(barrier.fence()::mayHaveStarted);
         if (tooFew || started || barrier.expectsAnyOf(first, now.pods())) {
             epoch.giveUp();
         }
@@ -58,8 +58,10 @@ public record RosterReviser(CurrentEpoch epoch, CommandBarrier barrier) {
     private Set<String> leaving(Evaluation now, List<MissingMember> missing) {
         GroupSpec spec = epoch.spec();
         EpochMembers members = epoch.members();
-        Set<String> leaving =
-                uids(members.uids(), uid -> !GroupPods.stays(now.byUid().get(uid), spec));
+        Set<String> leaving = uids(
+                members.uids(),
+                uid -> !GroupPods.stays(now.byUid().get(uid), spec)
+                        && !epoch.ended().isSaving(uid));
         if (epoch.fuse() == Fuse.FORMING) {
             MemberEligibility eligibility = epoch.eligibility(now.nowNanos());
             List<String> missed = missing.stream().map(MissingMember::uid).toList();

@@ -46,6 +46,9 @@ final class EpochEvidence {
     /** By member, when the kubelet first told of each end of a container. */
     private final Map<String, Map<String, Long>> endsSeenNanos = new HashMap<>();
 
+    /** The first rank that began to leave before the burn, although the job needed it. */
+    Optional<String> firstToLeave = Optional.empty();
+
     boolean changed = true;
     private final Set<String> completed = new HashSet<>();
 

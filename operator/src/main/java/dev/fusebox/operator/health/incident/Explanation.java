@@ -2,6 +2,7 @@ package dev.fusebox.operator.health.incident;
 
 import dev.fusebox.operator.health.input.ReceivedBurn;
 import dev.fusebox.operator.health.input.ReportedValues;
+import dev.fusebox.proto.ReleasedPhrases;
 import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.CommandFailure.Symptom;
 import dev.fusebox.proto.v1.GroupReport;
@@ -17,7 +18,7 @@ import java.util.Optional;
 /**
  * What the evidence of an epoch says about its end. {@link #of} is pure, and reads no text.
  *
- * @param cause that of the burn, or of the finding if that {@code revises} it
+ * @param cause that of the burn, unless other evidence {@code revises} it
  * @param members UIDs of the pods that failed or left
  * @param finding the charge and the first error, if commands have ended the epoch
  * @param times the monotonic times of the events up to the last notification
@@ -39,6 +40,7 @@ record Explanation(
         Optional<Cause> revised = finding.map(Finding::cause)
                 .filter(found ->
                         unclear || command.isEmpty() || !found.getSubjectsList().equals(burn.getSubjectsList()));
+        revised = revised.or(() -> ofEndedPod(burn, known).filter(any -> finding.isEmpty()));
         Cause cause = revised.orElse(burn);
         FailureKind how = command.filter(failed -> !unclear)
                 .map(failed -> failed.symptom() == Symptom.KILLED ? FailureKind.KILLED : FailureKind.CRASHED)
@@ -55,6 +57,29 @@ record Explanation(
             times.put(TimelineEvent.HANG_REPORTED, hang.reportedNanos());
         });
         return new Explanation(cause, revised.isPresent(), how, members, finding, times, lastStep);
+    }
+
+    /**
+     * Names the rank whose pod ends, if the burn does not. Its successor may join while it saves, a released agent
+     * learns only that the epoch is over, and the survivor of a pair finds itself cut off.
+     */
+    private static Optional<Cause> ofEndedPod(Cause burn, EpochEvidence known) {
+        boolean survivor = burn.getVerdict() == VerdictKind.ISOLATED && known.members.size() == 2;
+        if (!survivor && burn.getTrigger() != Cause.Trigger.JOINED && burn.getKind() != Cause.Kind.TOMBSTONE) {
+            return Optional.empty();
+        }
+        Cause.Builder cause = survivor
+                ? burn.toBuilder()
+                        .clearSubjects()
+                        .setVerdict(VerdictKind.UNREACHABLE)
+                        .setDetail("it went silent while its pod terminated")
+                : Cause.newBuilder()
+                        .setKind(Cause.Kind.SIGNAL)
+                        .setTrigger(Cause.Trigger.DEPARTS)
+                        .setDetail(ReleasedPhrases.DEPARTURE);
+        return known.firstToLeave
+                .filter(uid -> !burn.getSubjectsList().contains(uid))
+                .map(uid -> cause.addSubjects(uid).build());
     }
 
     private static Optional<Finding> finding(Cause burn, EpochEvidence known) {
@@ -96,7 +121,9 @@ record Explanation(
         for (String uid : cause.getSubjectsList()) {
             // Members are told that a failed pod is gone.
             PodLoss ended = known.endedPods.get(uid);
-            if (cause.getVerdict() == VerdictKind.REPORTED && ended != null && ended.kind() == PodLoss.Kind.FAILED) {
+            if ((cause.getVerdict() == VerdictKind.REPORTED || cause.getTrigger() == Cause.Trigger.DEPARTS)
+                    && ended != null
+                    && ended.kind() == PodLoss.Kind.FAILED) {
                 return FailureKind.CRASHED;
             }
             seen.putAll(known.symptoms.getOrDefault(uid, Map.of()));

@@ -139,6 +139,7 @@ public final class IncidentTracker {
     public void weigh(Evaluation now, WorkloadState workload) {
         evidence.keySet().removeIf(known -> known != epoch.number() && of(known).isEmpty());
         EpochEvidence current = evidenceOf(epoch.number());
+        current.firstToLeave = current.firstToLeave.or(epoch.ended()::firstToLeave);
         Set<String> members = epoch.members().uids();
         now.pods().all().stream().filter(pod -> members.contains(pod.uid())).forEach(pod -> current.add(pod, true));
         evidence.values().forEach(known -> known.addEndedPods(now.byUid(), now.nowNanos()));

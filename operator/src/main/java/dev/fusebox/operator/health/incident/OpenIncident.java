@@ -138,7 +138,7 @@ final class OpenIncident {
     String text() {
         CauseText text = new CauseText(evidence);
         return explanation.revises()
-                ? text.of(explanation.finding().orElseThrow())
+                ? explanation.finding().map(text::of).orElseGet(() -> text.of(explanation.cause()))
                 : stored.map(Incident::cause).orElseGet(() -> text.of(burn));
     }
 

@@ -72,6 +72,7 @@ public final class AgentStates {
         boolean readinessAndRanks;
         boolean runAdvice;
         boolean leaveLists;
+        boolean departures;
         boolean hardLeases;
         boolean ringSeeds;
         String version = "";
@@ -169,6 +170,7 @@ public final class AgentStates {
         agent.version = VERSION.matcher(hello.getAgentVersion()).matches() ? hello.getAgentVersion() : "unknown";
         agent.runAdvice = hello.getRunAdvice();
         agent.leaveLists = hello.getLeaveLists();
+        agent.departures = hello.getDepartures();
         forgetArrival(hello.getMember());
         agent.groups.clear();
         agent.members.clear();
@@ -214,6 +216,11 @@ public final class AgentStates {
     /** Returns whether the agent is known to be of a release that needs a message for each pod that leaves. */
     public boolean predatesLeaveLists(String uid) {
         return agent(uid).filter(agent -> !agent.leaveLists).isPresent();
+    }
+
+    /** Returns whether the agent is known to be of a release that ends no epoch for a rank that leaves. */
+    public boolean predatesDepartures(String uid) {
+        return agent(uid).filter(agent -> !agent.departures).isPresent();
     }
 
     /** Returns the version that the agent has named in its latest hello. */
@@ -369,6 +376,13 @@ public final class AgentStates {
         return agent(uid)
                 .filter(a -> a.application == ApplicationState.APPLICATION_FINISHED)
                 .isPresent();
+    }
+
+    /** Returns whether the pod's command is known to be done. That holds only until its epoch burns. */
+    public boolean hasFinished(PodFact pod, String group) {
+        return pod.hasSucceeded()
+                || applicationFinished(pod.uid())
+                || supervisors(pod.uid()).state(pod, group) == Supervisor.PAUSED;
     }
 
     /** Returns the agent's latest report about the group. */

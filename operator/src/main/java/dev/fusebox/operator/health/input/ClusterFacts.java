@@ -56,8 +56,17 @@ public final class ClusterFacts {
                 && !before.equals(pods.merge(uid, before, (pod, same) -> pod.with(change.apply(pod.command()))));
     }
 
-    public boolean isNodeReady(String name) {
-        return node(name).filter(node -> node.ready() == ConditionStatus.TRUE).isPresent();
+    public NodeState nodeState(String name, long nowNanos) {
+        Optional<NodeFact> node = node(name);
+        if (leases().freshness(name, nowNanos).isStale()) {
+            return node.filter(known -> known.closure() == NodeFact.Closure.POWERED_OFF)
+                            .isPresent()
+                    ? NodeState.OFF
+                    : NodeState.SILENT;
+        }
+        return node.filter(known -> known.ready() == ConditionStatus.TRUE).isPresent()
+                ? NodeState.READY
+                : NodeState.NOT_READY;
     }
 
     /** Removes a deleted pod and returns its last state. */

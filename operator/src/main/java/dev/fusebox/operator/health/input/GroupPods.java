@@ -77,9 +77,9 @@ public record GroupPods(
         return selected.stream().allMatch(pod -> pod.diagnosis(Kind.GATED).isPresent());
     }
 
-    /** Returns the UIDs of the candidates that have opted out, or that another controller restarts. */
+    /** Returns the UIDs of the pods that have opted out, or that another controller restarts. */
     public Set<String> withoutRestart() {
-        return PodUids.uids(candidates.stream()
+        return PodUids.uids(all.stream()
                 .filter(pod -> pod.excluded() || pod.owner().restartsItsOwnGroup())
                 .toList());
     }

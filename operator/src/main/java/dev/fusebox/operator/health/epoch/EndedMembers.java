@@ -1,0 +1,167 @@
+package dev.fusebox.operator.health.epoch;
+
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.input.Evaluation;
+import dev.fusebox.operator.health.input.ReportedSupervisors;
+import dev.fusebox.operator.health.input.Supervisor;
+import dev.fusebox.operator.health.model.BoundedMap;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.proto.v1.Fate;
+import dev.fusebox.proto.v1.SupervisorReport;
+import dev.fusebox.proto.v1.SupervisorReport.OnJoin;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Decides when a member of the current epoch has ended, and keeps each end for the agents that have missed it. A rank
+ * that the job needs stays a member while its pod terminates, for as long as its agent says that the command runs. Not
+ * thread-safe.
+ */
+public final class EndedMembers {
+    private final CurrentEpoch epoch;
+    private final AgentStates agentStates;
+
+    /** An agent that has missed more ends than this judges the dropped members by itself. */
+    private final Map<String, End> ends = new BoundedMap<>(2 * GroupSpec.MAX_MEMBERS);
+
+    private final Map<String, PodFact> saving = new HashMap<>();
+    private long number;
+    private Optional<String> firstToLeave = Optional.empty();
+    private boolean inheritsEnds;
+
+    /**
+     * One end.
+     *
+     * @param ofMember false if this leader does not know whether the pod was in the roster
+     * @param beforeBurn whether members may learn of it while their fuse is intact
+     */
+    record End(String uid, PodEnd how, boolean ofMember, boolean beforeBurn) {}
+
+    public EndedMembers(CurrentEpoch epoch, AgentStates agentStates) {
+        this.epoch = epoch;
+        this.agentStates = agentStates;
+    }
+
+    /** Forgets the ends of an earlier epoch. */
+    void followEpoch() {
+        if (number != epoch.number()) {
+            number = epoch.number();
+            inheritsEnds = epoch.isInherited();
+            ends.clear();
+            saving.clear();
+            firstToLeave = Optional.empty();
+        }
+    }
+
+    /** Returns the new ends. A restored roster lacks the pods that ended before it, so any such pod counts once. */
+    List<End> update(Evaluation now) {
+        followEpoch();
+        Set<String> members = epoch.members().uids();
+        Set<String> uids = new LinkedHashSet<>(members);
+        if (inheritsEnds && epoch.phase().hasEpoch()) {
+            now.pods().all().stream().filter(epoch.spec()::selects).forEach(pod -> uids.add(pod.uid()));
+        }
+        inheritsEnds = false;
+        List<End> found = new ArrayList<>();
+        for (String uid : uids) {
+            PodFact pod = now.byUid().get(uid);
+            if (ends.containsKey(uid) || (pod != null && pod.live())) {
+                continue;
+            }
+            if (pod != null && members.contains(uid) && firstToLeave.isEmpty() && isNeeded(pod)) {
+                firstToLeave = Optional.of(uid);
+            }
+            if (pod != null && members.contains(uid) && saves(pod)) {
+                saving.put(uid, pod);
+                continue;
+            }
+            Optional<PodFact> last = Optional.ofNullable(saving.remove(uid));
+            PodEnd how = Optional.ofNullable(pod)
+                    .or(() -> last)
+                    .map(known -> isNeeded(known) ? PodEnd.departure(known) : PodEnd.of(uid, known))
+                    .orElseGet(() -> PodEnd.of(uid, null));
+            found.add(new End(
+                    uid,
+                    how,
+                    members.contains(uid) || epoch.reports().isIntact(uid),
+                    epoch.phase().hasEpoch()));
+            ends.put(uid, found.getLast());
+        }
+        return found;
+    }
+
+    List<End> all() {
+        return List.copyOf(ends.values());
+    }
+
+    boolean contains(String uid) {
+        return ends.containsKey(uid);
+    }
+
+    /** Returns whether the pod terminates, and was still a member at the last update. */
+    public boolean isSaving(String uid) {
+        return saving.containsKey(uid);
+    }
+
+    /** Returns the first rank whose pod began to terminate while the epoch needed it. */
+    public Optional<String> firstToLeave() {
+        return firstToLeave;
+    }
+
+    int savingCount() {
+        return saving.size();
+    }
+
+    /** Returns whether members with an intact fuse may have been told to go on without the pod. */
+    public boolean mayBeExcused(PodFact pod) {
+        End end = ends.get(pod.uid());
+        return end == null
+                ? !pod.live() && !isSaving(pod.uid()) && !isRank(pod)
+                : end.beforeBurn() && end.how().isPlainLeave();
+    }
+
+    boolean saves(PodFact pod) {
+        return isNeeded(pod)
+                && !pod.finished()
+                && agentStates.isAttached(pod.uid())
+                && agentStates.supervisors(pod.uid()).isRunning(epoch.spec().key());
+    }
+
+    /** Returns whether the pod terminates, and the epoch cannot go on without its rank. */
+    boolean isNeeded(PodFact pod) {
+        GroupSpec spec = epoch.spec();
+        EpochMembers members = epoch.members();
+        boolean formed = epoch.fuse() == Fuse.INTACT
+                || (epoch.fuse() == Fuse.FORMING && members.uids().stream().anyMatch(epoch.reports()::hasFormed));
+        return formed
+                && pod.ending()
+                && !spec.burnOnLeave()
+                && spec.fate() != Fate.NONE
+                && isRank(pod)
+                && (!members.hasJoinedLate(pod.uid())
+                        || agentStates.supervisors(pod.uid()).isRunning(spec.key()));
+    }
+
+    /** The spec speaks for a released supervisor, and for one that this leader has never heard. */
+    private boolean isRank(PodFact pod) {
+        String group = epoch.spec().key();
+        ReportedSupervisors supervisors = agentStates.supervisors(pod.uid());
+        List<OnJoin> stated = supervisors
+                .of(group)
+                .map(SupervisorReport::getOnJoin)
+                .filter(one -> one != OnJoin.UNSTATED)
+                .toList();
+        boolean hasNone =
+                agentStates.connection(pod.uid()).isPresent() && supervisors.state(pod, group) == Supervisor.NONE;
+        return !hasNone
+                && !agentStates.hasFinished(pod, group)
+                && (stated.isEmpty() ? pod.command().options().burnsOnJoin() : stated.contains(OnJoin.BURN));
+    }
+}
