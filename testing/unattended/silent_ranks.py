@@ -42,6 +42,12 @@ def finish(job: Job, pod: str) -> None:
     job.until("the finished rank", lambda: job.logs.lines("the command is done", pod=pod))
 
 
+def assert_still_in_first_epoch(job: Job, pods: list[str]) -> None:
+    now = time.time()
+    job.until("more work", lambda: {line.pod for line in job.logs.lines("writing in epoch 1", after=now)} == set(pods))
+    assert not job.incidents() and not job.logs.lines("got SIGTERM")
+
+
 def silent_then_deleted(bed: Testbed, _: Path) -> Iterator[None]:
     """A frozen pod is deleted before its minute has passed, and a quota keeps its replacement out."""
     with bed.job("silent-deleted", unattended=False) as job:

@@ -10,6 +10,7 @@ from contextlib import ExitStack
 import bad_night
 import lasting_faults as faults
 import pytest
+import silent_ranks
 import slow_cases as slow
 from testbed import nodes
 from workloads import Workload
@@ -134,3 +135,24 @@ class TestUnattended:
                 bed.note("the operator is stopped")
                 time.sleep(seconds)
             slow.assert_undisturbed(bed, job, f"no operator for {seconds} s", seconds=80)
+
+    @pytest.mark.measurement
+    def test_five_minutes_without_operator_and_api_server_kill_no_rank(self, bed):
+        places = Workload("Job", FIRST, SPARES)
+        with bed.job("all-work") as whole, bed.job("one-done") as most, bed.job("two-done") as last:
+            working = {}
+            for finished, job in enumerate((whole, most, last)):
+                pods = silent_ranks.start(job, places)
+                for pod in pods[:finished]:
+                    silent_ranks.finish(job, pod)
+                working[job] = pods[finished:]
+            with bed.cluster.operator_stopped():
+                bed.cluster.control("api", "stop")
+                try:
+                    time.sleep(300)
+                finally:
+                    bed.cluster.control("api", "start")
+            assert not whole.wait(whole.incidents, 80)
+            for job, pods in working.items():
+                silent_ranks.assert_still_in_first_epoch(job, pods)
+                bed.report(f"no control plane for 300 s, {len(pods)} of 3 ranks work", "Job", "nothing is killed")

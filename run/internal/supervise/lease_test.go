@@ -103,6 +103,13 @@ func TestSupervisorThatWakesFromAFreeze(t *testing.T) {
 			signals: freezes, freeze: 30 * s, agent: renewals(10*s, 42600*ms, silent), code: 143,
 			story: "0 start 1; 42.5 SIGKILL; 42.5 start 2",
 		},
+		"waits 5 s and not a patient timeout for its epoch, once the fence time has passed": {
+			signals: freezes, freeze: 100 * s, code: 143, story: "0 start 1; 115 SIGKILL; 115 start 2",
+			agent: func(at time.Duration) (agent.Answer, bool) {
+				return agent.Answer{Intact: at <= 10*s || at > 116*s, TimeoutMilliseconds: 60_000, PeriodMilliseconds: 500}, true
+			},
+			logs: "frozen past its fence time",
+		},
 		"does not forward the kubelet's SIGTERM to a command whose epoch is over": {
 			signals: append(sigtermAt(20*s), freezes...), freeze: 30 * s, agent: renewals(10*s, forever, inDoubt),
 			epochEnds: burnAt(41 * s), code: 137, story: "0 start 1; 41 SIGKILL; 42 close",
@@ -128,4 +135,11 @@ func TestSupervisorThatWakesFromAFreeze(t *testing.T) {
 
 func TestSlowCallIsNoFreezeWhileRenewalsArrive(t *testing.T) {
 	play(t, scene{slowCount: 3 * s, epochEnds: burnAt(10 * s), code: 143, story: "0 start 1; 13 SIGTERM; 13 start 2"})
+}
+
+func TestCommandStartsWithALeaseFromAfterASlowCallToItsAgent(t *testing.T) {
+	p := play(t, scene{slowBlame: 3 * s, epochEnds: burnAt(10 * s), code: 143, story: "0 start 1; 10 SIGTERM; 13 start 2"})
+	if p.metAt < 13*s {
+		t.Errorf("the lease is from %v", p.metAt)
+	}
 }

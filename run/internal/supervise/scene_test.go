@@ -40,6 +40,8 @@ type scene struct {
 	freeze time.Duration
 	// slowCount is how long the first count of processes takes, as when one of them is stuck in a driver.
 	slowCount time.Duration
+	// slowBlame is how long the agent takes to say why the last epoch ended.
+	slowBlame time.Duration
 	// meetError is the result of every wait for an epoch after the first; neverIntact makes each wait last.
 	meetError   error
 	neverIntact bool
@@ -109,7 +111,7 @@ type stage struct {
 	reports             []agent.Failure
 	burntEpoch, epoch   int64
 	burnReason          agent.Trigger
-	frozenUntil         time.Duration
+	frozenUntil, metAt  time.Duration
 	current             run
 	starts              int
 	exitCodes           chan int
@@ -195,6 +197,7 @@ func (p *stage) Meet(ctx context.Context, epoch int64) (rendezvous.Start, error)
 	if p.starts > 0 && p.meetError != nil {
 		return rendezvous.Start{}, p.meetError
 	}
+	p.metAt = p.now()
 	first, _ := p.renewal()
 	first.SilenceMilliseconds = 0
 	world := ranks.World{Group: "g", Epoch: max(epoch, p.burntEpoch+1), Hosts: make([]string, 512)}
@@ -242,6 +245,7 @@ func (p *stage) Report(failure agent.Failure) {
 func (p *stage) FirstError() agent.FirstError { return p.firstError }
 
 func (p *stage) Blame() (blame agent.Blame) {
+	time.Sleep(p.slowBlame)
 	if p.blame != nil {
 		blame = *p.blame
 		blame.Epoch = p.epoch

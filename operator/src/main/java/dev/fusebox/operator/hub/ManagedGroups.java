@@ -219,7 +219,7 @@ final class ManagedGroups {
         return group.size() > SMALL_GROUP && group.wave().isUnderWay();
     }
 
-    /** Marks the groups that are due on this tick.  */
+    /** Marks the groups that are due on this tick. */
     void tick(TickSchedule schedule, long nowNanos) {
         dirty.addAll(dirtyAtTick);
         dirtyAtTick.clear();

@@ -1,4 +1,4 @@
-/** Keeps the commands of two epochs apart. Start at {@code CommandDeadlines}. */
+/** Keeps the commands of two epochs apart. Start at {@code Fence}. */
 @NullMarked
 package dev.fusebox.operator.health.barrier;
 
