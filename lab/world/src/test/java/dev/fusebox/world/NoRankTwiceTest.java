@@ -8,6 +8,7 @@ import dev.fusebox.world.cluster.SimNode;
 import dev.fusebox.world.cluster.SimOwner;
 import dev.fusebox.world.cluster.SimPod;
 import dev.fusebox.world.cluster.UnattendedJob;
+import dev.fusebox.world.fault.AgentStopped;
 import dev.fusebox.world.fault.LastingFault;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -49,6 +50,16 @@ class NoRankTwiceTest extends UnattendedScenario {
         inject(LastingFault.NODE_CUT_OFF, 0);
         expectRecoveryWithin(90);
         assertThat(job.runningCommands()).isEqualTo(3);
+    }
+
+    @Test
+    void finishedRankThatStallsAfterTheCutStillReportsTheLastRank() {
+        start(SimOwner.JOB, 2, 2, 30);
+        finish(1);
+        inject(LastingFault.NODE_CUT_OFF, 0);
+        world.run(4);
+        new AgentStopped().inject(world, pod(1), 3);
+        expectRecoveryWithin(90);
     }
 
     @Test

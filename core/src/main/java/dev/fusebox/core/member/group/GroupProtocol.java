@@ -376,9 +376,11 @@ public final class GroupProtocol {
         updateMonitors(nowNanos);
         isolation.discountOwnOutage(detection(), nowNanos);
         boolean cutOff = isolation.cutOff(detection(), nowNanos);
-        boolean sure = !fuse.inDoubt() && !self.leaving();
+
         // A peer that has dropped its stream to this member names a burnt epoch only in the reply to a probe.
         boolean unconfirmed = fuse.inDoubt() && revalidation.timedOut(nowNanos);
+        // A member that has left is never isolated, so only its verdict can end a doubt that no peer answers.
+        boolean sure = !self.leaving() && (!fuse.inDoubt() || (unconfirmed && members.hasOwnLeave()));
         monitors.forEach((subject, monitor) -> {
             if ((unconfirmed || members.everLeft())
                     && monitor.reachability() == SubjectMonitor.Reachability.UNRESPONSIVE) {
