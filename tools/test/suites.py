@@ -72,7 +72,7 @@ _SUITES = [
     junit("control-plane", "testing/measure/load", CLUSTER),
     junit("end-to-end", "testing/e2e", CLUSTER, WITH_IMAGES),
     on_new_cluster("installed", "checks/installed controllers training walkthrough"),
-    on_new_cluster("unattended", "unattended", nodes=7),
+    on_new_cluster("unattended", "unattended", nodes=8),
     on_new_cluster("upgrade", "upgrade", INSTALLED | HISTORY),
     maven("build-images", "-Pquick,extras,images pre-integration-test", ALL_BUILT),
     Suite("build-releases", BUILD_RELEASES, frozenset(AGENT | HISTORY), has_tests=False),
