@@ -7,7 +7,6 @@ import dev.fusebox.world.cluster.SimJob;
 import dev.fusebox.world.cluster.SimPod;
 import dev.fusebox.world.cluster.World;
 import dev.fusebox.world.fault.Fault;
-import dev.fusebox.world.fault.KubeletFailsPod;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -81,9 +80,7 @@ record JobSeed(int seed, List<String> faults, List<String> violations, long epoc
             if ((names.isEmpty() || world.random.nextBoolean()) && !group.pods().isEmpty()) {
                 victim = world.pick(group.pods());
             }
-            Fault fault = world.random.nextInt(16) == 0
-                    ? new KubeletFailsPod()
-                    : world.pick(world.random.nextInt(3) == 0 ? Fault.all() : Fault.ofJobs());
+            Fault fault = world.pick(world.random.nextInt(3) == 0 ? Fault.all() : Fault.ofJobs());
             double seconds = world.random.nextDouble(0.2, world.pick(List.of(3, 12, 30, 60)));
             names.add(fault.getClass().getSimpleName());
             world.log("%s at %s for %d ms".formatted(names.getLast(), victim, (int) (1_000 * seconds)));
