@@ -165,7 +165,15 @@ public final class GroupProtocol {
     // ---- roster and joins ----
 
     void revised(long nowNanos) {
+        if (members.others().isEmpty()) {
+            // The time in which a last member had no peer to hear is no silence.
+            isolation.onContact(nowNanos);
+        }
         for (MemberId member : members.rejoining()) {
+            if (ends.waitsAfterFinishing(member)) {
+                // A new leader lists a member as new until its agent attaches. This one would announce its return.
+                continue;
+            }
             fuseTable.rejoins(groupEpoch(), member);
             members.forgetJoin(member, nowNanos);
             verdicts.forget(member);

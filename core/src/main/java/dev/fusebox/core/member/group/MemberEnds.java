@@ -106,6 +106,10 @@ public final class MemberEnds {
         judge(nowNanos);
     }
 
+    boolean waitsAfterFinishing(MemberId member) {
+        return finished.contains(member) && !group.witnesses().hasResigned(member);
+    }
+
     void revised() {
         finished.removeIf(member -> !members.contains(member));
     }

@@ -90,6 +90,10 @@ public final class Witnesses {
         }
     }
 
+    boolean hasResigned(MemberId member) {
+        return resigned.contains(member);
+    }
+
     void onOwnLeave(boolean staysWitness) {
         if (!members.isBurnt() && role != Role.RESIGNED) {
             role = staysWitness ? Role.FINISHED : Role.RESIGNED;
