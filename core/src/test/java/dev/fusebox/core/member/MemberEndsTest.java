@@ -9,6 +9,7 @@ import dev.fusebox.core.roster.DetectorKind;
 import dev.fusebox.core.roster.Fate;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.Roster;
+import dev.fusebox.core.roster.RosterMember;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -111,5 +112,29 @@ class MemberEndsTest {
         readTogether(List.of(0, 1), 0, new Input.FactReported(EPOCH, m(2), Fact.POD_DEPARTED, ""));
 
         expectBurns(0);
+    }
+
+    /** A supervisor's lease is renewed between an input and the next look at the deadlines. */
+    @ParameterizedTest
+    @CsvSource({"false, LEFT", "true, FORMING"})
+    void lastMemberHasNoSilenceWhenARosterListsOneThatHasLeftAsNew(boolean leftForGood, GroupView.MemberState state) {
+        group.formed(roster(1, 3, false));
+        readTogether(List.of(1, 2), 0, leftForGood ? new Input.Leaving("") : new Input.ApplicationLeaving("done"));
+        group.run(60_000);
+        List<RosterMember> members = roster(2, 3, false).members().stream()
+                .map(one -> new RosterMember(
+                        one.id(),
+                        one.name(),
+                        one.address(),
+                        one.node(),
+                        one.zone(),
+                        one.id().equals(m(2)) ? 2 : 1))
+                .toList();
+        Member last = group.node(0).member;
+
+        last.receive(new Input.RosterReceived(new Roster(EPOCH, 2, members, PATIENT, Fate.NOTIFY, false)), group.now());
+
+        assertThat(last.epochs(group.now()).getFirst().silenceNanos()).isZero();
+        assertThat(last.views(group.now()).getFirst().members().get(2).state()).isEqualTo(state);
     }
 }

@@ -10,7 +10,6 @@ import dev.fusebox.world.cluster.SimPod;
 import dev.fusebox.world.cluster.UnattendedJob;
 import dev.fusebox.world.fault.AgentStopped;
 import dev.fusebox.world.fault.LastingFault;
-import dev.fusebox.world.fault.LeaderLost;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -61,20 +60,6 @@ class NoRankTwiceTest extends UnattendedScenario {
         world.run(4);
         new AgentStopped().inject(world, pod(1), 3);
         expectRecoveryWithin(90);
-    }
-
-    @Test
-    void lastRankRunsOnIfAFinishedRankReachesANewLeaderLate() {
-        start(SimOwner.JOB, 3, 3, 30);
-        finish(1, 2);
-        world.run(60);
-        pod(2).operatorBlocked = true;
-        new LeaderLost().inject(world, pod(2), 10);
-        world.run(120);
-        pod(2).operatorBlocked = false;
-        expectAfter(120);
-        assertThat(job.job.referee.latestEpoch()).as(world::timeline).isEqualTo(1);
-        assertThat(job.runningCommands()).isEqualTo(1);
     }
 
     @Test
