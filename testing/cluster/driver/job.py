@@ -141,6 +141,10 @@ class Job(AbstractContextManager[Any]):
 
     def __exit__(self, failure: type[BaseException] | None, *_: object) -> None:
         if failure:
+            # A log that is cut keeps only the beginning of the timeline.
+            changes = timeline.text([*timeline.of_groups(self.history), *timeline.of_events(self._events)], self.began)
+            last = [line for line in changes.splitlines() if "probe failed" not in line][-20:]
+            print(f"The last changes of {self.namespace}:", *last, sep="\n", file=sys.stderr)
             print(f"The timeline of {self.namespace}; more is in {self.folder}:\n{self.timeline()}", file=sys.stderr)
         self.close()
 

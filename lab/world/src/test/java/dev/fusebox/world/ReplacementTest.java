@@ -7,6 +7,7 @@ import dev.fusebox.world.cluster.UnattendedJob;
 import dev.fusebox.world.fault.LastingFault;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,6 +15,25 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** An unattended job gets a new pod for each one that it has lost. The bounds are virtual seconds. */
 class ReplacementTest extends UnattendedScenario {
+    @Test
+    void forcedDeletionIsRepeatedIfTheKubeletSetsThePhaseBackAtOnce() {
+        start();
+        String path = pod(0).path;
+        AtomicInteger resets = new AtomicInteger();
+        world.api.model.watch(change -> {
+            if (change.path().equals(path)
+                    && change.after().at("/status/phase").asText().equals("Failed")
+                    && resets.getAndIncrement() < 3) {
+                world.after(0, () -> world.api.merge(path + "/status", "{'status':{'phase':'Running'}}"));
+            }
+        });
+        job.job.unkillable.add(pod(0));
+        job.requestBurn(pod(0));
+
+        expectRecoveryWithin(180);
+        assertThat(resets).hasValueGreaterThan(3);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "JOB, NODE_LOST, 50",

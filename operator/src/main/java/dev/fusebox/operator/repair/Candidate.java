@@ -87,8 +87,10 @@ final class Candidate {
                         .orElse(true);
     }
 
+    /** A live kubelet may undo the phase that a forced deletion has set, before any review has seen it. */
     private boolean isOpen() {
-        return byRules.isEmpty() && !is(Result.DONE) && !is(Result.DRY_RUN);
+        boolean repeats = situation.replacesLostPod() && situation.isForced();
+        return byRules.isEmpty() && (repeats || !is(Result.DONE)) && !is(Result.DRY_RUN);
     }
 
     void ended(Job.Repair job, Result result, long nowNanos) {

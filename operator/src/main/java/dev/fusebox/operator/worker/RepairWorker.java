@@ -121,6 +121,7 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
         // Another UID, a restart or a recovery outdates the plan's evidence.
         require(
                 now.isSameRepairAs(plan)
+                        && (!now.replacesLostPod() || now.pod().needsKubeletToEnd())
                         && now.pod().uid().equals(plan.pod().uid())
                         && node.found().map(NodeFact::ready).equals(plan.node().map(NodeFact::ready)),
                 Reason.READ_NOT_FRESH);
