@@ -1166,6 +1166,111 @@ spec:
                     maxItems: 8
                     type: "array"
                 type: "object"
+              recovery:
+                description: "The job's latest attempts, from which the operator chooses\
+                  \ the next step of its recovery."
+                properties:
+                  attempts:
+                    description: "The latest attempts, oldest first."
+                    items:
+                      properties:
+                        at:
+                          description: "When it ended."
+                          maxLength: 40
+                          type: "string"
+                        end:
+                          description: "Failed, Interrupted or Unanswered."
+                          maxLength: 63
+                          type: "string"
+                        epoch:
+                          description: "The epoch of the attempt."
+                          maximum: 9.007199254740991E15
+                          minimum: 0.0
+                          type: "integer"
+                        error:
+                          description: "A hash that is equal for two occurrences of\
+                            \ one error."
+                          maximum: 9.007199254740991E15
+                          minimum: 0.0
+                          type: "integer"
+                        exitCode:
+                          description: "The exit code of the first error."
+                          maximum: 2.147483647E9
+                          minimum: 0.0
+                          type: "integer"
+                        highestStep:
+                          description: "The step that a later attempt has to pass."
+                          maximum: 9.007199254740991E15
+                          minimum: 0.0
+                          type: "integer"
+                        newStage:
+                          description: "Whether the count of steps began anew during\
+                            \ the run."
+                          type: "boolean"
+                        next:
+                          description: "The step that followed: Restart, NewPod, AnotherNode\
+                            \ or HandOver."
+                          maxLength: 63
+                          type: "string"
+                        node:
+                          description: "That pod's node."
+                          maxLength: 253
+                          type: "string"
+                        pod:
+                          description: "A hash of the pod that alone has caused the\
+                            \ end."
+                          maxLength: 16
+                          type: "string"
+                        rank:
+                          description: "A hash of that pod's place in its workload."
+                          maxLength: 16
+                          type: "string"
+                        repeats:
+                          description: "The count of --give-up-after."
+                          maximum: 2.147483647E9
+                          minimum: 0.0
+                          type: "integer"
+                        seconds:
+                          description: "How long the commands ran."
+                          maximum: 9.007199254740991E15
+                          minimum: 0.0
+                          type: "integer"
+                        step:
+                          description: "The last step that the program reported."
+                          maximum: 9.007199254740991E15
+                          minimum: 0.0
+                          type: "integer"
+                        streak:
+                          description: "The failures in a row that got no further,\
+                            \ with the first of them."
+                          maximum: 2.147483647E9
+                          minimum: 0.0
+                          type: "integer"
+                      type: "object"
+                    maxItems: 16
+                    type: "array"
+                  handOvers:
+                    description: "The hand-overs to the controller since the commands\
+                      \ last ran."
+                    maximum: 2.147483647E9
+                    minimum: 0.0
+                    type: "integer"
+                  owners:
+                    description: "The UIDs by which this run of the workload is known,\
+                      \ with spaces between them."
+                    maxLength: 600
+                    type: "string"
+                  renewed:
+                    description: "Whether a lifeless job has got new pods since its\
+                      \ last progress."
+                    type: "boolean"
+                  waitedMinutes:
+                    description: "How long the commands have waited for an epoch since\
+                      \ the last hand-over."
+                    maximum: 2.147483647E9
+                    minimum: 0.0
+                    type: "integer"
+                type: "object"
               repairs:
                 description: "The repairs that count against maxActions and minIntervalSeconds."
                 properties:

@@ -148,17 +148,18 @@ func runStandalone(o options.Options, file string) int {
 
 func groupAt(endpoint string, o options.Options) (*rendezvous.Group, error) {
 	client, err := agent.NewClient(endpoint)
+	client.WithholdsErrorLines = o.ErrorLines == 0
 	return &rendezvous.Group{
 		Client: client, Name: o.Group, Timeout: o.Wait, AgentTimeout: o.AgentWait, LogDelay: 5 * time.Second,
 		Grace: o.LongestGrace(), ContinueOnJoin: o.ContinueOnJoin, BurnOnDeparture: o.SaveWithin > 0, Log: log,
-		ByLabel: o.ByLabel, FailureLimit: o.FailureLimit,
+		ByLabel: o.ByLabel, FailureLimit: o.FailureLimit, OwnWait: o.OwnWait,
 	}, err
 }
 
 // newCommand returns the command, which the caller must close.
 func newCommand(o options.Options, file string) *command {
 	host := process.NewHost()
-	host.KeptErrorLines, host.TerminateAll = o.ErrorLines, o.SigtermAll
+	host.KeptErrorLines, host.TerminateAll = cmp.Or(o.ErrorLines, options.DefaultErrorLines), o.SigtermAll
 	cmd := &command{
 		Host: host, disk: bounded.NewQueue(), file: file, words: o.Command, conventions: o.Conventions, scope: o.FailWithRank,
 		environment: withTorchrunGrace(os.Environ(), o.LongestGrace()),
@@ -197,6 +198,7 @@ func superviseCommand(
 		WaitForAll:  o.WaitForAll,
 		Restarts:    o.Restarts,
 		GiveUpAfter: o.GiveUpAfter,
+LabelledJob: o.ByLabel && !o.Server,
 		Log:         log,
 	}
 	if o.Server {

@@ -33,6 +33,8 @@ type Failure struct {
 	BurntFuse       bool    `json:"burntFuse"`
 	GiveUpAfter     int     `json:"giveUpAfter"`
 	Symptom         Symptom `json:"symptom"`
+	// WithheldLines take the place of ErrorLines that must stay in the pod. Agents up to 0.4.0 ignore them.
+	WithheldLines string `json:"withheldLines,omitempty"`
 }
 
 // Blame is the operator's finding about an epoch that commands have ended. The zero value means that there is none.
@@ -79,6 +81,9 @@ func (e FirstError) Describe(unclear bool) string {
 
 // ReportFailure passes the failure on to the operator. It is shortened until it fits into a request.
 func (c Client) ReportFailure(ctx context.Context, group string, failure Failure) error {
+	if c.WithholdsErrorLines {
+		failure.ErrorLines, failure.WithheldLines = "", failure.ErrorLines
+	}
 	for {
 		body, err := marshalText(failure)
 		if err != nil {
@@ -88,6 +93,7 @@ func (c Client) ReportFailure(ctx context.Context, group string, failure Failure
 			return c.call(ctx, "POST", "/v1/groups/"+url.PathEscape(group)+"/failure", string(body), shortTimeout, nil)
 		}
 		failure.ErrorLines = failure.ErrorLines[len(failure.ErrorLines)/4:]
+		failure.WithheldLines = failure.WithheldLines[len(failure.WithheldLines)/4:]
 	}
 }
 

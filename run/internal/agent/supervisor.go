@@ -86,6 +86,8 @@ type Advice struct {
 	Reason string `json:"reason"`
 	// EndsAlone is whether the controller acts on this pod's success while other members still run.
 	EndsAlone bool `json:"endsAlone"`
+	// NoRankWorks is whether this member is done, and no other runs a watched rank.
+	NoRankWorks bool `json:"noRankWorks"`
 	// MayShrink is whether an epoch may have fewer pods than the workload.
 	MayShrink bool `json:"mayShrink"`
 	// FailWithRank is whether the group's profile sets --fail-with-rank.

@@ -50,7 +50,8 @@ func ByLabel(label Options, words []string, environment func(string) string, log
 	o.ByLabel, o.Server = true, !label.WaitForAll
 	o.FailWithRank = cmp.Or(o.FailWithRank, DirectRank)
 	o.Conventions.WrappedLine = strings.Join(o.Command, " ")
-	o.setLimit(slices.ContainsFunc(valid, isRestarts), environment, log)
+	o.OwnWait = hasOption(valid, "wait") || o.SaveWithin > 0
+	o.setLimit(hasOption(valid, "restarts"), environment, log)
 	return o
 }
 
@@ -81,8 +82,10 @@ func keepsItsRestarts(line string, environment func(string) string) bool {
 		strings.HasPrefix(environment("PET_RDZV_BACKEND"), "etcd")
 }
 
-func isRestarts(option []string) bool {
-	return strings.HasPrefix(strings.TrimLeft(option[0], "-"), "restarts")
+func hasOption(options [][]string, prefix string) bool {
+	return slices.ContainsFunc(options, func(option []string) bool {
+		return strings.HasPrefix(strings.TrimLeft(option[0], "-"), prefix)
+	})
 }
 
 // splitOptions returns each option with its value. Quotes keep a value with spaces together.

@@ -16,6 +16,9 @@ import (
 	"fusebox.dev/run/internal/standalone"
 )
 
+// DefaultErrorLines is also how many lines are read in the pod if none may leave it.
+const DefaultErrorLines = 10
+
 // RankScope says which ranks fail the command at once.
 type RankScope int
 
@@ -60,12 +63,14 @@ type Options struct {
 	// CommandFollowsMembers is whether the command directly follows the hosts, and so may be a host of an unquoted
 	// list.
 	CommandFollowsMembers bool
-	// ByLabel is whether the label fusebox.dev/run has written the command line. The next two fields need it.
+	// ByLabel is whether the label fusebox.dev/run has written the command line. The next three fields need it.
 	ByLabel bool
 	// Server is whether the pod's containers never finish.
 	Server bool
 	// FailureLimit is the number of failures at which the user's own options end the command; 0 for none.
 	FailureLimit int
+	// OwnWait is whether the user's own options say how long a member that is done waits for the others.
+	OwnWait bool
 }
 
 const (
@@ -154,7 +159,7 @@ func Parse(words []string, environment func(string) string, out io.Writer) (Opti
 		return err
 	})
 	flags.StringVar(&o.OnHang, "on-hang", "", "")
-	flags.IntVar(&o.ErrorLines, "error-lines", 10, "")
+	flags.IntVar(&o.ErrorLines, "error-lines", DefaultErrorLines, "")
 	flags.BoolVar(&o.PreStop, "prestop", false, "")
 	if err := flags.Parse(words); err != nil {
 		if errors.Is(err, flag.ErrHelp) {

@@ -3,9 +3,13 @@ package rendezvous
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"fusebox.dev/run/internal/agent"
 )
+
+// followTime is how long the other members get to finish after rank 0, if none of them runs a watched rank.
+const followTime = 30 * time.Second
 
 // AsideError means that the command shall replace this program. The agent knows.
 type AsideError struct{ reason string }
@@ -40,15 +44,25 @@ func (g *Group) reportWaiting(ctx context.Context) (agent.Answer, error) {
 	return answer, nil
 }
 
-// endsAlone returns whether the controller waits for the end of this pod, whose command is done.
-func (g *Group) endsAlone(ctx context.Context, epoch int64) bool {
+func (g *Group) adviceWhenDone(ctx context.Context, epoch int64) agent.Advice {
 	if !g.ByLabel {
-		return false
+		return agent.Advice{}
 	}
 	// A report that is given up half way could reach the agent after the next one.
 	answer, _ := g.Client.Report(context.WithoutCancel(ctx), g.state(agent.Paused, epoch))
-	if answer.Advice.EndsAlone {
+	return answer.Advice
+}
+
+// endsAlone returns whether the controller or the workers may wait for the end of this pod, whose command is done.
+func (g *Group) endsAlone(advice agent.Advice, sinceWork time.Duration) bool {
+	switch {
+	case advice.EndsAlone:
 		g.Log("the controller acts on this pod's success: ending without the other members")
+	case g.lastRank == 0 && !g.OwnWait && sinceWork >= followTime:
+		g.Log("no watched rank works, so the other members may wait for rank 0 to go: ending without them; " +
+			"to wait longer, add --wait to the annotation fusebox.dev/run-options")
+	default:
+		return false
 	}
-	return answer.Advice.EndsAlone
+	return true
 }

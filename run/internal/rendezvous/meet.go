@@ -53,7 +53,8 @@ func (g *Group) MeetWithoutOperator(
 		case ctx.Err() != nil:
 			return Start{}, context.Cause(ctx)
 		case err == nil:
-			g.lastEpoch, g.firstLeaseMilliseconds = start.Epoch, start.Renewal.HardLeaseMilliseconds
+			g.lastRank = start.Rank
+g.lastEpoch, g.firstLeaseMilliseconds = start.Epoch, start.Renewal.HardLeaseMilliseconds
 			return start, nil
 		case errors.As(err, new(finalError)) || agent.IsFinal(err):
 			return Start{}, err

@@ -62,6 +62,8 @@ type Supervisor struct {
 	Restarts int
 	// GiveUpAfter is how often the job may fail with one exit code at one step; 0 for any number.
 	GiveUpAfter int
+// LabelledJob is whether a label has wrapped a command whose exit with 0 tells its controller that the work is done.
+LabelledJob bool
 	// HookRuns is set for a server, whose exit with 0 is a failure unless its pod asked for it. It returns whether a
 	// hook or probe runs in the container.
 	HookRuns func() bool
@@ -208,7 +210,7 @@ func (s *Supervisor) backOff() state {
 // exitAfterSignal ends a supervisor that was told to end while its command ran.
 func (s *Supervisor) exitAfterSignal(x *execution) state {
 	s.code = x.state.exitCode
-	if x.state.exitCode == 0 && x.state.cause != signalled && x.state.cause != succeeded {
+	if x.state.exitCode == 0 && x.state.cause != succeeded && (x.state.cause != signalled || s.LabelledJob) {
 		// The command was interrupted, so its work is not done.
 		s.code = ExitCode(signalError{x.state.endSignal})
 	}

@@ -222,6 +222,11 @@ public final class PodLifecycle
     }
 
     @Override
+    public boolean hasWatchedRank() {
+        return !application.ranks().entries().isEmpty();
+    }
+
+    @Override
     public void advise(RunAdvice advice) {
         supervision.advise(advice);
     }

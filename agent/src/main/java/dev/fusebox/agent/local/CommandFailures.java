@@ -5,6 +5,7 @@ import dev.fusebox.agent.http.Json;
 import dev.fusebox.agent.wire.HangCodec;
 import dev.fusebox.agent.wire.PrintableText;
 import dev.fusebox.core.roster.MemberId;
+import dev.fusebox.proto.ErrorLines;
 import dev.fusebox.proto.v1.Blame;
 import dev.fusebox.proto.v1.CommandError;
 import dev.fusebox.proto.v1.CommandFailure;
@@ -12,6 +13,7 @@ import dev.fusebox.proto.v1.FirstError;
 import dev.fusebox.proto.v1.GroupEpoch;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -61,10 +63,11 @@ public final class CommandFailures {
                     .setSymptom(symptom(fields.getOrDefault("symptom", "")))
                     .getErrorBuilder()
                     .setExitCode((int) number(fields, "exitCode", 0, MAX_EXIT_CODE))
-                    .addAllLines(HangCodec.diagnosis(
-                                    "", fields.getOrDefault("errorLines", "").lines(), Stream.empty())
-                            .errorLines());
+                    .addAllLines(lines(fields, "errorLines"));
             step.ifPresent(error::setStep);
+            if (fields.containsKey("withheldLines")) {
+                failure.setTraits(ErrorLines.traits(lines(fields, "withheldLines")));
+            }
         } catch (IllegalArgumentException outOfRange) {
             responder.error(400, String.valueOf(outOfRange.getMessage()));
             return;
@@ -125,5 +128,10 @@ public final class CommandFailures {
         return WholeNumber.parse(fields.getOrDefault(name, "0"), min, max)
                 .orElseThrow(() ->
                         new IllegalArgumentException(name + " must be a whole number from " + min + " to " + max));
+    }
+
+    private static List<String> lines(Map<String, String> fields, String name) {
+        return HangCodec.diagnosis("", fields.getOrDefault(name, "").lines(), Stream.empty())
+                .errorLines();
     }
 }

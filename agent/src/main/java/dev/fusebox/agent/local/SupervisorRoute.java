@@ -101,6 +101,9 @@ final class SupervisorRoute {
         json.writeNumberField("exitEpoch", advice.getExitEpoch());
         json.writeStringField("reason", advice.getReason());
         json.writeBooleanField("endsAlone", advice.getEndsAlone());
+        if (advice.getNoRankWorks()) {
+            json.writeBooleanField("noRankWorks", true);
+        }
         json.writeBooleanField("mayShrink", advice.getMayShrink());
         json.writeBooleanField("failWithRank", advice.getFailWithRank());
         json.writeEndObject();

@@ -47,7 +47,7 @@ public final class Supervision implements NoticeListener {
     private final HardLeases hardLeases;
     private final SequencedMap<String, Group> groups = new LinkedHashMap<>();
     private boolean earlierRelease;
-    private RunAdvice advice = RunAdvice.getDefaultInstance();
+    private final KeptAdvice advice = new KeptAdvice();
 
     /** What the rest of the agent provides. */
     public interface Environment {
@@ -71,6 +71,9 @@ public final class Supervision implements NoticeListener {
         boolean isTerminating();
 
         boolean isAttached();
+
+        /** Returns whether the latest report of {@code --watch-ranks} names a process. */
+        boolean hasWatchedRank();
 
         /** Returns whether the pod's command has ever stepped aside. */
         boolean isAside();
@@ -175,7 +178,7 @@ public final class Supervision implements NoticeListener {
 
     /** Keeps the operator's advice, also while the operator is away. */
     public void advise(RunAdvice latest) {
-        advice = latest;
+        advice.advise(latest);
     }
 
     /** Returns the advice for a command that a label wraps. */
@@ -185,7 +188,7 @@ public final class Supervision implements NoticeListener {
                         .setAction(RunAdvice.Action.STEP_ASIDE)
                         .setReason("It did so at an earlier start of this container.")
                         .build()
-                : advice;
+                : advice.at(environment.nowNanos());
     }
 
     /** Records that the supervisor replaces itself with its command. Returns false if that is not advised any more. */
@@ -203,6 +206,7 @@ public final class Supervision implements NoticeListener {
         earlierRelease = false;
         boolean starts = supervisors.isWaiting(process) && state.state() == SupervisorReport.State.RUNNING;
         supervisors.reported(process, state);
+        advice.reported(state, environment.isAttached(), environment.nowNanos());
         if (starts && groupOf(state).epochOpenToFounders != state.epoch()) {
             epochOf(state).filter(now -> now.epoch() == state.epoch()).ifPresent(this::burnIfFounder);
         }
@@ -265,6 +269,7 @@ public final class Supervision implements NoticeListener {
                     .setState(one.state())
                     .setGraceMilliseconds(one.graceMilliseconds())
                     .setWholeSilence(true)
+                    .setNoWatchedRank(one.state() == SupervisorReport.State.RUNNING && !environment.hasWatchedRank())
                     .setOnJoin(one.onJoin())
                     .setEpoch(one.epoch())
                     .setFailureLimit(one.failureLimit())

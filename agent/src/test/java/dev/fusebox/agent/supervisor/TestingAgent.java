@@ -90,4 +90,9 @@ public final class TestingAgent implements Supervision.Environment {
     public void stepAside(String process) {
         aside.set();
     }
+
+    @Override
+    public boolean hasWatchedRank() {
+        return false;
+    }
 }

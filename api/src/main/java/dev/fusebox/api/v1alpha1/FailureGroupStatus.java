@@ -61,6 +61,10 @@ public final class FailureGroupStatus {
             "For the operator's next leader: which commands may run, and for how long without contact.")
     public FenceStatus fence;
 
+    @JsonPropertyDescription(
+            "The job's latest attempts, from which the operator chooses the next step of its recovery.")
+    public RecoveryStatus recovery;
+
     @Size(max = 32)
     @JsonPropertyDescription("Failed members that are not yet back, ending or gone. At most 32.")
     public List<SuspectStatus> suspects = new ArrayList<>();

@@ -181,6 +181,12 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, boolean watchesR
             return AWAITS_RESUME;
         }
         Optional<Reason> obstacle = rules.againstReplacing(scene);
+        if (acts(obstacle) && new LadderQuestions(setUp.weakest()).keepsLostPod()) {
+            return new Consequence(
+                    Outcome.WAIT,
+                    "An eviction would end the job, so the pod stays. The job fails unless it returns.",
+                    Advice.ALLOW_EVICTIONS);
+        }
         if ((setUp.isSupervised() && spec.fate() != Fate.NONE && acts(obstacle)) || removesPod(scene)) {
             return lostNode && setUp.has(WorkloadGap.Kind.PINNED_TO_NODE)
                     ? new Consequence(
@@ -237,8 +243,11 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, boolean watchesR
                 : "The job does not run again until a person removes the node.";
     }
 
-    /** Commands that a label has wrapped exit after ten minutes without an epoch, which ends no frozen pod. */
+    /** Commands that a label has wrapped exit when no epoch comes, which ends no frozen pod. */
     private String waitForPod() {
+        if (setUp.weakest().command().rules().newPod().hasSpareRestart()) {
+            return "After 2 minutes they fail, and the controller recreates all pods.";
+        }
         return setUp.weakest().command().wrapped().isPresent()
                 ? "Unless the pod wakes or is deleted, they fail after 10 minutes."
                 : "The job waits until the pod wakes, or a person deletes it.";
@@ -248,7 +257,12 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, boolean watchesR
         Optional<Reason> obstacle = rules.againstMoving();
         boolean burns = burn().outcome() == Outcome.RESTART && crash().outcome() == Outcome.RESTART;
         if (setUp.isSupervised() && burns && acts(obstacle)) {
-            return moved().of(Fault.BAD_NODE, "at the second failure");
+            LadderQuestions ladder = new LadderQuestions(setUp.weakest());
+            Consequence stays = new Consequence(
+                    Outcome.WAIT,
+                    "The pod cannot move, and the job goes back to its controller.",
+                    ladder.keepsLostPod() ? Advice.ALLOW_EVICTIONS : Advice.SELECT_POOL);
+            return (ladder.leavesBadNode() ? moved() : stays).of(Fault.BAD_NODE, "at the third failure");
         }
         if (!spec.remediation().nodeConditions().isEmpty() && acts(rules.againstPodAction(Scene.BAD_NODE))) {
             return (acts(rules.againstNodeAction(Scene.BAD_NODE))

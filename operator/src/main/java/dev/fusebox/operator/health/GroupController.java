@@ -12,7 +12,7 @@ import dev.fusebox.operator.health.epoch.EpochFormation;
 import dev.fusebox.operator.health.epoch.EpochMembers;
 import dev.fusebox.operator.health.epoch.EpochTakeover;
 import dev.fusebox.operator.health.epoch.RosterReviser;
-import dev.fusebox.operator.health.incident.Crashes;
+import dev.fusebox.operator.health.incident.AttemptRecorder;
 import dev.fusebox.operator.health.incident.IncidentTracker;
 import dev.fusebox.operator.health.incident.LifelessRestarts;
 import dev.fusebox.operator.health.incident.RecoveryRecorder;
@@ -25,6 +25,7 @@ import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.health.recovery.RecoveryTracker;
 import dev.fusebox.operator.health.suspicion.MissingMember;
 import dev.fusebox.operator.health.suspicion.OpenFailureCases;
 import dev.fusebox.operator.health.suspicion.SuspicionAggregator;
@@ -66,7 +67,8 @@ public final class GroupController {
     private final EpochFormation formation;
     private final AgentNotifier notifier;
     private final WrappedCommands wrapped;
-    private final Crashes crashes;
+    private final AttemptRecorder attempts;
+    private final RecoveryTracker ladder;
     private final LifelessRestarts lifeless;
     private final GroupStateBuilder stateBuilder;
     private List<HealthEvent> events = new ArrayList<>();
@@ -103,9 +105,10 @@ public final class GroupController {
         this.recovery = new RecoveryRecorder(epoch, agentStates, cases, incidents);
         this.formation = new EpochFormation(epoch, agentStates, barrier, nowNanos);
         this.notifier = new AgentNotifier(epoch, agentStates, cases);
-        this.wrapped = new WrappedCommands(epoch, agentStates, barrier);
-        this.crashes = new Crashes(epoch, incidents, nowNanos);
-        this.lifeless = new LifelessRestarts(epoch, incidents);
+        this.attempts = new AttemptRecorder(epoch, incidents, stored.history());
+        this.lifeless = new LifelessRestarts(epoch, incidents, attempts);
+        this.ladder = new RecoveryTracker(epoch, incidents, attempts, lifeless);
+        this.wrapped = new WrappedCommands(epoch, agentStates, barrier, ladder);
         this.stateBuilder = new GroupStateBuilder(epoch, formation.waiting(), cases, incidents, wrapped, lifeless);
     }
 
@@ -135,6 +138,8 @@ public final class GroupController {
         // Before any change of epoch or fuse, so that the wait for a write counts from that change.
         epoch.persisted().update(epoch.life(), now.nowNanos());
         incidents.observeRun(now.pods());
+        // Before a new burn takes the place of a stored incident.
+        attempts.update(now);
         takeover.update(now);
     }
 
@@ -151,7 +156,8 @@ public final class GroupController {
             failures.updateCases(now);
         }
         // After the burn, which creates the incident.
-        incidents.weigh(now, workload);
+        incidents.weigh(now, workload, attempts.history());
+        attempts.update(now);
         lifeless.update(now);
 
         // Before the next epoch begins, which may happen in the evaluation in which the last command has ended.
@@ -170,11 +176,15 @@ public final class GroupController {
             notifier.epochBegins();
             // The write that stores the epoch has its commands too.
             updateFence(now);
-            epoch.members().announce(incidents.firstError(before), incidents.blame());
-            wrapped.epochBegins(now);
+            epoch.members()
+                    .announce(
+                            incidents.firstError(before),
+                            incidents.blame(!ladder.countsBySteps(now.pods().selected())));
+            attempts.epochBegins(now.nowNanos());
+            ladder.epochBegins(now);
             lifeless.epochBegins();
         }
-        wrapped.update(now, remediation, node -> nodes.apply(node) == NodeState.READY);
+        wrapped.update(now);
     }
 
     private void updateFence(Evaluation now) {
@@ -193,12 +203,8 @@ public final class GroupController {
 
     /** Returns what the next epoch has to wait for, apart from its members. */
     private Optional<String> otherWait(Evaluation now) {
-        unended = spec().remediation().replace() && !epoch.phase().hasEpoch() ? barrier.unended(now.pods()) : List.of();
-        boolean moves = crashes.update(now, unended.stream().allMatch(AwaitedPod::outlivesItsKill));
-        if (wrapped.handsOver(incidents.programFailure(), now)) {
-            return Optional.of("the commands to exit, so that their controller can act");
-        }
-        return moves ? Optional.of("the failed pod to leave its node") : Optional.empty();
+        unended = epoch.phase().hasEpoch() ? List.of() : barrier.unended(now.pods());
+        return ladder.update(now, unended, node -> nodes.apply(node) == NodeState.READY, leading);
     }
 
     /** Phase 4: tells the agents. These messages follow the facts, so a member knows why a pod leaves the roster. */
@@ -214,7 +220,9 @@ public final class GroupController {
     private GroupState describe(Evaluation now) {
         SuspicionAggregator suspicions = failures.updateCases(now);
         recovery.observe(now, remediation);
-        return stateBuilder.build(now, suspicions, remediation, workload).withFence(fence.toStore(now.pods()));
+        return stateBuilder
+                .build(now, suspicions, remediation, workload)
+                .forNextLeader(fence.toStore(now.pods()), attempts.history());
     }
 
     private List<MissingMember> lastMissing() {
@@ -309,14 +317,9 @@ public final class GroupController {
         fence.onLastAnswer(witness, last, nowNanos);
     }
 
-    /** Returns the crashes that count against nodes. */
-    public Crashes crashes() {
-        return crashes;
-    }
-
-    /** Returns the pods that are due to go, because a restart in place does not get going. */
-    public Optional<LifelessRestarts.Renewal> renewal() {
-        return lifeless.renewal();
+    /** Returns the input and the answer of the ladder. */
+    public RecoveryTracker ladder() {
+        return ladder;
     }
 
     /** Returns the names of the pods whose commands cannot be killed, for remediation.replace. */

@@ -2,6 +2,7 @@ package dev.fusebox.operator.health;
 
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
@@ -65,7 +66,8 @@ public record GroupState(
         TimeLost timeLost,
         ProgressReport progress,
         Protection protection,
-        Optional<StoredFence> fence) {
+        Optional<StoredFence> fence,
+        History history) {
 
     /** Creates the state as a controller knows it, without a forecast. */
     public GroupState(
@@ -113,24 +115,26 @@ public record GroupState(
                 timeLost,
                 progress,
                 Protection.UNKNOWN,
-                Optional.empty());
+                Optional.empty(),
+                History.EMPTY);
     }
 
     /** Returns a copy with that progress. */
     public GroupState with(ProgressReport known) {
-        return with(known, protection, fence);
+        return with(known, protection, fence, history);
     }
 
     /** Returns a copy with that protection. */
     public GroupState with(Protection forecast) {
-        return with(progress, forecast, fence);
+        return with(progress, forecast, fence, history);
     }
 
-    GroupState withFence(Optional<StoredFence> toStore) {
-        return with(progress, protection, toStore);
+    GroupState forNextLeader(Optional<StoredFence> toStore, History attempts) {
+        return with(progress, protection, toStore, attempts);
     }
 
-    private GroupState with(ProgressReport known, Protection forecast, Optional<StoredFence> toStore) {
+    private GroupState with(
+            ProgressReport known, Protection forecast, Optional<StoredFence> toStore, History attempts) {
         return new GroupState(
                 key,
                 generation,
@@ -154,7 +158,8 @@ public record GroupState(
                 timeLost,
                 known,
                 forecast,
-                toStore);
+                toStore,
+                attempts);
     }
 
     /** Returns all cases that may need a repair: open cases first, then replacements. */

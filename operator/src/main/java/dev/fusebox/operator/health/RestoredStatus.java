@@ -2,6 +2,7 @@ package dev.fusebox.operator.health;
 
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.StoredFence;
@@ -22,9 +23,10 @@ public record RestoredStatus(
         List<Case> cases,
         TimeLost timeLost,
         boolean hasStep,
-        Optional<StoredFence> fence) {
+        Optional<StoredFence> fence,
+        History history) {
     /** Returns a status with that epoch and fuse, and no incidents or cases. */
     public static RestoredStatus of(EpochState life) {
-        return new RestoredStatus(life, List.of(), List.of(), TimeLost.NONE, false, Optional.empty());
+        return new RestoredStatus(life, List.of(), List.of(), TimeLost.NONE, false, Optional.empty(), History.EMPTY);
     }
 }

@@ -279,6 +279,9 @@ public final class Hub {
                     groups.get(read.key(), read.uid()).ifPresent(groups::markDirty);
                 }
             }
+            case HubInput.HandOverStored stored ->
+                groups.get(stored.key(), stored.uid())
+                        .ifPresent(group -> group.controller().ladder().handOverStored(stored.epoch()));
             case HubInput.EpochStored stored ->
                 groups.get(stored.key(), stored.uid()).ifPresent(group -> {
                     boolean waited = !group.controller().isConfirmed();
@@ -412,7 +415,7 @@ public final class Hub {
         evaluatedPods += group.size();
         controller.leading(now.leading());
         controller.nodes(name -> facts.nodeState(name, now.nanos()));
-        controller.crashes().nodes(facts::node);
+        controller.ladder().cluster(facts);
         List<AgentPush> pushes = controller.evaluate(pods, facts.nodesGone(), now.nanos(), now.wall());
         // The advice comes before the roster with which the commands start.
         controller.advice().forEach(advisor::send);
@@ -421,7 +424,7 @@ public final class Hub {
         GroupState state = controller.state().orElseThrow();
         assignProbes(group, state);
         reviewWanted |= !state.toJudge().isEmpty()
-                || controller.crashes().groundToMove().isPresent()
+                || controller.ladder().answer().climb().isPresent()
                 || !group.isJudged();
         boolean returning =
                 controller.isConfirmed() && state.awaitsAgents() && now.nanos() - termBeganNanos < RETURN_NANOS;

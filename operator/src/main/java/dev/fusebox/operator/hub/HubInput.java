@@ -46,6 +46,9 @@ public sealed interface HubInput {
     /** This epoch and fuse are stored on the API server. */
     record EpochStored(String key, String uid, EpochState life) implements OfGroup {}
 
+    /** The stored status of that epoch has a hand-over. */
+    record HandOverStored(String key, String uid, long epoch) implements OfGroup {}
+
     /** A fact from the watches of pods, nodes and node Leases. */
     sealed interface OfCluster extends HubInput {}
 

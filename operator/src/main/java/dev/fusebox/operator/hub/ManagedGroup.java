@@ -127,8 +127,7 @@ final class ManagedGroup {
                 state,
                 () -> pods(facts),
                 controller.fence(),
-                controller.crashes(),
-                controller.renewal(),
+                controller.ladder().answer(),
                 controller.unkillable(),
                 planner));
     }
@@ -177,7 +176,8 @@ final class ManagedGroup {
         boolean first = !judged;
         judged = true;
         evaluatedSinceJudged = false;
-        return controller.remediation(view) || first;
+        boolean news = controller.ladder().results(planner.results());
+        return controller.remediation(view) || news || first;
     }
 
     /** Returns whether the repair rules have run. A status written earlier would contradict the previous leader's. */

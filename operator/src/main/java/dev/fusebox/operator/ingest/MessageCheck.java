@@ -2,6 +2,7 @@ package dev.fusebox.operator.ingest;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import dev.fusebox.proto.ErrorLines;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.CommandError;
@@ -220,6 +221,7 @@ public final class MessageCheck {
     private static Optional<String> failure(CommandFailure failure) {
         CommandError error = failure.getError();
         boolean inRange = failure.getAgeMilliseconds() >= 0
+                && failure.getTraits().getPeerAddress().length() <= ErrorLines.MAX_ADDRESS_LENGTH
                 && within(error.getExitCode(), 0, MAX_EXIT_CODE)
                 && within(error.getStep(), 0, MAX_JSON_INTEGER)
                 && String.join("\n", error.getLinesList()).length() <= MAX_ERROR_LINES;

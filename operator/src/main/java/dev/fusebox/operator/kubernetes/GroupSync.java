@@ -60,7 +60,7 @@ public final class GroupSync {
                 || !Objects.equals(fingerprint(copy, copy.getStatus()), desired.get(key(copy)));
     }
 
-    /** Tells the hub if the group's status has the epoch and fuse that the hub has published. */
+    /** Tells the hub if the group's status has the epoch and fuse that the hub has published, or a hand-over. */
     public void confirmEpoch(FailureGroup group) {
         published(group)
                 .filter(state -> isReadable(group, "status"))
@@ -68,6 +68,12 @@ public final class GroupSync {
                 .filter(life(group)::equals)
                 .map(life ->
                         new HubInput.EpochStored(key(group), group.getMetadata().getUid(), life))
+                .ifPresent(inputs);
+        Optional.ofNullable(group.getStatus())
+                .map(status -> status.recovery)
+                .filter(recovery -> StatusReader.number(recovery.handOvers) > 0)
+                .map(any -> new HubInput.HandOverStored(
+                        key(group), group.getMetadata().getUid(), life(group).epoch()))
                 .ifPresent(inputs);
     }
 

@@ -28,6 +28,7 @@ final class LatestFields {
         FailureGroupStatus status = StatusComposer.summary(original);
         status.problems = null;
         status.fence = null;
+        status.recovery = null;
         status.protection = null;
         if (status.hang != null) {
             status.hang = Serialization.clone(status.hang);

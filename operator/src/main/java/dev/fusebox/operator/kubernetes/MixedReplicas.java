@@ -33,7 +33,7 @@ final class MixedReplicas {
     private static final Pattern NEWER_PATH =
             Pattern.compile("\\.(runTime|processes|how|members|timeline|lastStep|resumedStep)\\b");
 
-    private static final Pattern NOT_THE_FENCE = Pattern.compile("\\b(spec|status)\\.(?!fence\\b)\\w");
+    private static final Pattern NOT_THE_FENCE = Pattern.compile("\\b(spec|status)\\.(?!(fence|recovery)\\b)\\w");
 
     private final Lock asking = new ReentrantLock();
     private volatile Optional<Answer> latest = Optional.empty();
@@ -75,11 +75,12 @@ final class MixedReplicas {
     }
 
     private static FailureGroupStatus withoutFence(FailureGroupStatus original) {
-        if (original.fence == null) {
+        if (original.fence == null && original.recovery == null) {
             return original;
         }
         FailureGroupStatus status = StatusComposer.summary(original);
         status.fence = null;
+        status.recovery = null;
         return status;
     }
 

@@ -11,6 +11,7 @@ final class NewerFields {
     static boolean areIn(FailureGroupStatus status) {
         return status.runTime != null
                 || status.fence != null
+                || status.recovery != null
                 || LatestFields.areIn(status)
                 || (status.hang != null && status.hang.processes != null)
                 || status.incidents.stream().anyMatch(incident -> incident.timeline != null);

@@ -9,11 +9,13 @@ import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.IncidentDetails;
 import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.StoredFence;
 import dev.fusebox.operator.health.model.Vote;
+import dev.fusebox.operator.status.StoredAttempts;
 import dev.fusebox.proto.ReleasedPhrases;
 import dev.fusebox.proto.v1.CommandError;
 import dev.fusebox.proto.v1.FirstError;
@@ -44,7 +46,10 @@ final class StatusReader {
                 cases(status, nowNanos),
                 status.map(TimeLostReader::timeLost).orElse(TimeLost.NONE),
                 status.map(s -> s.step).isPresent(),
-                status.map(s -> s.fence).filter(fence -> fence.pods != null).map(StatusReader::fence));
+                status.map(s -> s.fence).filter(fence -> fence.pods != null).map(StatusReader::fence),
+                status.map(s -> s.recovery)
+                        .map(stored -> StoredAttempts.read(stored, StatusReader::instant))
+                        .orElse(History.EMPTY));
     }
 
     private static StoredFence fence(FenceStatus stored) {

@@ -3,7 +3,6 @@ package dev.fusebox.operator.repair;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.rules.Decision;
 import dev.fusebox.operator.rules.Reason;
-import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.operator.rules.Situation;
 import java.util.HashSet;
 import java.util.Optional;
@@ -50,8 +49,11 @@ final class Candidate {
                 now.pod().uid(), now.pod().name(), now.action(), byRules.or(() -> byWorker.flatMap(Result::blockedBy)));
         changedNanos = latest.equals(Optional.of(decision)) ? changedNanos : nowNanos;
         latest = Optional.of(decision);
-        // A move that is refused is given up at once, so its reason has no time to last.
-        boolean givenUp = now.removal().filter(Removal::isMove).isPresent() && !isComing();
+        // A step that is refused is skipped at once, so its reason has no time to last.
+        boolean givenUp =
+                now.removal().filter(removal -> removal.doubts().isEmpty()).isPresent()
+                        && !now.replacesLostPod()
+                        && !isComing();
         boolean settled = givenUp || nowNanos - changedNanos >= SETTLED_NANOS;
         shown = settled || shown.isEmpty() || is(Result.DONE) ? latest : shown;
         return decision.blockedBy()
@@ -85,6 +87,10 @@ final class Candidate {
                 && byRules.or(() -> byWorker.flatMap(Result::blockedBy))
                         .map(PASSING::contains)
                         .orElse(true);
+    }
+
+    boolean isUnderWay() {
+        return isComing() && !is(Result.DONE);
     }
 
     /** A live kubelet may undo the phase that a forced deletion has set, before any review has seen it. */

@@ -1,9 +1,13 @@
 package dev.fusebox.operator.repair;
 
+import dev.fusebox.operator.health.ladder.Recovery;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.health.model.Since;
+import dev.fusebox.operator.health.recovery.RepairResults;
 import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.PodDiagnosis;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
 import dev.fusebox.operator.rules.Evidence;
@@ -13,6 +17,7 @@ import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.operator.rules.RepairHistory;
 import dev.fusebox.operator.rules.Situation;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,7 +47,8 @@ public final class GroupPlanner {
     private final Map<String, List<String>> probers = new TreeMap<>();
     private final SilentPods silent = new SilentPods();
     final Replacements replacements = new Replacements();
-    final Moves moves = new Moves();
+    private final Since noRoom = new Since();
+    private RepairResults results = RepairResults.NONE;
 
     /** The most pods that the group has had during the current failures. */
     private int largestSize;
@@ -84,7 +90,7 @@ public final class GroupPlanner {
                 && onPods.isEmpty()
                 && onNodes.isEmpty()
                 && replacements.isIdle()
-                && moves.isIdle();
+                && results.equals(RepairResults.NONE);
     }
 
     void review(RepairPlanner.Group group, ClusterView cluster, Consumer<HealthEvent> events) {
@@ -120,14 +126,19 @@ public final class GroupPlanner {
         Situations situations = new Situations(group, found, limits, history, cluster);
         suspects.forEach(situations::addSuspect);
         RepairHistory known = history.orElse(RepairHistory.empty(spec)).current(spec, now.wall());
-        group.renewal()
-                .filter(due -> group.replaces() && group.spec().reformsAutomatically())
-                .ifPresent(situations::addRenewal);
-        Optional<Moves.Move> move = moves.review(group, known, cluster);
-        move.ifPresent(due -> situations.addRemoval(due.onNode(), due.pod(), due.removal()));
-        replacements
-                .review(group, pods, known, cluster)
-                .forEach((pod, lost) -> situations.addRemoval(false, pod, lost));
+        Map<String, Removal> lost = replacements.review(group, pods, known, cluster);
+        // An order rests on the last review, and its pod may have answered since.
+        group.recovery()
+                .orders()
+                .filter(order -> !results.lost().containsKey(order.pod().uid())
+                        || lost.containsKey(order.pod().uid()))
+                .filter(order -> cluster.isSupervised(order.pod(), spec.key())
+                        || group.recovery().removals().contains(order))
+                .forEach(order -> situations.addOrder(
+                        order,
+                        Optional.ofNullable(lost.get(order.pod().uid()))
+                                .map(Removal::doubts)
+                                .orElse(List.of())));
         replacements
                 .probers()
                 .forEach((uid, asked) ->
@@ -136,13 +147,40 @@ public final class GroupPlanner {
                                 .toList()));
         update(onNodes, situations.onNodes, now, events);
         update(onPods, situations.onPods, now, events);
-        if (group.crashes().groundToMove().isPresent()) {
-            Optional<Candidate> step = move.map(
-                    due -> (due.onNode() ? onNodes : onPods).get(due.pod().uid()));
-            group.crashes()
-                    .moveIsUnderWay(
-                            now.leading() && step.filter(Candidate::isComing).isPresent());
-        }
+        results = results(group, lost, cluster);
+    }
+
+    private RepairResults results(RepairPlanner.Group group, Map<String, Removal> lost, ClusterView cluster) {
+        GroupSpec spec = group.spec();
+        boolean awaitsRoom = cluster.bad().marks().values().stream()
+                        .anyMatch(mark -> mark.group().equals(spec.key()) && !mark.hasOutsideEvidence())
+                && group.state().selected().stream().anyMatch(pod -> pod.diagnosis(PodDiagnosis.Kind.UNSCHEDULABLE)
+                        .isPresent());
+        noRoom.update(awaitsRoom, cluster.now().nanos());
+        Optional<Removal> refused = group.recovery()
+                .climb()
+                .filter(order -> !cluster.now().leading()
+                        || Stream.of(onNodes, onPods)
+                                .flatMap(all ->
+                                        Stream.ofNullable(all.get(order.pod().uid())))
+                                .noneMatch(Candidate::isComing))
+                .map(Recovery.Order::removal);
+        return new RepairResults(
+                lost,
+                refused,
+                awaitsRoom
+                        || (spec.remediation().mode() == Mode.ENFORCE
+                                && candidates().anyMatch(Candidate::isUnderWay)));
+    }
+
+    /** Returns what the ladder needs to know of the last review. */
+    public RepairResults results() {
+        return results;
+    }
+
+    /** Returns for how long a pod has found no room while the group holds a bad node. */
+    Duration withoutRoom(Moment now) {
+        return noRoom.length(now.nanos());
     }
 
     private static void update(

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +59,7 @@ final class HeldNodes {
     List<Job> review(
             ClusterView cluster,
             Function<String, RemediationPolicy> policies,
-            Function<BadNodeMark, Optional<Job.Acquittal>> acquittals) {
+            BiFunction<String, BadNodeMark, Optional<String>> acquittals) {
         Moment now = cluster.now();
         nodes.keySet().removeIf(name -> cluster.facts().node(name).isEmpty());
         List<Job> due = new ArrayList<>();
@@ -84,7 +85,7 @@ final class HeldNodes {
                     node,
                     rule,
                     drained,
-                    BadNodeMark.of(node).flatMap(acquittals));
+                    BadNodeMark.of(node).flatMap(bad -> acquittals.apply(node.name(), bad)));
             if (release.isDue(policy, now.wall()) && held.retry.isDue(now.nanos())) {
                 due.add(release);
             }

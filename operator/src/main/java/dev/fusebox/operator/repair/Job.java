@@ -5,7 +5,6 @@ import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.ReleaseRule;
-import dev.fusebox.operator.rules.RemovalId;
 import dev.fusebox.operator.rules.Situation;
 import java.time.Instant;
 import java.util.Optional;
@@ -24,8 +23,12 @@ public sealed interface Job {
     /** Bring the history in the group's status up to date: at first, and after a resume. */
     record UpdateHistory(GroupSpec group) implements Job {}
 
-    /** Undo what was done to a node for the group {@code namespace/name}. A drained node keeps its cordon. */
-    record Release(String group, NodeFact node, ReleaseRule rule, boolean drained, Optional<Acquittal> acquittal)
+    /**
+     * Undo what was done to a node for the group {@code namespace/name}. A drained node keeps its cordon.
+     *
+     * @param acquittal why a node that was taken for bad is given back early
+     */
+    record Release(String group, NodeFact node, ReleaseRule rule, boolean drained, Optional<String> acquittal)
             implements Job {
         /** Returns whether the rules allow it, for the node as it was planned. */
         public boolean isDue(RemediationPolicy policy, Instant now) {
@@ -38,13 +41,6 @@ public sealed interface Job {
                             && bad.filter(mark -> now.isBefore(mark.until())).isEmpty());
         }
     }
-
-    /**
-     * Why a node that was taken for bad is given back early.
-     *
-     * @param stay the entry for the group's history, which prevents another such move
-     */
-    record Acquittal(RemovalId stay, String why) {}
 
     /** Ask whether the operator has a right that the chart's {@code value} gives. No namespace means its own. */
     record Ask(String verb, String resource, String namespace, String value) implements Job {}

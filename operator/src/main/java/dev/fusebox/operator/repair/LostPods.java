@@ -105,7 +105,15 @@ final class LostPods {
         if (cluster.lease(pod.node()).isStale()) {
             return Optional.of(Ground.SILENT_NODE);
         }
-        return silence.isSilent(pod) && !mayBeStarting(pod) ? Optional.of(Ground.NO_ANSWER) : Optional.empty();
+        if (mayBeStarting(pod)) {
+            return Optional.empty();
+        }
+        if (silence.isSilent(pod)) {
+            return Optional.of(Ground.NO_ANSWER);
+        }
+        return Optional.of(Ground.NO_OPERATOR)
+                .filter(ground ->
+                        pod.live() && silence.unheardSeconds(pod, cluster.now()) >= EvidenceRule.STEADY_SECONDS);
     }
 
     /** A pod runs before its agent answers. Only a stream to this leader, or a verdict, shows that the agent has run. */
@@ -113,7 +121,8 @@ final class LostPods {
         String uid = pod.uid();
         return cluster.agents().connection(uid).isEmpty()
                 && state.cases().stream().noneMatch(open -> open.uid().equals(uid))
-                && silence.seconds(pod, cluster.now()) < AGENT_START_SECONDS;
+                && Math.max(silence.seconds(pod, cluster.now()), silence.unheardSeconds(pod, cluster.now()))
+                        < AGENT_START_SECONDS;
     }
 
     /** A pod that has only lost its kubelet can work, and so can one that has lost the operator in an intact epoch. */
@@ -147,8 +156,7 @@ final class LostPods {
         }
         boolean mostNodesAreSilent =
                 2 * cluster.figures().stale() > cluster.figures().nodes();
-        boolean hearsHalf = !hearsTooFew && !state.selected().isEmpty();
-        if (ground == Ground.SILENT_NODE ? mostNodesAreSilent && !hearsHalf : hearsTooFew) {
+        if (heard.isEmpty() && (ground == Ground.SILENT_NODE ? mostNodesAreSilent : hearsTooFew)) {
             return Optional.of(Reason.OPERATOR_MAY_BE_CUT_OFF);
         }
         if (cluster.lease(pod.node()) == Lease.UNKNOWN) {
@@ -157,7 +165,7 @@ final class LostPods {
         if (ground != Ground.NO_ANSWER) {
             return Optional.empty();
         }
-        if (mostAreSilent) {
+        if (mostAreSilent && heard.stream().anyMatch(silence::isSilent)) {
             return Optional.of(Reason.SHARED_CAUSE);
         }
         return silence.hasLasted(pod, cluster.now()) && !isTurnOfItsWitness(pod)

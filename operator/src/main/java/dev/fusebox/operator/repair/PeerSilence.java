@@ -3,6 +3,7 @@ package dev.fusebox.operator.repair;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ReportedValues;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.EvidenceRule;
@@ -25,11 +26,20 @@ final class PeerSilence {
     /** The pods whose agents had never reached this leader at the last update. */
     private Set<String> neverHeard = Set.of();
 
+    /** Since when the group has lacked an epoch while the operator has not heard the pod. */
+    private Map<String, Long> unheardSinceNanos = Map.of();
+
     /** Takes the pods whose agents have run. */
     void update(GroupState state, List<PodFact> started, ClusterView cluster) {
         Set<String> accused = state.faulty();
         Set<String> watched = state.reachedByPeers().collect(Collectors.toSet());
         forgetSlowStarts(started, cluster);
+        unheardSinceNanos = started.stream()
+                .filter(pod -> state.fuse() != Fuse.INTACT && cluster.now().leading() && !cluster.hears(pod))
+                .collect(Collectors.toMap(
+                        PodFact::uid,
+                        pod -> unheardSinceNanos.getOrDefault(
+                                pod.uid(), cluster.now().nanos())));
         List<String> heard = started.stream()
                 .filter(pod -> pod.live() && cluster.hears(pod))
                 .map(PodFact::uid)
@@ -120,6 +130,10 @@ final class PeerSilence {
     /** Returns, by the UID of each pod in doubt, the members that shall probe it. */
     Map<String, List<String>> probers() {
         return probers;
+    }
+
+    long unheardSeconds(PodFact pod, Moment now) {
+        return now.secondsSince(unheardSinceNanos.getOrDefault(pod.uid(), now.nanos()));
     }
 
     boolean isSilent(PodFact pod) {

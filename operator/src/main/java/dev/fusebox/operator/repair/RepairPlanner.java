@@ -2,11 +2,12 @@ package dev.fusebox.operator.repair;
 
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.barrier.Fence;
-import dev.fusebox.operator.health.incident.Crashes;
 import dev.fusebox.operator.health.incident.Incident;
-import dev.fusebox.operator.health.incident.LifelessRestarts;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
+import dev.fusebox.operator.health.ladder.Ladder;
+import dev.fusebox.operator.health.ladder.Recovery;
+import dev.fusebox.operator.health.ladder.Step;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.HealthEvent;
@@ -55,8 +56,7 @@ public final class RepairPlanner {
             GroupState state,
             Supplier<List<PodFact>> pods,
             Fence fence,
-            Crashes crashes,
-            Optional<LifelessRestarts.Renewal> renewal,
+            Recovery recovery,
             List<String> unkillable,
             GroupPlanner planner) {
         boolean repairs() {
@@ -64,7 +64,7 @@ public final class RepairPlanner {
         }
 
         boolean replaces() {
-            return repairs() && spec.remediation().replace();
+            return spec.remediation().replacesPods();
         }
 
         boolean awaitsResume() {
@@ -90,7 +90,7 @@ public final class RepairPlanner {
     /** Asks the rules about all groups, by key. Returns the next job, unless one is running. */
     public Optional<Job> review(Map<String, Group> all, boolean loopLate, Moment now) {
         groups = all;
-        badNodes.update(facts.nodes(), now.wall());
+        badNodes.update(facts.nodes());
         ClusterView view =
                 ClusterView.of(facts, agents, all.values().stream().map(Group::state), grants, badNodes, loopLate, now);
         cluster = Optional.of(view);
@@ -98,7 +98,7 @@ public final class RepairPlanner {
             // A member's failure or lost stream ends its group's rest.
             if (!group.state().atRest()
                     || !group.planner().isIdle()
-                    || group.renewal().isPresent()
+                    || group.recovery().step() != Step.RESTART
                     || (group.replaces() && group.pods().get().stream().anyMatch(PodFact::ending))
                     || (group.repairs()
                             && (!view.stale().isEmpty()
@@ -110,7 +110,9 @@ public final class RepairPlanner {
         List<Job> releases = heldNodes.review(
                 view,
                 key -> group(key).map(g -> g.spec().remediation()).orElse(RemediationPolicy.DEFAULT),
-                mark -> group(mark.group()).flatMap(g -> g.planner().moves.acquittalOf(mark.move())));
+                (node, mark) -> group(mark.group())
+                        .flatMap(g -> Ladder.acquittal(
+                                g.state().history(), node, mark, g.planner().withoutRoom(now))));
         if (running.isPresent() || !now.leading() || awaitsOwnTaint(now)) {
             return Optional.empty();
         }
@@ -238,7 +240,6 @@ public final class RepairPlanner {
             return "it has been healthy for long enough";
         }
         return release.acquittal()
-                .map(found -> found.why() + ". Fusebox does not repeat this move for six hours")
                 .orElse(release.node().tainted() ? "its time as a bad node is over" : "its taint was removed");
     }
 

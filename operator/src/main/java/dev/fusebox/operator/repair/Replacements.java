@@ -4,7 +4,6 @@ import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.Limits;
-import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.operator.rules.RepairHistory;
 import java.util.HashMap;
@@ -26,8 +25,8 @@ final class Replacements {
     private Optional<Long> unreachableSinceNanos = Optional.empty();
     private Optional<Stall> stall = Optional.empty();
 
-    /** Returns the pods that are lost, or may be. Takes the group's pods, terminating ones too. */
-    Map<PodFact, Removal> review(
+    /** Returns the pods that are lost, or may be, by UID. Takes the group's pods, terminating ones too. */
+    Map<String, Removal> review(
             RepairPlanner.Group group, List<PodFact> all, RepairHistory history, ClusterView cluster) {
         List<PodFact> pods = applies(group, all, cluster)
                 ? all.stream()
@@ -41,13 +40,13 @@ final class Replacements {
                 .toList();
         silence.update(group.state(), started, cluster);
         LostPods rule = new LostPods(group, started, silence, history, cluster);
-        Map<PodFact, Removal> lost = new LinkedHashMap<>();
+        Map<String, Removal> lost = new LinkedHashMap<>();
         Map<String, Removal> before = confirmed;
         confirmed = new HashMap<>();
         for (PodFact pod : pods) {
             rule.find(pod, Optional.ofNullable(before.get(pod.uid()))).ifPresent(removal -> {
-                lost.put(pod, removal);
-                if (removal.doubts().stream().allMatch(Reason.WITHIN_FENCE_TIME::equals)) {
+                lost.put(pod.uid(), removal);
+                if (removal.isConfirmed()) {
                     confirmed.put(pod.uid(), removal);
                 }
             });

@@ -1,11 +1,14 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.health.incident.LifelessRestarts;
+import dev.fusebox.operator.health.ladder.Recovery;
+import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.Action;
+import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.Evidence;
 import dev.fusebox.operator.rules.Evidence.SelfReport;
 import dev.fusebox.operator.rules.Limits;
+import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.operator.rules.RemovalId;
 import dev.fusebox.operator.rules.RepairHistory;
@@ -14,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Collects what one review of a group asks the rules about: for each pod, one action on it and one on its node. */
 final class Situations {
@@ -55,17 +59,33 @@ final class Situations {
     }
 
     /** Adds what remediation.replace calls for, in the place of any other action on that object. */
-    void addRemoval(boolean onNode, PodFact pod, Removal removal) {
+    private void addRemoval(boolean onNode, PodFact pod, Removal removal) {
         Evidence evidence = found.about(pod, cluster.now().nanos());
         (onNode ? onNodes : onPods).put(pod.uid(), situation(onNode, pod, evidence, Optional.of(removal)));
     }
 
-    /** Adds the evictions that give a job new pods. */
-    void addRenewal(LifelessRestarts.Renewal due) {
-        RemovalId id = new RemovalId(RemovalId.Kind.RENEW, due.epoch(), RemovalId.ALL_RANKS, 1);
-        group.state().selected().stream()
-                .filter(pod -> due.uids().contains(pod.uid()))
-                .forEach(pod -> addRemoval(false, pod, new Removal(Removal.Ground.LIFELESS_RESTART, id, List.of())));
+    /** Adds the next action for one of the ladder's orders. A move's node comes first, so that no new pod lands there. */
+    void addOrder(Recovery.Order order, List<Reason> doubts) {
+        PodFact pod = cluster.facts().pod(order.pod().uid()).orElse(order.pod());
+        Removal removal = order.removal();
+        Optional<NodeFact> open = cluster.facts().node(pod.node()).filter(node -> removal.isMove() && !node.tainted());
+        RemovalId id = removal.id();
+        if (removal.isMove()) {
+            int round = open.map(
+                            node -> BadNodeMark.nextRound(node, cluster.now().wall()))
+                    .or(() -> Optional.ofNullable(cluster.bad().marks().get(pod.node()))
+                            .map(mark -> mark.move().round()))
+                    .orElse(1);
+            id = new RemovalId(id.kind(), id.epoch(), id.rank(), round);
+        }
+        addRemoval(
+                open.isPresent(),
+                pod,
+                new Removal(
+                        removal.ground(),
+                        id,
+                        Stream.concat(removal.doubts().stream(), doubts.stream())
+                                .toList()));
     }
 
     private boolean needsNodeAction(Situation now) {

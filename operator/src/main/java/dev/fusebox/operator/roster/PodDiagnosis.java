@@ -1,7 +1,7 @@
 package dev.fusebox.operator.roster;
 
 /**
- * A problem with the set-up of a pod, which the group's conditions name. No repair depends on it.
+ * A problem with the set-up of a pod, which the group's conditions name.
  *
  * @param text the cause and its remedy, without the pod's name
  */

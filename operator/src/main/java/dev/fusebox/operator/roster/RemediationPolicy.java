@@ -72,6 +72,11 @@ public record RemediationPolicy(
         pauseRequests = List.copyOf(pauseRequests);
     }
 
+    /** Returns whether the ladder may call for new pods and other nodes, if only in a dry run. */
+    public boolean replacesPods() {
+        return replace && mode != Mode.OBSERVE;
+    }
+
     /** Returns whether agents may restart their pods in place. */
     public boolean allowsLocalRestarts() {
         return mode == Mode.ENFORCE && pauseRequests.isEmpty() && maxActions > 0;

@@ -24,10 +24,20 @@ public record RunRules(
         boolean endsAlone,
         boolean failsAlone,
         Set<Integer> fatalCodes,
-        boolean recreatesAllPods) {
+        boolean recreatesAllPods,
+        NewPodRules newPod) {
     /** The rules of a pod whose workload was not read. */
-    public static final RunRules NONE =
-            new RunRules(Optional.empty(), 0, WorkloadState.UNKNOWN, false, false, false, false, Set.of(), false);
+    public static final RunRules NONE = new RunRules(
+            Optional.empty(),
+            0,
+            WorkloadState.UNKNOWN,
+            false,
+            false,
+            false,
+            false,
+            Set.of(),
+            false,
+            NewPodRules.UNKNOWN);
 
     /**
      * Why a pod gets no group.
@@ -43,6 +53,15 @@ public record RunRules(
 
     public RunRules with(Optional<NoGroup> reason) {
         return new RunRules(
-                reason, size, state, watchedOnly, holdsUpPeers, endsAlone, failsAlone, fatalCodes, recreatesAllPods);
+                reason,
+                size,
+                state,
+                watchedOnly,
+                holdsUpPeers,
+                endsAlone,
+                failsAlone,
+                fatalCodes,
+                recreatesAllPods,
+                newPod);
     }
 }

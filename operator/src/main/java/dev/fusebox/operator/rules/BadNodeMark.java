@@ -45,6 +45,12 @@ public record BadNodeMark(String group, RemovalId move, String evidence, Instant
                                 Instant.ofEpochSecond(Long.parseLong(parts.group(3)))))));
     }
 
+    /** Returns whether a device or a condition has accused the node, and not only the job's failures. */
+    public boolean hasOutsideEvidence() {
+        return evidence.equals(Removal.Ground.UNHEALTHY_DEVICE.text())
+                || evidence.equals(Removal.Ground.NODE_CONDITION.text());
+    }
+
     /** Returns the stored form. */
     public NodeMark stored() {
         return new NodeMark(group, move.text() + "." + evidence + "." + since.getEpochSecond(), true, "");

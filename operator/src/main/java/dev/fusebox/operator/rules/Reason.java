@@ -45,6 +45,8 @@ public enum Reason {
     OPERATOR_MAY_BE_CUT_OFF(
             "the operator hears too few agents or nodes, so the pod stays; check the network between them"),
     SHARED_CAUSE("most pods cannot reach each other, so new ones would not help; check the network policies"),
+    WOULD_END_WORKLOAD(
+            "an eviction would end the workload, so the pod stays; let its failure policy ignore disruptions"),
     BACKING_OFF("two new pods of this rank have not helped, so Fusebox waits up to an hour; check their events"),
     LEDGER_UNKNOWN("past repairs cannot be read or recorded, so none is made; see the operator's log"),
     BUDGET_EXHAUSTED("maxActions is used up; find the cause, then give the annotation fusebox.dev/resume a new value"),

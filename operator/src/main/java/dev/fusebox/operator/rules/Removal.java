@@ -16,10 +16,12 @@ public record Removal(Ground ground, RemovalId id, List<Reason> doubts) {
         NO_ANSWER("the job waits for %s, which has not answered its peers for 30 s"),
         LIFELESS_RESTART(
                 "the job has shown no sign of life since its restart in place, so %s may hold leftovers of the last start"),
-        REPEATED_FAILURE("%s has caused a failure, the second on this node within six hours"),
+        NO_OPERATOR("the job waits for %s, which has not reached the operator for 30 s"),
+        RESTART_FAILED("%s has caused another failure after a restart in place"),
+        CLOSED_NODE("%s has caused a failure on a node that takes no new pods"),
+        REPEATED_FAILURE("%s is the second pod in a row to cause failures on this node"),
         UNHEALTHY_DEVICE("%s alone has caused a failure, and one of its devices is unhealthy"),
-        NODE_CONDITION("%s alone has caused a failure, and its node has one of the nodeConditions"),
-        TAINTED_NODE("%s alone has caused a failure on a node that Fusebox holds as bad");
+        NODE_CONDITION("%s alone has caused a failure, and its node has one of the nodeConditions");
 
         private final String evidence;
 
@@ -32,10 +34,20 @@ public record Removal(Ground ground, RemovalId id, List<Reason> doubts) {
             return evidence.replace("%s", pod);
         }
 
+        /** Returns whether a pod that is lost on this ground has a kubelet that answers. */
+        public boolean isOnLiveNode() {
+            return this != SILENT_NODE && this != DELETED_NODE;
+        }
+
         /** Returns the name in metrics and marks. */
         public String text() {
             return Reason.camelCase(name());
         }
+    }
+
+    /** Returns whether the evidence is complete. The pod's command may still need time to end. */
+    public boolean isConfirmed() {
+        return doubts.stream().allMatch(Reason.WITHIN_FENCE_TIME::equals);
     }
 
     /** Returns whether the pod leaves a bad node. */

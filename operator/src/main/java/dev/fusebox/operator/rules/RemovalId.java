@@ -26,11 +26,11 @@ public record RemovalId(Kind kind, long epoch, String rank, int round) {
     public enum Kind {
         /** Its lost pod is replaced. */
         REPLACE,
-        /** It gets a new pod, because a restart in the old one did not get going. */
+        /** It gets a new pod, because a restart in the old one has not helped. */
         RENEW,
         /** It leaves a bad node. */
         MOVE,
-        /** A move has not helped, so it stays where it is. */
+        /** Release 0.4.0 has recorded that a move did not help. */
         STAY
     }
 

@@ -17,9 +17,9 @@ import java.util.stream.Collectors;
 
 /** Computes a FailureGroup's status from the group's state. Pure; existing timestamps come from the previous status. */
 public final class StatusComposer {
-    /** These are not written back if they cannot be read: the first four are composed anew, the rest has other writers. */
+    /** These are not written back if they cannot be read: the first five are composed anew, the rest has other writers. */
     private static final Set<String> NOT_KEPT =
-            Set.of("conditions", "problems", "protection", "fence", "repairs", "intent", "leaderEpoch");
+            Set.of("conditions", "problems", "protection", "fence", "recovery", "repairs", "intent", "leaderEpoch");
 
     /** The reasons with which Ready is False although nothing is wrong. They must fire no alert. */
     private static final Set<String> IDLE = Set.of(ConditionReason.NO_PODS_SELECTED, ConditionReason.SCHEDULING_GATED);
@@ -60,6 +60,7 @@ public final class StatusComposer {
         status.runTime = RunTimeComposer.runTime(status, before.orElseGet(FailureGroupStatus::new), now)
                 .orElse(null);
         status.fence = state.fence().map(StatusComposer::fence).orElse(null);
+        status.recovery = StoredAttempts.compose(state.history()).orElse(null);
         status.suspects = SuspectComposer.suspects(state);
         status.incidents = IncidentComposer.incidents(state, before);
         status.lastAction = state.remediation().done().stream()
@@ -115,6 +116,7 @@ public final class StatusComposer {
         summary.timeLost = stored.timeLost;
         summary.runTime = stored.runTime;
         summary.fence = stored.fence;
+        summary.recovery = stored.recovery;
         summary.suspects = stored.suspects;
         summary.incidents = stored.incidents;
         summary.lastAction = stored.lastAction;

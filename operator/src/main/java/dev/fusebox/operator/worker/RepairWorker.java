@@ -17,7 +17,6 @@ import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.Reason;
-import dev.fusebox.operator.rules.RemovalId;
 import dev.fusebox.operator.rules.RepairHistory;
 import dev.fusebox.operator.rules.Situation;
 import java.time.Instant;
@@ -242,23 +241,10 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
                 ? RemediationPolicy.DEFAULT
                 : spec(group).remediation();
         require(node.equals(job.node()) && job.isDue(policy, clock.get().wall()), Reason.READ_NOT_FRESH);
-        if (job.acquittal().isPresent() && group.found().isPresent()) {
-            recordStay(job.acquittal().get().stay(), node, group);
-        }
+
         Result result = result(api.release(node.name(), node.uid(), read.version(), job.drained()));
         LOG.info("removed the mark {} from node {}, drained={}", node.marker(), node.name(), job.drained());
         return result;
-    }
-
-    private void recordStay(RemovalId stay, NodeFact node, Read<GroupNow> group) throws Blocked {
-        GroupSpec spec = spec(group);
-        Instant now = clock.get().wall();
-        RepairHistory history =
-                found(group).history().orElse(RepairHistory.empty(spec)).current(spec, now);
-        if (!history.contains(stay.text(), now)) {
-            RepairHistory.Entry entry = new RepairHistory.Entry(stay.text(), "Release", node.uid(), now);
-            save(spec, history.with(entry, spec.remediation()), group.version());
-        }
     }
 
     private static boolean isDryRun(Situation situation) {

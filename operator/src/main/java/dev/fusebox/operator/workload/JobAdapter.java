@@ -100,6 +100,18 @@ record JobAdapter(JsonNode object) implements WorkloadAdapter {
         return failuresByReplacement(container).map(Failure::limit);
     }
 
+    @Override
+    public int spentRetries() {
+        return spec().has("backoffLimitPerIndex")
+                ? 0
+                : object.at("/status/failed").asInt();
+    }
+
+    @Override
+    public JsonNode roleSpec(String role) {
+        return spec();
+    }
+
     /** A pod on a dead node has no exit code, and one on a live node has that of a signal. */
     Stream<Failure> failuresByReplacement(String container) {
         Stream<JsonNode> onLiveNode = ReplacementLimit.EXIT_CODES.stream()

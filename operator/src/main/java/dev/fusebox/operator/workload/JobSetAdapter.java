@@ -85,7 +85,7 @@ record JobSetAdapter(JsonNode object) implements WorkloadAdapter {
     public boolean isFatal(String role, String container, int exitCode) {
         JobAdapter job = job(role);
         return job.isFatal(role, container, exitCode)
-                && (!restartsAfter(role, "PodFailurePolicy")
+                && (!restartsAfter(role, "PodFailurePolicy", 1)
                         || job.ruleFor(container, exitCode)
                                 .at("/onExitCodes/operator")
                                 .asText()
@@ -97,7 +97,7 @@ record JobSetAdapter(JsonNode object) implements WorkloadAdapter {
         return !object.at("/spec/failurePolicy/restartStrategy").asText().equals("InPlaceRestart")
                 && job(role)
                         .reasonAtFirstFailure()
-                        .filter(reason -> restartsAfter(role, reason))
+                        .filter(reason -> restartsAfter(role, reason, 1))
                         .isPresent();
     }
 
@@ -124,6 +124,22 @@ record JobSetAdapter(JsonNode object) implements WorkloadAdapter {
         });
     }
 
+    @Override
+    public int spentRetries() {
+        return object.at("/status/restartsCountTowardsMax").asInt();
+    }
+
+    @Override
+    public boolean hasSpareRestart(String role) {
+        return recreatesAllPods(role)
+                && restartsAfter(role, job(role).reasonAtFirstFailure().orElseThrow(), 2);
+    }
+
+    @Override
+    public JsonNode roleSpec(String role) {
+        return named(jobs(), role);
+    }
+
     private String actionAfter(String role, String reason) {
         return object.at("/spec/failurePolicy/rules")
                 .valueStream()
@@ -135,12 +151,12 @@ record JobSetAdapter(JsonNode object) implements WorkloadAdapter {
                 .orElse("RestartJobSet");
     }
 
-    private boolean restartsAfter(String role, String reason) {
+    private boolean restartsAfter(String role, String reason, int times) {
         String action = actionAfter(role, reason);
         return action.equals("RestartJobSetAndIgnoreMaxRestarts")
                 || (action.equals("RestartJobSet")
-                        && object.at("/status/restartsCountTowardsMax").asInt()
-                                < object.at("/spec/failurePolicy/maxRestarts").asInt());
+                        && spentRetries() + times
+                                <= object.at("/spec/failurePolicy/maxRestarts").asInt());
     }
 
     private static boolean targets(JsonNode policy, String role) {

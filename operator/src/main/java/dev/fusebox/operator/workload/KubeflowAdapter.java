@@ -83,6 +83,11 @@ record KubeflowAdapter(WorkloadKind kind, JsonNode object) implements WorkloadAd
         return kind != WorkloadKind.PYTORCH_JOB;
     }
 
+    @Override
+    public JsonNode roleSpec(String role) {
+        return replicaSpec(role);
+    }
+
     private String restartPolicy(String role) {
         return replicaSpec(role).path("restartPolicy").asText();
     }

@@ -21,4 +21,9 @@ record LeaderWorkerSetAdapter(JsonNode object) implements WorkloadAdapter {
         return workload.pods().size() == 1
                 && object.at("/spec/startupPolicy").asText().equals("LeaderReady");
     }
+
+    @Override
+    public JsonNode roleSpec(String role) {
+        return object.path("spec");
+    }
 }

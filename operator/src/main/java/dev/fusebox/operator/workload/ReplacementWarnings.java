@@ -75,7 +75,7 @@ record ReplacementWarnings(Workload workload, List<WorkloadPod> members, JsonNod
                 : Optional.empty();
     }
 
-    private static boolean isPinned(JsonNode podSpec) {
+    static boolean isPinned(JsonNode podSpec) {
         return !podSpec.path("nodeName").asText().isEmpty()
                 || podSpec.path("nodeSelector").has("kubernetes.io/hostname");
     }

@@ -1,5 +1,7 @@
 package dev.fusebox.operator.workload;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.fusebox.operator.roster.NewPodRules;
 import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.operator.roster.RunRules.NoGroup;
 import java.util.HashMap;
@@ -64,7 +66,23 @@ record RulePlanner(Workload workload, NamespaceView view, WorkloadAdapter adapte
                 adapter.endsAlone(role),
                 adapter.failsAlone(role),
                 fatal,
-                adapter.recreatesAllPods(role));
+                adapter.recreatesAllPods(role),
+                new NewPodRules(
+                        adapter.replacementLimits(role, container)
+                                .mapToLong(limit -> limit.survived() - adapter.spentRetries())
+                                .min()
+                                .orElse(Long.MAX_VALUE),
+                        adapter.hasSpareRestart(role),
+                        placement(adapter.roleSpec(role))));
+    }
+
+    private static NewPodRules.Placement placement(JsonNode roleSpec) {
+        if (roleSpec.findParents("containers").stream().anyMatch(ReplacementWarnings::isPinned)) {
+            return NewPodRules.Placement.PINNED;
+        }
+        return roleSpec.findPath("volumeClaimTemplates").isEmpty()
+                ? NewPodRules.Placement.FREE
+                : NewPodRules.Placement.OWN_VOLUME;
     }
 
     private Optional<NoGroup> noGroup(WorkloadPod pod, long asideNanos) {

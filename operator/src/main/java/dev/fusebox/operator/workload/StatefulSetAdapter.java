@@ -21,4 +21,9 @@ record StatefulSetAdapter(JsonNode object) implements WorkloadAdapter {
         return !object.at("/spec/podManagementPolicy").asText().equals("Parallel")
                 || !workload.pods().stream().allMatch(WorkloadPod::injected);
     }
+
+    @Override
+    public JsonNode roleSpec(String role) {
+        return object.path("spec");
+    }
 }

@@ -98,8 +98,7 @@ record VolcanoAdapter(JsonNode object) implements WorkloadAdapter {
     public boolean recreatesAllPods(String role) {
         return !restartsContainers(role)
                 && actionOn("PodFailed", role).equals("RestartJob")
-                && object.at("/status/retryCount").asInt() + 1
-                        < object.at("/spec/maxRetry").asInt(DEFAULT_MAX_RETRY);
+                && spentRetries() + 1 < object.at("/spec/maxRetry").asInt(DEFAULT_MAX_RETRY);
     }
 
     @Override
@@ -122,6 +121,22 @@ record VolcanoAdapter(JsonNode object) implements WorkloadAdapter {
                 .map(action -> ENDING_ACTIONS.contains(action)
                         ? new ReplacementLimit(0, "An evicted pod leads to " + action + ". Remove that policy.")
                         : new ReplacementLimit(retries, "Each " + action + " counts against maxRetry. Raise it."));
+    }
+
+    @Override
+    public int spentRetries() {
+        return object.at("/status/retryCount").asInt();
+    }
+
+    @Override
+    public boolean hasSpareRestart(String role) {
+        return recreatesAllPods(role)
+                && spentRetries() + 2 < object.at("/spec/maxRetry").asInt(DEFAULT_MAX_RETRY);
+    }
+
+    @Override
+    public JsonNode roleSpec(String role) {
+        return named(tasks(), role);
     }
 
     private boolean restartsContainers(String role) {

@@ -48,6 +48,21 @@ interface WorkloadAdapter {
         return Stream.empty();
     }
 
+    /** Returns how much of those limits this run is known to have used. */
+    default int spentRetries() {
+        return 0;
+    }
+
+    /** Returns whether the controller would recreate all pods, and could do so once more afterwards. */
+    default boolean hasSpareRestart(String role) {
+        return recreatesAllPods(role);
+    }
+
+    /** Returns the part of the object that has the role's pod template; a missing node if it is not known. */
+    default JsonNode roleSpec(String role) {
+        return MissingNode.getInstance();
+    }
+
     /** Returns whether other members cannot start until such a pod is ready. */
     default boolean holdsUpPeers(String role, Workload workload) {
         return false;

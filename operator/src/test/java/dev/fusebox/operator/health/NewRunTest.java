@@ -4,6 +4,7 @@ import static dev.fusebox.operator.health.FailingEpoch.failure;
 import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.TestingPod;
@@ -126,7 +127,7 @@ class NewRunTest {
     private void changeLeader() {
         GroupState state = cluster.state();
         RestoredStatus stored = new RestoredStatus(
-                state.life(), state.incidents(), List.of(), state.timeLost(), false, Optional.empty());
+                state.life(), state.incidents(), List.of(), state.timeLost(), false, Optional.empty(), History.EMPTY);
         cluster.controller = new GroupController(VirtualCluster.SPEC, stored, cluster.agentStates, cluster.nowNanos);
     }
 

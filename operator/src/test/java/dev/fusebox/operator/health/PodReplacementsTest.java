@@ -3,6 +3,7 @@ package dev.fusebox.operator.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.roster.GroupSpec;
@@ -206,7 +207,13 @@ class PodReplacementsTest {
     void newLeaderContinuesPodReplacementsOnlyIfTheStoredIncidentCallsForThem() {
         burn(restartsPods());
         RestoredStatus stored = new RestoredStatus(
-                cluster.state().life(), cluster.state().incidents(), List.of(), TimeLost.NONE, false, Optional.empty());
+                cluster.state().life(),
+                cluster.state().incidents(),
+                List.of(),
+                TimeLost.NONE,
+                false,
+                Optional.empty(),
+                History.EMPTY);
         cluster.controller = new GroupController(restartsPods(), stored, cluster.agentStates, cluster.nowNanos);
         cluster.run(100);
         assertThat(toReplace()).hasSize(MEMBERS);

@@ -79,8 +79,7 @@ public final class SupervisedJob extends SupervisedGroupFixture {
                 cluster.state(),
                 this::pods,
                 controller.fence(),
-                controller.crashes(),
-                controller.renewal(),
+                controller.ladder().answer(),
                 controller.unkillable(),
                 new GroupPlanner());
     }

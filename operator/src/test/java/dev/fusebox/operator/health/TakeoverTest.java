@@ -5,6 +5,7 @@ import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
@@ -241,7 +242,13 @@ class TakeoverTest {
         Case failed = new Case(
                 uid(2), "cart-2", "node2", verdict, 0, 0, 0, failedInEpoch, 0, Instant.EPOCH, false, List.of());
         RestoredStatus stored = new RestoredStatus(
-                new EpochState(7, Fuse.INTACT), List.of(), List.of(failed), TimeLost.NONE, false, Optional.empty());
+                new EpochState(7, Fuse.INTACT),
+                List.of(),
+                List.of(failed),
+                TimeLost.NONE,
+                false,
+                Optional.empty(),
+                History.EMPTY);
         VirtualCluster cluster = runningPods(Fuse.INTACT);
         cluster.controller = new GroupController(VirtualCluster.SPEC, stored, cluster.agentStates, cluster.nowNanos);
         cluster.attach(0, groupReport(7, 4, FuseState.INTACT));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.incident.Hangs;
 import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.proto.v1.FuseState;
@@ -208,8 +209,8 @@ class TimeLostTest {
 
     private void changeLeader(TimeLost lost, boolean hasStep) {
         GroupState state = cluster.state();
-        RestoredStatus stored =
-                new RestoredStatus(state.life(), state.incidents(), List.of(), lost, hasStep, Optional.empty());
+        RestoredStatus stored = new RestoredStatus(
+                state.life(), state.incidents(), List.of(), lost, hasStep, Optional.empty(), History.EMPTY);
         cluster.controller = new GroupController(VirtualCluster.SPEC, stored, cluster.agentStates, cluster.nowNanos);
     }
 

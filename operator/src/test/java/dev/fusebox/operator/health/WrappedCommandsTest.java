@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.roster.CommandFact;
+import dev.fusebox.operator.roster.NewPodRules;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
 import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.operator.roster.TestingPolicy;
@@ -33,11 +34,23 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class WrappedCommandsTest extends SupervisedGroupFixture {
+    /** The clock of the wait stands for this long. */
+    private static final int FENCE_MILLISECONDS = 7_000;
+
     private Set<Integer> fatalCodes = Set.of(42);
 
     private void wrap(boolean needsRanks, int... numbers) {
-        RunRules rules =
-                new RunRules(Optional.empty(), 3, WorkloadState.RUNNING, false, false, false, false, fatalCodes, false);
+        RunRules rules = new RunRules(
+                Optional.empty(),
+                3,
+                WorkloadState.RUNNING,
+                false,
+                false,
+                false,
+                false,
+                fatalCodes,
+                false,
+                NewPodRules.UNKNOWN);
         Optional<WrappedCommand> wrapped =
                 Optional.of(new WrappedCommand("app", needsRanks, true, OptionalLong.empty()));
         for (int number : numbers) {
@@ -141,7 +154,7 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
         epochAfter(599_000);
         assertThat(advice(0).getAction()).isEqualTo(Action.WAIT);
         assertThat(cluster.state().remediation().stall()).isEmpty();
-        epochAfter(2_000);
+        epochAfter(2_000 + FENCE_MILLISECONDS);
         assertThat(advice(0).getAction()).isEqualTo(action);
         assertThat(cluster.state().remediation().stall()).isPresent();
     }
@@ -153,7 +166,7 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
         labelledTraining();
         losePod1();
         epochAfter(599_000);
-        epochAfter(2_000);
+        epochAfter(2_000 + FENCE_MILLISECONDS);
         assertThat(advice(0).getExitCode()).isEqualTo(code);
     }
 

@@ -6,6 +6,7 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.health.model.RemediationView;
@@ -222,7 +223,7 @@ class FailureHistoryTest {
     }
 
     private RestoredStatus status() {
-        return new RestoredStatus(state().life(), incidents, List.of(), lost, false, Optional.empty());
+        return new RestoredStatus(state().life(), incidents, List.of(), lost, false, Optional.empty(), History.EMPTY);
     }
 
     private GroupState state() {

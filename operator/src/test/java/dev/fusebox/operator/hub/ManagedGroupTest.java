@@ -7,6 +7,7 @@ import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
+import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
@@ -38,7 +39,8 @@ class ManagedGroupTest {
                         List.of(open),
                         TimeLost.NONE,
                         false,
-                        Optional.empty()),
+                        Optional.empty(),
+                        History.EMPTY),
                 facts.podsIn(CART.namespace()),
                 new AgentStates(),
                 0);
@@ -103,8 +105,8 @@ class ManagedGroupTest {
         there(pod("a"));
         TimeLost.Interruption ongoing = new TimeLost.Interruption(Instant.EPOCH, 1, 4, TimeLost.End.STEP);
         TimeLost lost = TimeLost.NONE.with(Optional.of(ongoing));
-        RestoredStatus stored =
-                new RestoredStatus(new EpochState(2, Fuse.INTACT), List.of(), List.of(), lost, false, Optional.empty());
+        RestoredStatus stored = new RestoredStatus(
+                new EpochState(2, Fuse.INTACT), List.of(), List.of(), lost, false, Optional.empty(), History.EMPTY);
         ManagedGroup group = new ManagedGroup(CART, stored, facts.podsIn(CART.namespace()), new AgentStates(), 0);
         ProgressReport step = ProgressReport.newBuilder()
                 .setGroupEpoch(GroupEpoch.newBuilder().setEpoch(2))

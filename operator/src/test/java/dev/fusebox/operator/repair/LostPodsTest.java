@@ -52,10 +52,10 @@ class LostPodsTest {
             it stays cut off              | 1   | ''  | ''    | 35 | NO_ANSWER   |
             it is frozen                  | 1   | 1   | ''    | 60 | NO_ANSWER   |
             no pod reaches another        | 012 | ''  | ''    | 60 | NO_ANSWER   | SHARED_CAUSE
-            most agents are silent        | 12  | 12  | ''    | 60 | NO_ANSWER   | OPERATOR_MAY_BE_CUT_OFF
+            most agents are silent        | 12  | 12  | ''    | 60 | NO_ANSWER   |
             its node is lost              | 1   | 1   | 1     | 60 | SILENT_NODE |
             most nodes are lost           | 1   | 1   | 13456 | 60 | SILENT_NODE |
-            most nodes and agents are     | 12  | 12  | 12345 | 60 | SILENT_NODE | OPERATOR_MAY_BE_CUT_OFF
+            most nodes and agents are     | 12  | 12  | 12345 | 60 | SILENT_NODE |
             the job is lost after a burn  | 1   | 012 | 012   | 60 | SILENT_NODE |
             the job may work on an island | ''  | 012 | 012   | 60 |             |
             """)

@@ -3,33 +3,35 @@ package dev.fusebox.operator.health.aside;
 import dev.fusebox.operator.health.barrier.AwaitedPod;
 import dev.fusebox.operator.health.barrier.CommandBarrier;
 import dev.fusebox.operator.health.epoch.CurrentEpoch;
-import dev.fusebox.operator.health.incident.ProgramFailure;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.Evaluation;
+import dev.fusebox.operator.health.ladder.HandOver;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.HealthEvent;
-import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.RemediationView.Stall;
+import dev.fusebox.operator.health.model.Since;
+import dev.fusebox.operator.health.recovery.Exits;
+import dev.fusebox.operator.health.recovery.RecoveryTracker;
 import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.operator.roster.Unattended;
 import dev.fusebox.proto.v1.RunAdvice;
+import dev.fusebox.proto.v1.SupervisorReport;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
  * Keeps a group from making its workload worse off. Commands that can get no epoch {@linkplain StartObstacle run without
- * one}, those that a restart does not help {@linkplain HandOver exit}, and any other long wait is a stall. This concerns
+ * one}, those that a restart does not help {@linkplain Exits exit}, and any other long wait is a stall. This concerns
  * only commands that a label wraps. Not thread-safe; time is an argument.
  */
 public final class WrappedCommands {
     private final CurrentEpoch epoch;
     private final CommandBarrier barrier;
-    private final HandOverTracker handOver;
+    private final RecoveryTracker recovery;
+    private final AgentStates agentStates;
     private final Since obstructed = new Since();
     private final Since waiting = new Since();
     private Optional<StartObstacle> found = Optional.empty();
@@ -37,31 +39,22 @@ public final class WrappedCommands {
     private Optional<Stall> stall = Optional.empty();
     private Map<String, RunAdvice> advice = Map.of();
 
-    public WrappedCommands(CurrentEpoch epoch, AgentStates agentStates, CommandBarrier barrier) {
+    public WrappedCommands(
+            CurrentEpoch epoch, AgentStates agentStates, CommandBarrier barrier, RecoveryTracker recovery) {
         this.epoch = epoch;
         this.barrier = barrier;
-        this.handOver = new HandOverTracker(epoch, agentStates);
-    }
-
-    /** Weighs the current epoch's failure. Returns whether commands have to exit before another epoch may begin. */
-    public boolean handsOver(Optional<ProgramFailure> failure, Evaluation now) {
-        return handOver.weigh(failure, now);
-    }
-
-    public void epochBegins(Evaluation now) {
-        handOver.epochBegins(now);
+        this.recovery = recovery;
+        this.agentStates = agentStates;
     }
 
     /** Decides, after the group has tried to begin its next epoch. */
-    public void update(Evaluation now, RemediationView remediation, Predicate<String> isNodeReady) {
+    public void update(Evaluation now) {
         List<PodFact> wrapped = now.pods().selected().stream()
                 .filter(pod -> pod.command().wrapped().isPresent())
                 .toList();
         List<AwaitedPod> unended =
                 wrapped.isEmpty() || epoch.phase().hasEpoch() ? List.of() : barrier.unended(now.pods());
-        RemediationPolicy policy = epoch.spec().remediation();
-        boolean repairs = policy.mode() == RemediationPolicy.Mode.ENFORCE && remediation.actionDue();
-        handOver.decide(unended, isNodeReady, policy.pauseRequests().isEmpty() && !repairs, now);
+
         updateObstacle(
                 wrapped.isEmpty() || !unended.isEmpty() ? Optional.empty() : StartObstacle.find(wrapped, now, epoch),
                 now);
@@ -70,8 +63,25 @@ public final class WrappedCommands {
                 .anyMatch(pod ->
                         pod.running() || (epoch.number() > 0 && !pod.node().isEmpty()));
         waiting.update(epoch.fuse() != Fuse.INTACT && holdsNodes, now.nowNanos());
-        stall = findStall(wrapped);
-        advice = wrapped.stream().collect(Collectors.toMap(PodFact::uid, pod -> advice(pod, now)));
+        stall = findStall(now);
+        boolean endsUnheard = epoch.spec().reformsAutomatically()
+                && epoch.spec().remediation().pauseRequests().isEmpty()
+                && now.pods().selected().stream()
+                                .filter(pod -> pod.command().supervised())
+                                .count()
+                        == wrapped.size();
+        boolean noRankWorks = epoch.fuse() == Fuse.INTACT && wrapped.stream().noneMatch(this::mayRunWatchedRank);
+        advice = wrapped.stream().collect(Collectors.toMap(PodFact::uid, pod -> advice(pod, now)
+                .setUnheardExitCode(endsUnheard ? Exits.neutralCode(pod) : 0)
+                .setNoRankWorks(
+                        noRankWorks && agentStates.hasFinished(pod, epoch.spec().key()))
+                .build()));
+    }
+
+    private boolean mayRunWatchedRank(PodFact pod) {
+        String group = epoch.spec().key();
+        return !agentStates.hasFinished(pod, group)
+                && agentStates.supervisors(pod.uid()).of(group).noneMatch(SupervisorReport::getNoWatchedRank);
     }
 
     private void updateObstacle(Optional<StartObstacle> current, Evaluation now) {
@@ -88,8 +98,8 @@ public final class WrappedCommands {
                                 + obstacle.why())));
     }
 
-    private Optional<Stall> findStall(List<PodFact> wrapped) {
-        if (handOver.repeatsInSamePods(wrapped)) {
+    private Optional<Stall> findStall(Evaluation now) {
+        if (recovery.repeatsInSamePods(now)) {
             return Optional.of(
                     new Stall(
                             Stall.Kind.REPEATED_FAILURE,
@@ -101,18 +111,18 @@ public final class WrappedCommands {
                         "The commands wait, because they need their ranks from Fusebox. " + obstacle.why()));
     }
 
-    private RunAdvice advice(PodFact pod, Evaluation now) {
+    private RunAdvice.Builder advice(PodFact pod, Evaluation now) {
         RunRules rules = pod.command().rules();
         RunAdvice.Builder built = RunAdvice.newBuilder()
                 .setEndsAlone(rules.endsAlone())
                 .setFailWithRank(epoch.spec().remediation().unattended() == Unattended.ACTIVE)
                 .setMayShrink(epoch.spec().minMembers() < rules.size());
-        handOver.advise(pod, built, now.nowNanos());
+        recovery.advise(pod, built, now.nowNanos());
         lasting.ifPresent(obstacle -> built.setAction(obstacle.action())
                 .setReason(obstacle.why())
-                .setExitCode(HandOver.neutralCode(pod))
+                .setExitCode(Exits.neutralCode(pod))
                 .clearExitEpoch());
-        return built.build();
+        return built;
     }
 
     /** Returns the advice for each wrapped command, by pod UID. */
@@ -126,7 +136,7 @@ public final class WrappedCommands {
 
     /** Returns the stall of a wait for which no better reason is known. */
     public Optional<Stall> longWait(String awaited, long nowNanos) {
-        if (!waiting.hasLasted(HandOverTracker.LONGEST_WAIT_SECONDS, nowNanos)) {
+        if (!waiting.hasLasted(HandOver.TIMEOUT_SECONDS, nowNanos)) {
             return Optional.empty();
         }
         return Optional.of(new Stall(

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  */
 public final class PodReplacements {
     /** Timeout without progress. Longer than the period in which a new leader only observes. */
-    static final long PATIENCE_NANOS = 90_000_000_000L;
+    public static final long PATIENCE_NANOS = 90_000_000_000L;
 
     /** Maximum number of replacements judged at a time; the others follow later. */
     static final int MAX_DUE = 32;

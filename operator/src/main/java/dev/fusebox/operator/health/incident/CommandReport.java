@@ -1,11 +1,12 @@
 package dev.fusebox.operator.health.incident;
 
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.proto.ErrorLines;
 import dev.fusebox.proto.v1.CommandFailure;
 import dev.fusebox.proto.v1.CommandFailure.Symptom;
+import dev.fusebox.proto.v1.ErrorTraits;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * What one {@code fusebox-run} has reported about its command.
@@ -13,7 +14,6 @@ import java.util.regex.Pattern;
  * @param symptom never unspecified
  * @param beganNanos when the failure began, on the operator's monotonic clock
  * @param headline the line of the error that says most; may be empty
- * @param peerAddress the other end of the connection that closed, if the error names it
  */
 record CommandReport(
         String uid,
@@ -22,30 +22,19 @@ record CommandReport(
         Symptom symptom,
         long beganNanos,
         String headline,
-        Optional<String> peerAddress) {
-    private static final Pattern EXCEPTION = Pattern.compile("^(?:\\[\\w+\\]: ?)*[\\w.]*(?:Error|Exception)\\b");
-
-    /** As gloo and NCCL write it. */
-    private static final Pattern PEER =
-            Pattern.compile("(?:peer|Read error|recv from|send to|[Cc]onnect to) \\[?([0-9a-f.:]+)[\\]<]");
-
-    /** As CUDA, Python, C++, XLA and the kernel say it. */
-    private static final Pattern NO_MEMORY = Pattern.compile(
-            "(?i)out.?of.?memory|OOMKilled|\\b(_Array)?MemoryError|bad_alloc|RESOURCE_EXHAUSTED|STATUS_ALLOC_FAILED|can(no|')t allocate memory");
-
+        ErrorTraits traits) {
     static CommandReport of(PodFact pod, CommandFailure failure, long nowNanos) {
         List<String> lines = failure.getError().getLinesList();
-        String headline = lines.reversed().stream()
-                .filter(line -> EXCEPTION.matcher(line).find())
-                .findFirst()
-                .orElse(lines.isEmpty() ? "" : lines.getLast());
-        Optional<String> peer = lines.stream()
-                .flatMap(line -> PEER.matcher(line).results())
-                .map(match -> match.group(1))
-                .findFirst();
+        String headline = ErrorLines.headline(lines);
         long beganNanos = nowNanos - failure.getAgeMilliseconds() * 1_000_000L;
         return new CommandReport(
-                pod.uid(), pod.name(), failure, symptom(failure, headline), beganNanos, headline, peer);
+                pod.uid(),
+                pod.name(),
+                failure,
+                symptom(failure, headline),
+                beganNanos,
+                headline,
+                failure.hasTraits() ? failure.getTraits() : ErrorLines.traits(lines));
     }
 
     private static Symptom symptom(CommandFailure failure, String headline) {
@@ -67,8 +56,9 @@ record CommandReport(
         return symptom == Symptom.KILLED || symptom == Symptom.RAISED || symptom == Symptom.EXITED;
     }
 
-    boolean ranOutOfMemory() {
-        return failure.getError().getLinesList().stream().anyMatch(NO_MEMORY.asPredicate());
+    /** Returns the other end of the connection that closed, if the error names it. */
+    Optional<String> peerAddress() {
+        return Optional.of(traits.getPeerAddress()).filter(address -> !address.isEmpty());
     }
 
     boolean isOnlyPrinted() {
@@ -84,7 +74,7 @@ record CommandReport(
     boolean raisedSameAs(CommandReport other) {
         return symptom == Symptom.RAISED
                 && other.symptom == Symptom.RAISED
-                && headline.replaceAll("\\d+", "").equals(other.headline.replaceAll("\\d+", ""));
+                && traits.getFingerprint() == other.traits.getFingerprint();
     }
 
     /** Describes the failure for an incident's cause. It leaves out the source path in an error of gloo. */

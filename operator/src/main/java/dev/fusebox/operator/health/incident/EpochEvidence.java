@@ -49,6 +49,11 @@ final class EpochEvidence {
     /** The first rank that began to leave before the burn, although the job needed it. */
     Optional<String> firstToLeave = Optional.empty();
 
+    /** Whether the reported steps have begun anew. */
+    boolean newStage;
+
+    private long lastStep;
+
     boolean changed = true;
     private final Set<String> completed = new HashSet<>();
 
@@ -81,6 +86,11 @@ final class EpochEvidence {
     /** Remembers when a hang began and was reported, in case it burns the fuse. */
     void add(ProgressReport report, long nowNanos) {
         addNames(report, nowNanos);
+        if (report.hasStep()) {
+            // Members may be a few steps apart.
+            newStage |= report.getStep() < lastStep / 2;
+            lastStep = report.getStep();
+        }
         if (report.getHangMilliseconds() > 0) {
             hang = hang.or(() -> ReportedValues.before(nowNanos, report.getHangMilliseconds())
                     .map(progressNanos -> new Hang(progressNanos, nowNanos)));

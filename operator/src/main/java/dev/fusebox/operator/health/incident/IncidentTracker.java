@@ -6,6 +6,7 @@ import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.health.input.ReceivedBurn;
 import dev.fusebox.operator.health.input.ReportedValues;
+import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.health.model.RemediationView;
@@ -35,7 +36,7 @@ public final class IncidentTracker {
     private final AgentStates agentStates;
     private final TimeLostTracker timeLost;
     private final long storedEpoch;
-    private FirstErrorTracker errors;
+
     private Optional<OpenIncident> newest;
 
     /** The evidence of the current epoch, and of the newest incident's. */
@@ -58,7 +59,6 @@ public final class IncidentTracker {
         this.timeLost = timeLost;
         this.storedEpoch = epoch.number();
         this.newest = stored.stream().findFirst().map(last -> OpenIncident.restored(last, evidenceOf(last.epoch())));
-        this.errors = new FirstErrorTracker(newest.flatMap(incident -> incident.firstError));
     }
 
     public void commandFailed(PodFact pod, CommandFailure failure, long nowNanos) {
@@ -107,7 +107,7 @@ public final class IncidentTracker {
         }
         OpenIncident incident = OpenIncident.of(number, burns, evidenceOf(number), now);
         newest = Optional.of(incident);
-        errors = runIsOver || errorMayBeInherited ? new FirstErrorTracker(Optional.empty()) : errors;
+
         run = Optional.of(IncidentRun.of(now.pods().all()));
         runIsOver = false;
         errorMayBeInherited = false;
@@ -136,7 +136,7 @@ public final class IncidentTracker {
     }
 
     /** Collects evidence, and explains the newest incident again, also after the next epoch has begun. */
-    public void weigh(Evaluation now, WorkloadState workload) {
+    public void weigh(Evaluation now, WorkloadState workload, History history) {
         evidence.keySet().removeIf(known -> known != epoch.number() && of(known).isEmpty());
         EpochEvidence current = evidenceOf(epoch.number());
         current.firstToLeave = current.firstToLeave.or(epoch.ended()::firstToLeave);
@@ -154,9 +154,7 @@ public final class IncidentTracker {
             Optional.ofNullable(incident.explanation.times().get(TimelineEvent.COMMAND_FAILED))
                     .filter(nanos -> !incident.isRestored() && timeLost.hasStoodStillSince(nanos))
                     .ifPresent(nanos -> timeLost.beganBy(incident.epoch, nanos, now));
-            incident.explanation
-                    .finding()
-                    .ifPresent(found -> incident.firstError = errors.update(incident.epoch, found));
+            incident.countError(history);
         });
         newest.ifPresent(incident -> addContainerEnds(incident, now.nowNanos()));
         if (runIsOver || workload == WorkloadState.SUSPENDED) {
@@ -224,13 +222,17 @@ public final class IncidentTracker {
         return ofThisRun().filter(incident -> incident.epoch == epoch.number()).flatMap(ProgramFailure::of);
     }
 
-    /** Returns what the supervisors need to know of the newest incident, if commands caused it. */
-    public Optional<Blame> blame() {
+    /**
+     * Returns what the supervisors need to know of the newest incident, if commands caused it.
+     *
+     * @param charges false if the failure counts against no supervisor's restarts
+     */
+    public Optional<Blame> blame(boolean charges) {
         return ofThisRun().flatMap(incident -> incident.explanation.finding().map(found -> Blame.newBuilder()
                 .setEpoch(incident.epoch)
                 .setCause(incident.text())
-                .addAllCharged(found.charged())
-                .setUnsettled(!found.settled())
+                .addAllCharged(charges ? found.charged() : List.of())
+                .setUnsettled(charges && !found.settled())
                 .setUnclear(found.kind() == Finding.Kind.UNCLEAR)
                 .build()));
     }
@@ -262,6 +264,10 @@ public final class IncidentTracker {
                         .allMatch(pod ->
                                 pod != null && pod.finished() && pod.failure().isEmpty()))
                 .isPresent();
+    }
+
+    boolean errorMayBeInherited() {
+        return errorMayBeInherited;
     }
 
     Optional<OpenIncident> ofThisRun() {

@@ -2,6 +2,8 @@ package dev.fusebox.operator.health.incident;
 
 import dev.fusebox.operator.health.epoch.CurrentEpoch;
 import dev.fusebox.operator.health.input.Evaluation;
+import dev.fusebox.operator.health.ladder.HandOver;
+import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.health.model.RemediationView.Stall;
@@ -18,7 +20,6 @@ import java.util.concurrent.TimeUnit;
  * memory of its last start, so new pods may help. Not thread-safe; time is an argument.
  */
 public final class LifelessRestarts {
-    private static final int STALL_SECONDS = 600;
 
     /** Agents repeat a report every 10 s. */
     private static final long EXPIRY_NANOS = TimeUnit.SECONDS.toNanos(25);
@@ -27,7 +28,10 @@ public final class LifelessRestarts {
     private final IncidentTracker incidents;
     private Optional<IncidentRun> run = Optional.empty();
     private LimitMemory learnt = new LimitMemory();
-    private Past past;
+    private final AttemptRecorder attempts;
+    /** Whether the job's watched ranks have ever made progress. */
+    private boolean worked;
+
     private ProgressReport latest = ProgressReport.getDefaultInstance();
     private long heardNanos;
     private Set<String> members = Set.of();
@@ -39,26 +43,19 @@ public final class LifelessRestarts {
 
     private Optional<Renewal> renewal = Optional.empty();
 
-    private enum Past {
-        NEVER_WORKED,
-        /** Its watched ranks have made progress, and it has not got new pods for that reason since. */
-        WORKED,
-        /** It has got new pods since its last progress, or may have under another leader. */
-        MAY_BE_RENEWED
-    }
-
     /** The UIDs of the pods that are due to go, because that epoch did not get going. */
     public record Renewal(long epoch, Set<String> uids) {}
 
-    public LifelessRestarts(CurrentEpoch epoch, IncidentTracker incidents) {
+    public LifelessRestarts(CurrentEpoch epoch, IncidentTracker incidents, AttemptRecorder attempts) {
+        this.attempts = attempts;
+        this.inPlace = epoch.isInherited();
         this.epoch = epoch;
         this.incidents = incidents;
-        boolean hasWorked = incidents.timeLost().awaitsProgressSince().isPresent()
+        this.worked = incidents.timeLost().awaitsProgressSince().isPresent()
                 || incidents
                         .ofThisRun()
                         .filter(last -> last.timeline.has(TimelineEvent.LAST_PROGRESS))
                         .isPresent();
-        this.past = hasWorked ? Past.MAY_BE_RENEWED : Past.NEVER_WORKED;
     }
 
     /** Records a member's report about the current epoch. */
@@ -67,7 +64,10 @@ public final class LifelessRestarts {
         heardNanos = nowNanos;
         learnt.raiseTo(report.getLearntLifelessSeconds());
         if (report.hasSinceFirstProgressMilliseconds()) {
-            past = report.getRanksWatched() ? Past.WORKED : past;
+            if (report.getRanksWatched()) {
+                worked = true;
+                setRenewed(false);
+            }
             workedEpoch = epoch.number();
             burntInSetUpNanos = Optional.empty();
             renewal = Optional.empty();
@@ -79,7 +79,7 @@ public final class LifelessRestarts {
         List<PodFact> selected = now.pods().selected();
         if (run.filter(known -> known.isSucceededBy(selected)).isPresent()) {
             learnt = new LimitMemory();
-            past = Past.NEVER_WORKED;
+            worked = false;
             renewal = Optional.empty();
         }
         run = selected.isEmpty() ? run : Optional.of(IncidentRun.of(selected));
@@ -110,18 +110,23 @@ public final class LifelessRestarts {
         if (renewal.filter(due -> !live.containsAll(due.uids())).isPresent()) {
             // The first eviction ends the epoch, and the other pods follow it.
             burntInSetUpNanos = Optional.empty();
-            past = Past.MAY_BE_RENEWED;
+            setRenewed(true);
             renewal = renewal.filter(due -> !Collections.disjoint(live, due.uids()));
         } else if (epoch.fuse() != Fuse.BURNT || burntInSetUpNanos.isPresent()) {
             // A controller may recreate all pods after one eviction, so one opt-out keeps them all.
-            boolean due = past == Past.WORKED
+            boolean due = worked
+                    && !attempts.history().standstill().renewed()
                     && inPlace
                     && selected.stream().noneMatch(PodFact::excluded)
                     && (burntInSetUpNanos.isPresent() || isLifelessFor(0, now.nowNanos()));
             renewal = due ? renewal.or(() -> Optional.of(new Renewal(epoch.number(), members))) : Optional.empty();
         }
-        renewal = renewal.filter(
-                due -> limitSeconds() > 0 && epoch.spec().remediation().replace());
+        renewal = renewal.filter(due -> limitSeconds() > 0);
+    }
+
+    private void setRenewed(boolean renewed) {
+        History.Standstill was = attempts.history().standstill();
+        attempts.change(history -> history.with(new History.Standstill(was.waitedMinutes(), was.handOvers(), renewed)));
     }
 
     /** Passes what was learnt to the epoch that has just begun. */
@@ -135,7 +140,7 @@ public final class LifelessRestarts {
         return epoch.spec().detection().getHangBurnWhenLifelessAfterSeconds();
     }
 
-    private boolean isLifelessFor(int leastSeconds, long nowNanos) {
+    private boolean isLifelessFor(long leastSeconds, long nowNanos) {
         int limit = Math.max(limitSeconds(), latest.getLifelessLimitSeconds());
         return epoch.fuse() == Fuse.INTACT
                 && latest.getGroupEpoch().getEpoch() == epoch.number()
@@ -149,12 +154,12 @@ public final class LifelessRestarts {
 
     /** Returns the stall of a job that gets no new pods, or that they have not helped. */
     public Optional<Stall> stall(long nowNanos) {
-        boolean lasts = isLifelessFor(STALL_SECONDS, nowNanos)
+        boolean lasts = isLifelessFor(HandOver.TIMEOUT_SECONDS, nowNanos)
                 || burntInSetUpNanos
                         .filter(since -> epoch.fuse() != Fuse.NONE
-                                && nowNanos - since >= TimeUnit.SECONDS.toNanos(STALL_SECONDS))
+                                && nowNanos - since >= TimeUnit.SECONDS.toNanos(HandOver.TIMEOUT_SECONDS))
                         .isPresent();
-        if (past == Past.NEVER_WORKED || !lasts) {
+        if (!worked || !lasts) {
             return Optional.empty();
         }
         return Optional.of(

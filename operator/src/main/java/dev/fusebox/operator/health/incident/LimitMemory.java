@@ -9,7 +9,7 @@ import java.util.SequencedSet;
 /** What agents have learnt about a job's lifeless pauses. New pods get it with their roster. Not thread-safe. */
 final class LimitMemory {
     /** Agents refuse a roster beyond these bounds. */
-    private static final int MAX_SECONDS = 86_400;
+    static final int MAX_SECONDS = 86_400;
 
     private static final int MAX_PLACES = 8;
     private static final int MAX_PLACE_LENGTH = 96;

@@ -2,6 +2,7 @@ package dev.fusebox.operator.health.incident;
 
 import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.ReceivedBurn;
+import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.roster.WorkloadState;
 import dev.fusebox.proto.ReleasedPhrases;
 import dev.fusebox.proto.v1.Cause;
@@ -27,6 +28,9 @@ final class OpenIncident {
     final Timeline timeline;
     Explanation explanation;
     Optional<FirstError> firstError;
+    /** The error that counts for {@code --give-up-after}, which may be a victim's. */
+    Optional<FirstError> countedError;
+
     Optional<Long> resumedStep;
     boolean withdrawn;
 
@@ -47,6 +51,7 @@ final class OpenIncident {
         timeline = new Timeline(details.map(IncidentDetails::timeline).orElse(List.of()));
         resumedStep = details.flatMap(IncidentDetails::resumedStep);
         firstError = stored.flatMap(Incident::firstError);
+        countedError = firstError;
         notified = stored.map(Incident::notifiedMembers).orElse(0);
         detectionMillis = stored.flatMap(Incident::detectionMilliseconds);
         explanation = Explanation.of(burn, evidence);
@@ -98,6 +103,19 @@ final class OpenIncident {
                 stored.isPresent()
                         ? Explanation.isSurvivor(uid, report, burn)
                         : !timeline.has(TimelineEvent.NEXT_EPOCH));
+    }
+
+    /** Takes the first error from the finding. A stored one stays, because the last leader had more reports. */
+    void countError(History history) {
+        explanation
+                .finding()
+                .filter(any -> stored.flatMap(Incident::firstError).isEmpty())
+                .ifPresent(found -> {
+                    countedError = found.error().map(report -> FirstErrors.count(epoch, report, history));
+                    // The roster's first error is what ends a job that is given up, so it is needed also if it is a
+                    // victim's.
+                    firstError = countedError.filter(first -> found.namesError() || first.getGivenUp());
+                });
     }
 
     boolean isRestored() {

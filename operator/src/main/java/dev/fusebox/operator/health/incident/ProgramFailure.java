@@ -1,10 +1,11 @@
 package dev.fusebox.operator.health.incident;
 
-import dev.fusebox.proto.v1.CommandError;
+import dev.fusebox.proto.ErrorLines;
+import dev.fusebox.proto.v1.ErrorTraits;
 import dev.fusebox.proto.v1.FirstError;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * An end of an epoch that the program itself has caused: by an exit, a signal, a failed check or a hang.
@@ -12,40 +13,30 @@ import java.util.regex.Pattern;
  * @param podName the pod whose command caused it; empty if none is known
  * @param exitCode that command's own; 0 if it did not exit by itself
  * @param killed whether a signal has killed one of its processes
- * @param error equal for two failures with the same error
  */
-public record ProgramFailure(String podName, int exitCode, boolean killed, String error, Optional<Long> step) {
+public record ProgramFailure(String podName, int exitCode, boolean killed, ErrorTraits traits) {
     private static final Set<FailureKind> WITHOUT_EXIT =
             Set.of(FailureKind.HUNG, FailureKind.REQUESTED, FailureKind.UNHEALTHY);
 
-    /** Ranks, times and sizes differ between two occurrences of one error. The number of a step shows progress. */
-    private static final Pattern NUMBER =
-            Pattern.compile("(?i)((?:step|iter|iteration|batch)\\W{0,3}\\d+)|0x\\p{XDigit}+|\\d+");
-
+    /** A lifeless limit doubles at each burn, so that a silent pause passes in the end. Such a burn is no failure. */
     static Optional<ProgramFailure> of(OpenIncident incident) {
-        Explanation explained = incident.explanation;
-        Optional<CommandReport> report = explained.finding().flatMap(Finding::error);
-        // A new leader has only the stored error.
-        Optional<CommandError> error =
-                report.map(own -> own.failure().getError()).or(() -> incident.firstError.map(FirstError::getError));
-        if (error.isEmpty() && !WITHOUT_EXIT.contains(explained.how())) {
+        FailureKind how = incident.explanation.how();
+        int limit = incident.burn.getLifelessLimitSeconds();
+        if (incident.countedError.isEmpty()
+                && (!WITHOUT_EXIT.contains(how) || (limit > 0 && limit < LimitMemory.MAX_SECONDS))) {
             return Optional.empty();
         }
+        Optional<CommandReport> report = incident.explanation.finding().flatMap(Finding::error);
         Optional<FirstError> cause = incident.firstError.filter(
                 first -> report.map(CommandReport::isFatal).orElse(true));
-        String text = report.map(CommandReport::headline)
-                .orElse(explained.how() == FailureKind.REQUESTED ? incident.burn.getDetail() : "");
+        // A new leader has only the stored lines.
+        List<String> lines = incident.countedError
+                .<List<String>>map(first -> first.getError().getLinesList())
+                .orElse(List.of(how.word() + (how == FailureKind.REQUESTED ? incident.burn.getDetail() : "")));
         return Optional.of(new ProgramFailure(
                 cause.map(FirstError::getPodName).orElse(""),
                 cause.map(first -> first.getError().getExitCode()).orElse(0),
-                explained.how() == FailureKind.KILLED,
-                (error.isPresent() ? "" : explained.how().word())
-                        + NUMBER.matcher(text).replaceAll("$1"),
-                error.filter(CommandError::hasStep).map(CommandError::getStep).or(explained::lastStep)));
-    }
-
-    /** An unknown exit code matches any. */
-    public boolean hasSameErrorAs(ProgramFailure other) {
-        return error.equals(other.error) && (exitCode == other.exitCode || exitCode == 0 || other.exitCode == 0);
+                how == FailureKind.KILLED,
+                report.map(CommandReport::traits).orElseGet(() -> ErrorLines.traits(lines))));
     }
 }
