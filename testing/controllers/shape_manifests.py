@@ -5,6 +5,9 @@ from driver.manifests import GROUP, IMAGE, RUN, TRAINING, job_set, manifest
 
 PLAIN = {GROUP: "training", RUN: "plain"}
 SERVING = {GROUP: "serving", RUN: "plain"}
+IGNORES_DISRUPTIONS = {
+    "rules": [{"action": "Ignore", "onPodConditions": [{"type": "DisruptionTarget", "status": "True"}]}]
+}
 
 
 def container(script: str, name: str = "pytorch", **fields: object) -> Json:

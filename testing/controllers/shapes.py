@@ -5,6 +5,7 @@ from driver.host_pods import field_variable
 from driver.manifests import GROUP, IMAGE, RUN
 from shape import Shape
 from shape_manifests import (
+    IGNORES_DISRUPTIONS,
     PLAIN,
     apps,
     container,
@@ -45,6 +46,11 @@ def rank_1(fails: str, then: str = "once end") -> str:
 
 CRASHES_ONCE = rank_1("once crash && exit 1")
 SIGNAL = "wget -qO/dev/null --post-data= http://127.0.0.1:7117/v1/groups/${FUSEBOX_GROUP#*/}/signal"
+REPORTS_STEP = (
+    "let 'step = 999 + FUSEBOX_EPOCH % 2'; "
+    """wget -qO/dev/null --post-data='{"step":'$step'}' http://127.0.0.1:7117/v1/progress"""
+)
+PINGS_RANK_0 = "busybox ping -qc1 -W2 w-w-0-0.w >/dev/null"
 
 
 def scale_to_two(running: Job) -> None:
@@ -58,7 +64,37 @@ def cut_rank_1(running: Job) -> None:
     (running.folder / running.namespace / "cut").mkdir()
 
 
+def evict_rank_1(running: Job) -> None:
+    running.until("both ranks", lambda: len(running.logs.lines("trains")) == 2)
+    running.evict(max(running.nodes()))
+
+
 JOBS = {
+    "evicted rank that saves and exits with 0": Shape(
+        job(
+            pod("trap 'once saved; exit 0' TERM; echo trains; [ -e /shared/saved ] || { after saved; pause 15; }"),
+            podFailurePolicy=IGNORES_DISRUPTIONS,
+        ),
+        "Completes",
+        {"trains": 2},
+        {"trains": 4},
+        fault=evict_rank_1,
+    ),
+    "program that fails at two steps in turn": Shape(
+        job(pod(rank_1(f"{REPORTS_STEP}; exit 1"))), "Fails", {"tries": 1}, {"tries": 5}, says=("failed 5 times",)
+    ),
+    "launcher that fails until its worker listens": Shape(
+        job(
+            pod(
+                "if [ $me = 0 ]; then [ -e /shared/up ] && once end; else pause 8; once up; after end; fi",
+                PLAIN,
+                restartPolicy="OnFailure",
+            ),
+            backoffLimit=30,
+        ),
+        "Completes",
+        says=("has never got going",),
+    ),
     "job of one pod": Shape(job(pod(ALONE), 1), "Completes", {UNTOUCHED: 1}, says=(ASIDE, "GroupNotCreated")),
     "job of one pod that fails": Shape(job(pod("echo tries; exit 1"), 1, backoffLimit=1), "Fails", {"tries": 2}),
     "work queue": Shape(job(pod(ALONE), completions=3), "Completes", {UNTOUCHED: 3}),
@@ -125,6 +161,19 @@ JOBS = {
     ),
 }
 JOB_SETS = {
+    "worker that waits for rank 0 to go": Shape(
+        roles(
+            job(
+                pod(
+                    f"[ $me = 0 ] && after up && exit; until {PINGS_RANK_0}; do pause 1; done; once up; "
+                    f"while {PINGS_RANK_0}; do pause 1; done",
+                    PLAIN,
+                )
+            )
+        ),
+        "Completes",
+        says=("may wait for rank 0 to go",),
+    ),
     "jobset of one node": Shape(roles(job(pod(ALONE), 1)), "Completes", {UNTOUCHED: 1}),
     "driver and servers": Shape(
         roles(job(pod("after up"), 1, "driver"), job(pod("once up; serve"), 1), ends_with="driver"),

@@ -6,7 +6,14 @@ import pytest
 from driver import Job
 from shapes import SHAPES, SLOW
 
-SHORT = {"job of one pod", "fatal exit code", "driver and servers", "server that crashes with 0"}
+SHORT = {
+    "job of one pod",
+    "fatal exit code",
+    "driver and servers",
+    "server that crashes with 0",
+    "evicted rank that saves and exits with 0",
+    "worker that waits for rank 0 to go",
+}
 # All agents share one machine. The slow shapes mostly wait, so they do not count.
 AT_ONCE = 6
 

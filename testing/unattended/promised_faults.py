@@ -63,8 +63,8 @@ def bad_node(bed: Testbed, _: Path) -> Iterator[None]:
         bed.cluster.until_warm()
         pod = job.pod_on("node5")
         with faults.defect(bed, job, "node5") as began:
-            _assert_replaced(bed, job, pod, "a node is bad", began)
-        assert job.crashes().total() <= 2
+            _assert_told_and_recovered(bed, job, pod, "a node is bad", began)
+        assert (job.crashes().total(), len(job.removed_pods()), jobset_restarts(job.driver)) == (3, 2, 0)
         assert (bed.ever_tainted(job), bed.taints("node5")) == ({"node5"}, [TAINT])
         bed.release("node5")
 

@@ -27,6 +27,8 @@ def start(job: Job, places: Workload, labels: Json = _UNATTENDED, unread_log: bo
     """Returns the pods in the order of their nodes. They have ten minutes to save."""
     pods = len(places.nodes)
     workload = batch_job("train", pods, _PROGRAM, labels, backoffLimit=3, podFailurePolicy=_IGNORES_DISRUPTIONS)
+    # A finished rank 0 stays, although these programs have no watched ranks.
+    workload["spec"]["template"]["metadata"]["annotations"] = {"fusebox.dev/run-options": "--wait=1h"}
     spec = workload["spec"]["template"]["spec"]
     spec.update(terminationGracePeriodSeconds=600, affinity=places.affinity())
     if unread_log:

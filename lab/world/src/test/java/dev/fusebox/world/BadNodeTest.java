@@ -8,6 +8,7 @@ import dev.fusebox.world.cluster.SimNode;
 import dev.fusebox.world.cluster.SimOwner;
 import dev.fusebox.world.cluster.UnattendedJob;
 import dev.fusebox.world.fault.LastingFault;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,28 +16,32 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An unattended job leaves a node on which one pod keeps failing, and the move shows whether the node was to blame. */
+/** An unattended job leaves a node on which two successive pods have failed, or that other evidence accuses. */
 class BadNodeTest extends UnattendedScenario {
+    private static final String[] MOVED = {"evicted m0", "held n0", "evicted m3"};
+
     @ParameterizedTest
     @EnumSource
-    void jobRunsElsewhereAfterTwoCrashesOnOneNode(SimOwner owner) {
+    void jobRunsElsewhereAfterAtMostThreeCrashesOnOneNode(SimOwner owner) {
         start(new UnattendedJob.Shape(owner, 3, 1, 3, 30, true, false), 6);
         inject(LastingFault.BAD_NODE, 0);
 
-        expectRecoveryWithin(90);
-        expectAfter(60, "held n0", "evicted m0");
+        expectRecoveryWithin(120);
         expectForced();
-        assertThat(job.referee.crashesOn(node(0))).as(world::timeline).isEqualTo(2);
-        assertThat(node(0).taints().map(taint -> taint.path("effect").asText())).containsExactly("NoSchedule");
-        assertThat(world.timeline()).containsPattern("event NodeCordoned: .*n0");
+        // A ReplicaSet's new pod comes while the old one still has the room.
+        boolean returned = owner != SimOwner.REPLICA_SET;
+        assertThat(job.referee.crashesOn(node(0))).as(world::timeline).isEqualTo(returned ? 3 : 2);
+        assertThat(node(0).taints().map(taint -> taint.path("effect").asText()))
+                .isEqualTo(returned ? List.of("NoSchedule") : List.of());
+        assertThat(world.operators.events.contains("NodeCordoned")).isEqualTo(returned);
     }
 
     @ParameterizedTest
     @CsvSource({"true, EXCEPTION", "false, EXCEPTION", "true, EXIT"})
-    void twoCrashesSufficeIfPodsShareTheNode(boolean together, Crash how) {
+    void threeCrashesSufficeIfPodsShareTheNode(boolean together, Crash how) {
         start(new UnattendedJob.Shape(SimOwner.JOB_SET, 4, 2, 4, 30, false, false), 6);
-        for (int index = 0; index < 2; index++) {
-            expectAfter(5);
+        for (int index : List.of(0, 1, 1)) {
+            world.run(5);
             job.crash(pod(index), how);
             if (together) {
                 job.crash(pod(1 - index), how);
@@ -76,21 +81,41 @@ class BadNodeTest extends UnattendedScenario {
         leader().crash();
 
         expectRecoveryWithin(180);
-        expectAfter(0, "held n0", "evicted m0");
+        expectAfter(0, MOVED);
     }
 
     @Test
-    void crashCountsForSixHours() {
+    void nodeWithTheSameCrashEveryTwoHoursIsLeftAtTheThirdAlsoUnderNewLeaders() {
         start();
+        world.operators.busy = true;
         crash(0, Crash.EXCEPTION);
-        world.run(600);
-        crash(1, Crash.EXCEPTION);
-        world.run(6 * HOUR - 300);
+        for (int time = 0; time < 2; time++) {
+            leader().crash();
+            world.run(2 * HOUR);
+            crash(0, Crash.EXCEPTION);
+        }
+
+        expectAfter(0, MOVED);
+    }
+
+    @Test
+    void twoUnrelatedCrashesMoveNothing() {
+        start();
+        crash(0, Crash.STORAGE);
+        crash(0, Crash.EXCEPTION);
+
+        expectAfter(30);
+    }
+
+    @Test
+    void podThatCrashesLeavesANodeThatAnotherToolHasCordoned() {
+        start();
+        node(0).setUnschedulable(true);
+        crash(1, Crash.EXIT);
+        expectAfter(0);
 
         crash(0, Crash.EXCEPTION);
-        expectAfter(0);
-        crash(1, Crash.EXCEPTION);
-        expectAfter(0, "held n1", "evicted m1");
+        expectAfter(0, "evicted m0");
     }
 
     @ParameterizedTest
@@ -118,16 +143,16 @@ class BadNodeTest extends UnattendedScenario {
     void podStaysOnANodeThatMustNotBeTainted(String patch) {
         start();
         world.api.merge(node(0).path, patch);
-        crashTwice(0);
+        crashThreeTimes(0);
 
-        expectAfter(30);
+        expectNodes();
     }
 
     @Test
     void podThatHasOptedOutStays() {
         start();
         world.api.merge(pod(0).path, OPT_OUT);
-        crashTwice(0);
+        crashThreeTimes(0);
 
         expectAfter(30);
     }
@@ -137,7 +162,7 @@ class BadNodeTest extends UnattendedScenario {
     void jobRestartsInPlaceWhileItsOwnerForbidsActions(String wish) {
         start();
         job.group.editRemediation(wish);
-        crashTwice(0);
+        crashThreeTimes(0);
 
         expectAfter(30);
     }
@@ -146,16 +171,16 @@ class BadNodeTest extends UnattendedScenario {
     void jobRestartsInPlaceIfTheTaintIsRefused() {
         start();
         world.api.failingWebhooks.add(node(0).path);
-        crashTwice(0);
+        crashThreeTimes(0);
 
-        expectAfter(30);
+        expectAfter(30, "evicted m0");
     }
 
     @Test
     void jobRestartsInPlaceIfADisruptionBudgetRefusesTheMoveAndIsNotMovedLater() {
         start();
         job.group.setEvictionsRefused(true);
-        crashTwice(0);
+        crashThreeTimes(0);
         job.group.setEvictionsRefused(false);
         world.run(120);
 
@@ -165,37 +190,38 @@ class BadNodeTest extends UnattendedScenario {
     @Test
     void liveNodeIsNotTaintedForANamespaceThatTheAdministratorHasNotNamed() {
         start(UnattendedJob.Shape.of(SimOwner.JOB, 3), 6, Grants.DEFAULT);
-        crashTwice(0);
+        crashThreeTimes(0);
 
-        expectAfter(30);
+        expectAfter(30, "evicted m0");
     }
 
     @Test
     void secondNodeIsNotTaintedBeyondTheCapOfTheCluster() {
         start();
-        crashTwice(0);
-        crash(1, Crash.SEGFAULT);
-        crash(1, Crash.SEGFAULT);
+        crashThreeTimes(0);
+        IntStream.range(0, 3).forEach(time -> crash(1, Crash.SEGFAULT));
 
-        expectAfter(30, "held n0", "evicted m0");
+        expectNodes("held n0");
     }
 
     @Test
     void nodeIsReleasedIfAnotherRankFailsAsSoonAndInTheSameWay() {
         start();
-        crashTwice(0);
-        crashTwice(1);
+        crashThreeTimes(0);
+        crash(1, Crash.EXCEPTION);
+        world.run(30);
 
-        expectAfter(30, "held n0", "evicted m0", "released n0");
+        expectNodes("held n0", "released n0");
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = "REPLICA_SET", mode = EnumSource.Mode.EXCLUDE)
     void bugInOneRankTaintsOneNodeAndReleasesIt(SimOwner owner) {
         start(UnattendedJob.Shape.of(owner, 3), 6);
         job.alwaysCrash(pod -> pod.index() == 0, Crash.EXCEPTION);
 
-        expectAfter(180, "held n0", "evicted m0", "released n0");
+        world.run(180);
+        expectNodes("held n0", "released n0");
     }
 
     @Test
@@ -222,40 +248,39 @@ class BadNodeTest extends UnattendedScenario {
     }
 
     @Test
-    void rankWhoseFailureFollowedItIsLeftAloneForSixHoursAlsoByANewLeader() {
+    void rankWhoseFailureFollowedItTaintsNoOtherNodeAlsoUnderANewLeader() {
         start();
-        crashTwice(0);
-        crash(0, Crash.EXCEPTION);
-        expectAfter(60, "held n0", "evicted m0", "released n0");
+        job.alwaysCrash(pod -> pod.index() == 0, Crash.EXCEPTION);
+        await(() -> actions("evicted").size() == 2, 90);
         leader().crash();
-        world.run(6 * HOUR - 900);
+        world.run(600);
 
-        crashTwice(0);
-        expectAfter(1_200, "held n0", "evicted m0", "released n0");
-        crashTwice(0);
-        assertThat(actions("held")).as(world::timeline).containsExactly("held n0", "held n3");
+        expectNodes("held n0", "released n0");
     }
 
     @Test
-    void nodeIsReleasedAfterTenMinutesWithoutOtherRoom() {
+    void nodeIsReleasedAfterAMinuteWithoutOtherRoomAndLeftAgainAtTheNextCrash() {
         start(UnattendedJob.Shape.of(SimOwner.JOB_SET, 3), 3);
+        crash(0, Crash.EXCEPTION);
         crash(0, Crash.EXCEPTION);
         job.crash(pod(0), Crash.EXCEPTION);
 
-        expectAfter(590, "held n0", "evicted m0");
-        expectRecoveryWithin(90);
-        crashTwice(0);
-        expectAfter(0, "held n0", "evicted m0", "released n0");
+        expectAfter(60, MOVED);
+        expectRecoveryWithin(40);
+        job.crash(pod(0), Crash.EXCEPTION);
+        world.run(10);
+        expectNodes("held n0", "released n0", "held n0");
     }
 
     @Test
     void personReleasesABadNodeByRemovingItsTaint() {
         start();
-        crashTwice(0);
+        crashThreeTimes(0);
         world.api.merge(node(0).path, "{'spec':{'taints':null}}");
         world.run(60);
 
-        crashTwice(1);
+        pod(1).evict();
+        expectRecoveryWithin(60);
         assertThat(pod(1).node).as(world::timeline).isSameAs(node(0));
     }
 
@@ -285,9 +310,15 @@ class BadNodeTest extends UnattendedScenario {
         return world.now() - from;
     }
 
-    private void crashTwice(int index) {
-        crash(index, Crash.EXCEPTION);
-        crash(index, Crash.EXCEPTION);
+    private void expectNodes(String... actions) {
+        assertThat(world.referee.actions())
+                .as(world::timeline)
+                .filteredOn(action -> !action.startsWith("evicted"))
+                .containsExactly(actions);
+    }
+
+    private void crashThreeTimes(int index) {
+        IntStream.range(0, 3).forEach(time -> crash(index, Crash.EXCEPTION));
     }
 
     private void crash(int index, Crash how) {

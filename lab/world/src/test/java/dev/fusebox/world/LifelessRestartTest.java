@@ -35,6 +35,16 @@ class LifelessRestartTest extends UnattendedScenario {
     }
 
     @Test
+    void newLeadersGiveALifelessJobNewPodsExactlyOnce() {
+        startWatched(SimOwner.JOB_SET, LIMIT).lock = pod -> Lock.BEFORE_RENDEZVOUS;
+        restart();
+        for (int time = 0; time < 2; time++) {
+            leader().crash();
+            expectAfter(180, "evicted m0", "evicted m1", "evicted m2");
+        }
+    }
+
+    @Test
     void lockOnAVolumeCostsOneSetOfPodsAndThenStalls() {
         startWatched(SimOwner.JOB_SET, LIMIT).lock = pod -> Lock.BEFORE_RENDEZVOUS;
         restart();
@@ -74,13 +84,16 @@ class LifelessRestartTest extends UnattendedScenario {
     }
 
     @Test
-    void podThatHangsTwiceMovesAndNewPodsKeepTheLongerLimit() {
+    void restartsClimbNothingWhileTheLimitGrowsAndNewPodsKeepIt() {
         WatchedRanks ranks = startWatched(SimOwner.RESTARTING_JOB_SET, LIMIT);
         List<SimPod> old = List.copyOf(job.group.pods());
         expectBurnAfter(ranks, LIMIT);
         expectAfter(0);
         expectBurnAfter(ranks, 2 * LIMIT);
-        expectAfter(0, "held n0", "evicted m0");
+        expectAfter(0);
+        pod(0).evict();
+        expectRecoveryWithin(60);
+        world.run(20);
         assertThat(job.group.pods()).doesNotContainAnyElementsOf(old);
 
         expectBurnAfter(ranks, 4 * LIMIT);

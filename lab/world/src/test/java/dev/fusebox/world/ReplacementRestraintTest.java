@@ -109,15 +109,14 @@ class ReplacementRestraintTest extends UnattendedScenario {
     }
 
     @Test
-    void frozenPodsStayWhileFewerThanHalfOfTheAgentsAreHeard() {
+    void frozenPodsStayOnlyWhileNoAgentIsHeard() {
         start();
-        inject(LastingFault.POD_FROZEN, 0);
-        inject(LastingFault.POD_FROZEN, 1);
+        IntStream.range(0, 3).forEach(index -> inject(LastingFault.POD_FROZEN, index));
 
         expectAfter(120);
-        pod(1).setFrozen(false);
-        expectRecoveryWithin(90);
-        expectAfter(0, "evicted m0");
+        pod(2).setFrozen(false);
+        expectRecoveryWithin(150);
+        expectAfter(0, "evicted m0", "evicted m1");
     }
 
     @ParameterizedTest

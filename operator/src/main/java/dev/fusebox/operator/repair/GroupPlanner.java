@@ -127,11 +127,10 @@ public final class GroupPlanner {
         suspects.forEach(situations::addSuspect);
         RepairHistory known = history.orElse(RepairHistory.empty(spec)).current(spec, now.wall());
         Map<String, Removal> lost = replacements.review(group, pods, known, cluster);
-        // An order rests on the last review, and its pod may have answered since.
+        // An order rests on the last review, and its pod may have answered since, or lost its node.
         group.recovery()
                 .orders()
-                .filter(order -> !results.lost().containsKey(order.pod().uid())
-                        || lost.containsKey(order.pod().uid()))
+                .filter(order -> ground(results.lost(), order).equals(ground(lost, order)))
                 .filter(order -> cluster.isSupervised(order.pod(), spec.key())
                         || group.recovery().removals().contains(order))
                 .forEach(order -> situations.addOrder(
@@ -148,6 +147,10 @@ public final class GroupPlanner {
         update(onNodes, situations.onNodes, now, events);
         update(onPods, situations.onPods, now, events);
         results = results(group, lost, cluster);
+    }
+
+    private static Optional<Removal.Ground> ground(Map<String, Removal> lost, Recovery.Order order) {
+        return Optional.ofNullable(lost.get(order.pod().uid())).map(Removal::ground);
     }
 
     private RepairResults results(RepairPlanner.Group group, Map<String, Removal> lost, ClusterView cluster) {

@@ -80,7 +80,7 @@ public final class SupervisedJob extends SupervisedGroupFixture {
                 this::pods,
                 controller.fence(),
                 controller.ladder().answer(),
-                controller.unkillable(),
+                List.of(),
                 new GroupPlanner());
     }
 }

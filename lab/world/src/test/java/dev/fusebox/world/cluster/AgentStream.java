@@ -76,6 +76,7 @@ final class AgentStream extends ClientCall<AgentMessage, OperatorMessage> {
         if (message.hasRoster()) {
             long epoch = message.getRoster().getGroupEpoch().getEpoch();
             pod.group.job.ifPresent(job -> job.referee.onRoster(epoch));
+            pod.blame = message.getRoster().getBlame();
         }
         OperatorMessage encoded = pod.release.known(diffs.encode(message));
         assertThat(OperatorCodec.decode(encoded)).as(encoded::toString).isPresent();

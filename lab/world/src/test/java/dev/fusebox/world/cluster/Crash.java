@@ -2,12 +2,14 @@ package dev.fusebox.world.cluster;
 
 import dev.fusebox.proto.v1.CommandError;
 import dev.fusebox.proto.v1.CommandFailure;
+import java.util.OptionalLong;
 
 /** The ways in which a command fails, as {@code fusebox-run} reports them. */
 public enum Crash {
     EXIT(CommandFailure.Symptom.EXITED, 1, "training failed"),
     /** A broken GPU and a bug both print this. */
     EXCEPTION(CommandFailure.Symptom.RAISED, 1, "RuntimeError: CUDA error: unspecified launch failure"),
+    STORAGE(CommandFailure.Symptom.RAISED, 1, "OSError: [Errno 107] Transport endpoint is not connected"),
     SEGFAULT(CommandFailure.Symptom.KILLED, 139, "Segmentation fault"),
     OUT_OF_MEMORY(
             CommandFailure.Symptom.KILLED,
@@ -27,12 +29,14 @@ public enum Crash {
     }
 
     boolean mayComeFromNode() {
-        return this == EXIT || this == EXCEPTION || this == SEGFAULT;
+        return this == EXIT || this == STORAGE || this == EXCEPTION || this == SEGFAULT;
     }
 
-    CommandFailure.Builder report() {
-        return CommandFailure.newBuilder()
+    CommandFailure.Builder report(OptionalLong step) {
+        CommandFailure.Builder report = CommandFailure.newBuilder()
                 .setSymptom(symptom)
                 .setError(CommandError.newBuilder().setExitCode(exitCode).addLines(line));
+        step.ifPresent(report.getErrorBuilder()::setStep);
+        return report;
     }
 }

@@ -189,7 +189,10 @@ final class Execution {
         Consumer<Boolean> onBurn = first -> {
             burntFuse = first && own;
             if (supervisor.job.labelled) {
-                client.post(api -> api.reportFailure(epoch, command.crash, first), REPORT_SECONDS, () -> {});
+                client.post(
+                        api -> api.reportFailure(epoch, command.crash.report(command.step), first),
+                        REPORT_SECONDS,
+                        () -> {});
             }
             // An exit after another member's burn costs no restart.
             givesUp = burntFuse && !mayRestart;

@@ -2,18 +2,17 @@ package dev.fusebox.world.cluster;
 
 import dev.fusebox.operator.roster.RunRules;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * A controller that keeps one pod for each index, and a scheduler whose nodes have limited room. The scheduler takes
- * the first node that fits, so a replacement returns to a broken node unless something keeps it away.
- */
+/** A controller that keeps one pod for each index, within the retries of its {@link FailurePolicy}. */
 public final class IndexedWorkload {
     private static final int JOB_BACKOFF_SECONDS = 10;
     private static final int LONGEST_JOB_BACKOFF_SECONDS = 600;
@@ -21,31 +20,65 @@ public final class IndexedWorkload {
     /** Each sees every pod that gets a node, before its kubelet does. */
     public final List<Consumer<SimPod>> onScheduled = new ArrayList<>();
 
-    final RunRules rules;
+    public final Scheduler scheduler;
+    final FailurePolicy policy;
     private final World world;
     private final SimGroup group;
-    private final int podsPerNode;
     private final List<Place> places = new ArrayList<>();
-    private boolean restarting;
+    private final Map<List<Integer>, RunRules> rulesByCounts = new HashMap<>();
+    private boolean deletesAll;
+    private boolean failed;
+    private int restarts;
+    private int created;
 
     private static final class Place {
         Optional<PodManifest> unscheduled = Optional.empty();
         Optional<SimPod> pod = Optional.empty();
-        int backoffSeconds = JOB_BACKOFF_SECONDS;
+        int failures;
+        int countedFailures;
         double createAt;
     }
 
-    IndexedWorkload(World world, SimGroup group, int podsPerNode) {
+    IndexedWorkload(World world, SimGroup group, int podsPerNode, FailurePolicy policy) {
         this.world = world;
         this.group = group;
-        this.podsPerNode = podsPerNode;
-        this.rules = LabelledWorkload.rules(group);
+        this.policy = policy;
+        this.scheduler = new Scheduler(world, podsPerNode);
         Stream.generate(Place::new).limit(group.replicas).forEach(places::add);
+        group.workload = Optional.of(this);
+        onScheduled.add(pod -> pod.startsAt = world.now() + world.random.nextDouble(3));
     }
 
     /** Returns the scheduled pod with that index. */
     public SimPod pod(int index) {
-        return places.get(index).pod.orElseThrow();
+        return scheduled(index).orElseThrow();
+    }
+
+    public Optional<SimPod> scheduled(int index) {
+        return places.get(index).pod;
+    }
+
+    public boolean hasFailed() {
+        return failed;
+    }
+
+    /** Returns how often the controller has begun to recreate all pods. */
+    public int restarts() {
+        return restarts;
+    }
+
+    public int createdPods() {
+        return created;
+    }
+
+    RunRules rules() {
+        int counted = sum(place -> place.countedFailures);
+        return rulesByCounts.computeIfAbsent(
+                List.of(counted, restarts),
+                any -> LabelledWorkload.rules(
+                        group,
+                        LabelledWorkload.object(
+                                group.owner, group.replicas, policy, counted, restarts, scheduler.pinned)));
     }
 
     boolean lacksRoom() {
@@ -53,39 +86,85 @@ public final class IndexedWorkload {
     }
 
     void sync() {
-        restarting |= group.owner.recreatesAllPods()
-                && places.stream().flatMap(place -> place.pod.stream()).anyMatch(pod -> !pod.isLive());
+        List<SimPod> ended = world.pods.stream()
+                .filter(pod -> world.api.has(pod.path) && pod.isReplaceable())
+                .toList();
+        int containerRestarts = sum(place -> place.pod.map(SimPod::restarts).orElse(0));
+        boolean disturbed = containerRestarts > 0
+                || places.stream().flatMap(place -> place.pod.stream()).anyMatch(pod -> !pod.isLive());
+        ended.stream()
+                .filter(pod -> deletesAll || !pod.hasFailed() || group.owner.reusesNames())
+                .forEach(pod -> world.api.remove(pod.path));
         places.forEach(place -> place.pod.ifPresent(pod -> vacate(place, pod)));
-        if (restarting) {
-            group.pods().forEach(pod -> world.api.delete(pod.path, Map.of()));
-            restarting = places.stream().anyMatch(place -> place.pod.isPresent());
+        if (!deletesAll
+                && (group.owner == SimOwner.LEADER_WORKER_SET
+                        ? disturbed
+                        : group.owner.isJob() && exceedsLimit(containerRestarts))) {
+            deletesAll = true;
+            failed = group.owner.isJob() && restarts >= policy.maxRestarts();
+            restarts += failed ? 0 : 1;
+            world.log(failed ? "the workload has failed" : "the controller recreates all pods");
+        }
+        if (deletesAll) {
+            deleteAll();
         } else {
             IntStream.range(0, group.replicas).forEach(this::fill);
         }
     }
 
+    private boolean exceedsLimit(int containerRestarts) {
+        if (policy.perIndex()) {
+            return places.stream().anyMatch(place -> place.countedFailures > policy.backoffLimit());
+        }
+        return sum(place -> place.countedFailures) > policy.backoffLimit()
+                || containerRestarts >= Math.max(1, policy.backoffLimit());
+    }
+
+    private void deleteAll() {
+        group.pods().forEach(pod -> world.api.delete(pod.path, Map.of()));
+        places.forEach(place -> place.unscheduled.ifPresent(manifest -> world.api.remove(manifest.path())));
+        if (!failed
+                && places.stream().allMatch(place -> place.pod.isEmpty())
+                && world.pods.stream().allMatch(SimPod::isReplaceable)) {
+            deletesAll = false;
+            places.replaceAll(old -> new Place());
+        }
+    }
+
     private void vacate(Place place, SimPod pod) {
-        if (pod.isReplaceable() && (!pod.hasFailed() || group.owner.reusesNames())) {
-            world.api.remove(pod.path);
-            pod.giveUpName();
-        } else if (pod.isLive() || (group.owner != SimOwner.REPLICA_SET && !pod.hasFailed())) {
+        boolean awaitsEnd = group.owner.isJob() ? policy.ignoresDisruptions() : group.owner != SimOwner.REPLICA_SET;
+        if (pod.isLive() || (awaitsEnd && !pod.isReplaceable())) {
             return;
         }
+        if (!world.api.has(pod.path)) {
+            pod.giveUpName();
+        }
         place.pod = Optional.empty();
-        if (group.owner.replacesFailedPods()) {
-            place.createAt = world.now() + place.backoffSeconds;
-            place.backoffSeconds = Math.min(LONGEST_JOB_BACKOFF_SECONDS, 2 * place.backoffSeconds);
+        place.failures++;
+        place.countedFailures += policy.ignoresDisruptions() && !pod.hasExited() ? 0 : 1;
+        if (group.owner.isJob()) {
+            int failures = policy.perIndex() ? place.failures : sum(each -> each.failures);
+            double at = world.now()
+                    + Math.min(LONGEST_JOB_BACKOFF_SECONDS, Math.scalb((double) JOB_BACKOFF_SECONDS, failures - 1));
+            (policy.perIndex() ? List.of(place) : places).forEach(each -> each.createAt = at);
         }
     }
 
     private void fill(int index) {
         Place place = places.get(index);
-        if (place.pod.isPresent() || world.now() < place.createAt) {
+        if (place.pod.isPresent()
+                || (place.unscheduled.isEmpty() && (world.now() < place.createAt || world.isOutOfHosts()))) {
             return;
         }
+        created += place.unscheduled.isEmpty() ? 1 : 0;
         PodManifest manifest =
                 place.unscheduled.orElseGet(() -> new PodManifest(group, world.nextHost(), OptionalInt.of(index)));
-        Optional<SimNode> node = world.nodes.stream().filter(this::hasRoom).findFirst();
+        Optional<SimNode> node = scheduler.place(
+                index,
+                places.stream()
+                        .flatMap(each -> each.pod.stream())
+                        .map(pod -> pod.node)
+                        .toList());
         if (node.isPresent()) {
             SimPod pod = new SimPod(world, manifest, node.get());
             world.log(pod + " has index " + index + ", and is scheduled on " + pod.node);
@@ -100,8 +179,7 @@ public final class IndexedWorkload {
         }
     }
 
-    private boolean hasRoom(SimNode node) {
-        return node.takesPods()
-                && node.pods().stream().filter(pod -> !pod.isReplaceable()).count() < podsPerNode;
+    private int sum(ToIntFunction<Place> count) {
+        return places.stream().mapToInt(count).sum();
     }
 }

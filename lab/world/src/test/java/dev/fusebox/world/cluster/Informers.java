@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** A replica's watches and its queue of groups to reconcile, which fabric8 and the Operator SDK provide in a pod. */
 final class Informers {
@@ -139,9 +140,10 @@ final class Informers {
     private void readRules(JsonNode pod) {
         world.groups.stream()
                 .filter(group -> group.name.equals(pod.path("namespace").asText()))
-                .flatMap(group -> group.workload.stream())
-                .forEach(workload -> replica.submit(
-                        new HubInput.RulesRead(Map.of(pod.path("uid").asText(), workload.rules))));
+                .forEach(group -> group.workload.map(IndexedWorkload::rules).ifPresent(rules -> Stream.concat(
+                                Stream.of(pod.path("uid").asText()),
+                                group.pods().stream().map(other -> other.name))
+                        .forEach(uid -> replica.submit(new HubInput.RulesRead(Map.of(uid, rules))))));
     }
 
     void reconcileAll() {

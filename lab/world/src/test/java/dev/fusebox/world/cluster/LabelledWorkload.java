@@ -21,11 +21,9 @@ import java.util.OptionalInt;
 /** Asks the operator's own profiles and workload adapters what a labelled workload gets. */
 final class LabelledWorkload {
     private static final String JOB =
-            "{'spec':{'parallelism':%1$d,'completions':%1$d,'selector':{'matchLabels':{'app':'job'}},%2$s}}";
-    private static final String IGNORES_DISRUPTIONS =
-            "'podFailurePolicy':{'rules':[{'action':'Ignore','onPodConditions':[{'type':'DisruptionTarget'}]}]}";
+            "{'spec':{'parallelism':%1$d,'completions':%1$d,'selector':{'matchLabels':{'app':'job'}},%2$s},'status':{'failed':%3$d}}";
     private static final String JOB_SET =
-            "{'spec':{'failurePolicy':{'maxRestarts':100},'replicatedJobs':[{'name':'worker','template':%s}]}}";
+            "{'spec':{'failurePolicy':{'maxRestarts':%d},'replicatedJobs':[{'name':'worker','template':%s}]},'status':{'restartsCountTowardsMax':%d}}";
     private static final String POD_OF_A_JOB = """
         {'metadata':{'name':'m0','uid':'m0','namespace':'job','labels':{'app':'job'},'ownerReferences':
            [{'apiVersion':'batch/v1','kind':'Job','name':'job','uid':'owner-job','controller':true}]},
@@ -36,21 +34,26 @@ final class LabelledWorkload {
 
     /** Returns the spec of the group that the operator creates under that built-in profile. */
     static JsonNode settings(String profile) {
-        WorkloadPlan plan = planner(profile, POD_OF_A_JOB, SimOwner.JOB, 2).plan("m0");
+        WorkloadPlan plan = planner(
+                        profile,
+                        POD_OF_A_JOB,
+                        object(SimOwner.JOB, 2, FailurePolicy.unlimited(SimOwner.JOB), 0, 0, false),
+                        2)
+                .plan("m0");
         return ((WorkloadPlan.Create) plan.write().orElseThrow()).document().path("spec");
     }
 
     /** Returns the rules of the group's pods. A ReplicaSet has no adapter, so its group is written by hand. */
-    static RunRules rules(SimGroup group) {
+    static RunRules rules(SimGroup group, String object) {
         PodManifest first = new PodManifest(group, 0, OptionalInt.of(0));
         return group.owner == SimOwner.REPLICA_SET
                 ? RunRules.NONE
-                : Objects.requireNonNull(planner("unattended", first.json(""), group.owner, group.replicas)
+                : Objects.requireNonNull(planner("unattended", first.json(""), object, group.replicas)
                         .rules(0, Optional.empty())
                         .get(first.uid()));
     }
 
-    private static WorkloadPlanner planner(String profile, String podJson, SimOwner owner, int size) {
+    private static WorkloadPlanner planner(String profile, String podJson, String objectJson, int size) {
         Pod pod = ApiServer.convert(parse(podJson), Pod.class);
         pod.getMetadata().getLabels().put(WorkloadPod.GROUP, profile);
         pod.getMetadata().getAnnotations().put("leaderworkerset.sigs.k8s.io/size", String.valueOf(size));
@@ -60,23 +63,26 @@ final class LabelledWorkload {
                         view, Read.Absent::new, Read.Absent::new, new ProfileGate(true, () -> Optional.of(true)))
                 .find()
                 .getFirst();
-        JsonNode object = parse(object(owner, size));
+        JsonNode object = parse(objectJson);
         object.withObjectProperty("metadata").put("uid", "owner-job");
         return new WorkloadPlanner(workload, view, new Read.Found<>(object), new Read.Absent<>());
     }
 
-    private static String object(SimOwner owner, int size) {
+    /** Returns the workload's object, with the counts of its failed pods and its restarts. */
+    static String object(SimOwner owner, int size, FailurePolicy policy, int failed, int restarts, boolean volumes) {
+        String claims = "'volumeClaimTemplates':" + (volumes ? "[{}]" : "[]");
         return switch (owner) {
-            case JOB -> JOB.formatted(size, IGNORES_DISRUPTIONS);
-            case JOB_SET -> JOB_SET.formatted(object(SimOwner.JOB, size));
-            case RESTARTING_JOB_SET -> JOB_SET.formatted(JOB.formatted(size, "'backoffLimit':0"));
+            case JOB -> JOB.formatted(size, policy.jobFields(), failed);
+            case JOB_SET, RESTARTING_JOB_SET ->
+                JOB_SET.formatted(policy.maxRestarts(), JOB.formatted(size, policy.jobFields(), 0), restarts);
             case PYTORCH_JOB ->
                 "{'spec':{'pytorchReplicaSpecs':{'Worker':{'replicas':%d,'restartPolicy':'OnFailure'}}}}"
                         .formatted(size);
-            case LEADER_WORKER_SET -> "{'spec':{'leaderWorkerTemplate':{'restartPolicy':'RecreateGroupOnPodRestart'}}}";
+            case LEADER_WORKER_SET ->
+                "{'spec':{'leaderWorkerTemplate':{'restartPolicy':'RecreateGroupOnPodRestart'," + claims + "}}}";
             case STATEFUL_SET, REPLICA_SET ->
-                "{'spec':{'replicas':%d,'podManagementPolicy':'Parallel','selector':{'matchLabels':{'app':'job'}}}}"
-                        .formatted(size);
+                "{'spec':{'replicas':%d,'podManagementPolicy':'Parallel','selector':{'matchLabels':{'app':'job'}},%s}}"
+                        .formatted(size, claims);
         };
     }
 

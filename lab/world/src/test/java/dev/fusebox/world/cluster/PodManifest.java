@@ -24,9 +24,12 @@ record PodManifest(SimGroup group, int host, OptionalInt index) {
     /** Returns the Pod on that node. Without a node's name, the scheduler has found no room for it. */
     String json(String node) {
         String containers = group.job
-                .map(job -> "'containers':[{'name':'app','command':['/fusebox/bin/fusebox-run','--','train']"
+                .map(job -> "'containers':[{'name':'app','command':['/fusebox/bin/fusebox-run',"
+                        + (job.labelled ? "'--torchrun'," : "") + "'--','train']"
                         + (job.labelled ? ",'env':[{'name':'FUSEBOX_RUN_OPTIONS'}]" : "") + "}],"
-                        + (index.isPresent() && group.owner.finishes() ? "'restartPolicy':'OnFailure'," : "")
+                        + (index.isPresent() && group.owner.finishes()
+                                ? "'restartPolicy':'" + (group.restartsContainers() ? "OnFailure" : "Never") + "',"
+                                : "")
                         + "'terminationGracePeriodSeconds':" + job.settings.terminationGraceSeconds())
                 .orElse("'containers':[{'name':'app'}]");
         String unschedulable = ",'conditions':[{'type':'PodScheduled','status':'False','reason':'Unschedulable'}]";

@@ -24,6 +24,9 @@ public final class Referee {
     /** Judges instead, in a world with an {@link UnattendedJob}. */
     Optional<ReplacementReferee> replacements = Optional.empty();
 
+    /** Ends the judging, in a world without Fusebox. */
+    final Runnable stop;
+
     private final World world;
     private final RepairDeadlines deadlines;
     private final List<OperatorAction> actions = new ArrayList<>();
@@ -58,7 +61,7 @@ public final class Referee {
         this.forced = new ForcedDeletionReferee(world);
         this.notices = new NoticeReferee(world, this::violation);
         this.deadlines = new RepairDeadlines(world, this::violation);
-        world.everySecond(() -> {
+        stop = world.everySecond(() -> {
             notices.sample();
             replacements.ifPresentOrElse(ReplacementReferee::sample, () -> {
                 sample();

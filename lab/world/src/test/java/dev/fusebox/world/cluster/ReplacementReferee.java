@@ -28,7 +28,10 @@ public final class ReplacementReferee {
     private final Set<SimPod> evictedAsLost = new HashSet<>();
     private final Spells<SimPod> lifeless = new Spells<>(0);
     private final Spells<SimGroup> allowed = new Spells<>(0);
-    private final Map<SimNode, Integer> crashes = new HashMap<>();
+    private final Spells<SimPod> unheard = new Spells<>(LOST_AGENT_SECONDS);
+
+    /** Has a pod once for each of its crashes. */
+    private final List<SimPod> crashed = new ArrayList<>();
 
     /** Remembers when something had last been true for a least time. */
     private final class Spells<K> {
@@ -61,7 +64,7 @@ public final class ReplacementReferee {
 
     /** Returns how often commands have crashed on the node in a way that it may have caused. */
     public int crashesOn(SimNode node) {
-        return crashes.getOrDefault(node, 0);
+        return (int) crashed.stream().filter(pod -> pod.node == node).count();
     }
 
     void sample() {
@@ -71,12 +74,14 @@ public final class ReplacementReferee {
         boolean accused = alone && world.pods.stream().anyMatch(pod -> !pod.isReachable() && pod.reachesOperator());
         world.pods.forEach(pod -> suspect.sample(pod, accused || !pod.isReachable()));
         world.pods.forEach(pod -> unanswering.sample(pod, pod.agentStarts > 0 && (alone || !pod.isReachable())));
+        world.pods.forEach(
+                pod -> unheard.sample(pod, pod.agentStarts > 0 && !pod.isReplaceable() && !pod.reachesOperator()));
         allowed.sample(group, group.allowsActions());
     }
 
     void onCrash(SimPod pod, Crash how) {
         if (how.mayComeFromNode()) {
-            crashes.merge(pod.node, 1, Integer::sum);
+            crashed.add(pod);
         }
     }
 
@@ -89,7 +94,7 @@ public final class ReplacementReferee {
         if (isLost(pod)) {
             evictedAsLost.add(pod);
         }
-        boolean leavesBadNode = crashesOn(pod.node) > 0 && pod.node.isHeld();
+        boolean leavesBadNode = crashed.contains(pod) && (crashesOn(pod.node) > 1 || !pod.node.takesPods());
         forbid(!evicted, "not evicted first", pod);
         forbid(!allowed.isRecent(group), "removed against the owner's wish", pod);
         if (lifeless.isRecent(pod)) {
@@ -113,17 +118,18 @@ public final class ReplacementReferee {
     void onTaint(SimNode node) {
         sample();
         forbid(!allowed.isRecent(group), "tainted against the owner's wish", node);
-        forbid(!isGone(node) && crashesOn(node) == 0 && !hasHadLostPods(node), "tainted without a fault", node);
+        forbid(!isGone(node) && !hasEvidenceAgainst(node), "tainted without evidence or a second failed pod", node);
     }
 
     /** A pod that freezes or loses its network causes a failure too. */
-    private boolean hasHadLostPods(SimNode node) {
-        return world.pods.stream()
-                        .filter(pod -> pod.node == node
-                                && unanswering.lastedAt.containsKey(pod)
-                                && suspect.lastedAt.containsKey(pod))
-                        .count()
-                > 1;
+    private boolean hasEvidenceAgainst(SimNode node) {
+        List<SimPod> failed = world.pods.stream()
+                .filter(pod -> pod.node == node
+                        && (crashed.contains(pod) || evictedAsLost.contains(pod) || isLostOnLiveNode(pod)))
+                .toList();
+        boolean reported =
+                world.api.model.stored(node.path).at("/status/conditions").size() > 1;
+        return failed.size() > 1 || failed.stream().anyMatch(pod -> reported || pod.unhealthyDevice);
     }
 
     private boolean isGone(SimNode node) {
@@ -135,7 +141,9 @@ public final class ReplacementReferee {
     }
 
     private boolean isLostOnLiveNode(SimPod pod) {
-        return (unanswering.isRecent(pod) && suspect.isRecent(pod)) || job.unkillable.contains(pod);
+        return (unanswering.isRecent(pod) && suspect.isRecent(pod))
+                || unheard.isRecent(pod)
+                || job.unkillable.contains(pod);
     }
 
     private boolean worksWithItsPeers(SimPod pod) {

@@ -1,10 +1,12 @@
 package dev.fusebox.world.cluster;
 
+import java.util.OptionalLong;
+
 /**
  * One run of a job's command. On SIGTERM it saves for a drawn time, which may exceed every grace, or ignores the
  * signal. After SIGKILL it runs no instruction, but the kernel may need long to end it.
  */
-final class SimCommand {
+final class SimCommand implements Program.Rank {
     private static final double SAVE_STEP_SECONDS = 0.5;
 
     final SimPod pod;
@@ -13,6 +15,8 @@ final class SimCommand {
 
     /** What the supervisor sees of a failure. Only the commands of a labelled job have different symptoms. */
     Crash crash = Crash.EXIT;
+
+    OptionalLong step = OptionalLong.empty();
 
     private final World world;
     private final SimJob job;
@@ -52,12 +56,24 @@ final class SimCommand {
         return !process.runs();
     }
 
-    boolean isUndisturbed() {
+    @Override
+    public SimPod pod() {
+        return pod;
+    }
+
+    @Override
+    public void fail(Crash how, OptionalLong at) {
+        step = at;
+        crashAfter(0, how);
+    }
+
+    @Override
+    public boolean isUndisturbed() {
         return !terminated && !exited && process.runs();
     }
 
-    /** Returns whether the first process has exited. */
-    boolean hasExited() {
+    @Override
+    public boolean hasExited() {
         return exited;
     }
 

@@ -31,6 +31,9 @@ public final class SimGroup {
     /** The job, if the pods run {@code fusebox-run}. */
     public Optional<SimJob> job = Optional.empty();
 
+    /** The job, if its pods run without Fusebox. */
+    Optional<BareJob> bare = Optional.empty();
+
     /** Provides the pods instead of this class, if they have indexes. */
     Optional<IndexedWorkload> workload = Optional.empty();
 
@@ -92,6 +95,10 @@ public final class SimGroup {
     public void setEvictionsRefused(boolean now) {
         evictionsRefused = now;
         world.api.model.budget(name, now ? 0 : Integer.MAX_VALUE);
+    }
+
+    boolean restartsContainers() {
+        return workload.map(its -> its.policy.restartsContainers()).orElse(true);
     }
 
     boolean refusesEvictions() {

@@ -52,6 +52,9 @@ public final class SimJob {
     /** How long each command saves on SIGTERM, instead of a drawn time. */
     public OptionalDouble saveSeconds = OptionalDouble.empty();
 
+    /** When a supervisor has last exited for its controller to act. */
+    public double handedOverAt;
+
     final JobSettings settings;
     int restarts = 5;
     double agentWaitSeconds = 5;
@@ -155,6 +158,7 @@ public final class SimJob {
     }
 
     void handedOver() {
+        handedOverAt = world.now();
         if (endsAtFailure) {
             group.replicas = 0;
             group.pods().forEach(SimPod::evict);

@@ -19,6 +19,7 @@ import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.RosterMember;
 import dev.fusebox.core.time.Nanos;
 import dev.fusebox.proto.v1.AgentMessage;
+import dev.fusebox.proto.v1.CommandFailure;
 import dev.fusebox.proto.v1.IdleSummary;
 import dev.fusebox.proto.v1.RunAdvice;
 import java.util.ArrayList;
@@ -96,12 +97,11 @@ final class SimLocalApi implements NoticeListener {
         return lifecycle.supervision().advice();
     }
 
-    void reportFailure(long epoch, Crash crash, boolean burntFuse) {
+    void reportFailure(long epoch, CommandFailure.Builder failure, boolean burntFuse) {
         view().ifPresent(view -> pod.forge(AgentMessage.newBuilder()
                 .setIdle(IdleSummary.newBuilder()
                         .setApplication(lifecycle.applicationState())
-                        .setFailure(crash.report()
-                                .setGroupEpoch(dev.fusebox.proto.v1.GroupEpoch.newBuilder()
+                        .setFailure(failure.setGroupEpoch(dev.fusebox.proto.v1.GroupEpoch.newBuilder()
                                         .setGroup(view.groupEpoch().group())
                                         .setEpoch(epoch))
                                 .setBurntFuse(burntFuse)))

@@ -31,6 +31,10 @@ public enum SimOwner {
         return this == RESTARTING_JOB_SET || this == LEADER_WORKER_SET;
     }
 
+    public boolean isJob() {
+        return "Job".equals(kind);
+    }
+
     boolean replacesFailedPods() {
         return this == JOB || this == JOB_SET;
     }

@@ -5,6 +5,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.fusebox.core.member.PersistedState;
 import dev.fusebox.proto.v1.AgentMessage;
+import dev.fusebox.proto.v1.Blame;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ public final class SimPod {
     private static final String ENDED =
             "{'phase':%s,'containerStatuses':[{'name':'app','state':{'terminated':{'exitCode':%d}}}]}";
     private static final String FAILED = ENDED.formatted("'Failed','reason':'Evicted'", 137);
+    private static final String EXITED = ENDED.formatted("'Failed'", 1);
     private static final String SUCCEEDED = ENDED.formatted("'Succeeded'", 0);
 
     public final SimGroup group;
@@ -56,6 +58,9 @@ public final class SimPod {
     /** Whether the operator has evicted or deleted the pod. */
     boolean removedByOperator;
 
+    /** What the latest roster has said about the previous epoch. */
+    Blame blame = Blame.getDefaultInstance();
+
     PersistedState state = PersistedState.NONE;
 
     private final World world;
@@ -92,6 +97,7 @@ public final class SimPod {
         this.path = manifest.path();
         this.application = group.job
                 .<Application>map(job -> new SupervisedApplication(world, this, job))
+                .or(() -> group.bare.map(job -> new BareApplication(world, this, job)))
                 .orElseGet(() -> new PlainApplication(world, this));
         world.api.store(path, manifest.json(node.name));
     }
@@ -115,6 +121,15 @@ public final class SimPod {
     /** Returns whether the kubelet has marked the pod as failed. */
     boolean hasFailed() {
         return failed;
+    }
+
+    /** Returns whether the pod has failed by the end of its container, and not by a disruption. */
+    boolean hasExited() {
+        return lastStatus.equals(EXITED);
+    }
+
+    int restarts() {
+        return Math.max(0, application.starts() - 1);
     }
 
     /** Lets the kubelet end the pod without a deletion, as under disk pressure. */
@@ -301,16 +316,20 @@ public final class SimPod {
             if (application.hasTerminated() && !outlivesKill && !reportedStatus.equals(lastStatus)) {
                 kill(false);
                 reportedStatus = lastStatus;
-                failed = lastStatus.equals(FAILED);
+                failed = !lastStatus.equals(SUCCEEDED);
                 world.api.mergeStatus(path, lastStatus);
             }
+        } else if (isLive() && hasStarted() && !application.runs() && !group.restartsContainers()) {
+            endWith(EXITED);
         } else if (isLive()) {
             if (world.now() < startsAt) {
                 return;
             }
             if (!started && !agentImageCrashes) {
                 started = true;
-                startAgent();
+                if (group.bare.isEmpty()) {
+                    startAgent();
+                }
                 application.start();
                 setFrozen(false);
             }
@@ -340,7 +359,7 @@ public final class SimPod {
         String ended = hasStarted() ? "{'terminated':{'exitCode':1}}" : "{'waiting':{'reason':'PodInitializing'}}";
         String status = "{'phase':'" + (hasStarted() ? "Running" : "Pending") + "','podIP':'" + name
                 + "','conditions':[{'type':'Ready','status':'" + (application.runs() ? "True" : "False")
-                + "'}],'containerStatuses':[{'name':'app','restartCount':" + Math.max(0, application.starts() - 1)
+                + "'}],'containerStatuses':[{'name':'app','restartCount':" + restarts()
                 + (unhealthyDevice ? ",'allocatedResourcesStatus':[{'resources':[{'health':'Unhealthy'}]}]" : "")
                 + ",'state':" + (application.runs() ? "{'running':{}}" : ended) + "}]"
                 + (group.workload.isPresent() ? agentStatus() : "") + "}";

@@ -50,6 +50,9 @@ final class SimSupervisor {
 
     private int failures;
 
+    /** Whether the last command's end is among the failures, until the operator's blame settles that. */
+    private boolean charged;
+
     SimSupervisor(World world, SimPod pod, SimJob job, int number, Runnable onExit) {
         this.world = world;
         this.pod = pod;
@@ -78,7 +81,7 @@ final class SimSupervisor {
                     group = pod.group.name + "/" + pod.group.name;
                     meet();
                 } else {
-                    report(State.WAITING, 0, again);
+                    report(State.WAITING, 0, job.labelled ? () -> followAdvice(again) : again);
                 }
             } else if (world.now() > agentDeadline) {
                 exit("finds no agent");
@@ -111,19 +114,21 @@ final class SimSupervisor {
         double begunAt = world.now();
         Runnable again = () ->
                 process.after(world.now() - begunAt < AWAIT_SECONDS / 2 ? retry.nextNanos() : 0, this::reportAndAwait);
-        report(State.WAITING, lastEpoch, job.labelled ? () -> followAdvice(again) : () -> awaitEpoch(again));
+        report(
+                State.WAITING,
+                lastEpoch,
+                job.labelled ? () -> followAdvice(() -> awaitEpoch(again)) : () -> awaitEpoch(again));
     }
 
-    private void followAdvice(Runnable again) {
+    private void followAdvice(Runnable goOn) {
         client.call(SimLocalApi::advice, TIMEOUT_SECONDS, answer -> {
             if (answer.filter(advice -> advice.getAction() == RunAdvice.Action.EXIT
-                            && lastEpoch > 0
-                            && lastEpoch <= advice.getExitEpoch())
+                            && (advice.getExitEpoch() == 0 || (lastEpoch > 0 && lastEpoch <= advice.getExitEpoch())))
                     .isPresent()) {
                 exit("hands over");
                 job.handedOver();
             } else {
-                awaitEpoch(again);
+                goOn.run();
             }
         });
     }
@@ -156,6 +161,13 @@ final class SimSupervisor {
 
     private void start(Ranks ranks, SupervisorAnswer renewal) {
         if (ending) {
+            return;
+        }
+        if (job.labelled && lastEpoch > 0 && pod.blame.getEpoch() == lastEpoch) {
+            failures += (pod.blame.getChargedList().contains(pod.name) ? 1 : 0) - (charged ? 1 : 0);
+        }
+        if (failures > job.restarts) {
+            exit("gives up");
             return;
         }
         lastEpoch = ranks.epoch();
@@ -226,7 +238,8 @@ final class SimSupervisor {
             failures = 0;
             pause.reset();
         }
-        failures += ended.burntFuse ? 1 : 0;
+        charged = ended.burntFuse;
+        failures += charged ? 1 : 0;
         Runnable backOff = () -> report(State.PAUSED, ended.epoch, () -> process.after(pause.nextNanos(), this::meet));
         client.post(
                 api -> api.application().restarted(caller),

@@ -48,7 +48,7 @@ final class SupervisedApplication implements Application {
         supervisor = Optional.empty();
         if (pod.isTerminating()) {
             endAgent();
-        } else {
+        } else if (pod.group.restartsContainers()) {
             // The first restart has no back-off.
             double delay = starts == 1 ? job.random.nextDouble(0.2, 2) : backoffSeconds;
             backoffSeconds = Math.min(LONGEST_BACKOFF_SECONDS, starts == 1 ? backoffSeconds : 2 * backoffSeconds);

@@ -49,9 +49,14 @@ public final class UnattendedJob {
 
     /** Adds the job to the world, in the namespace "job". */
     public UnattendedJob(World world, Shape shape) {
+        this(world, shape, "unattended", FailurePolicy.unlimited(shape.owner()));
+    }
+
+    /** Adds such a job with another built-in profile, or a limit on its retries. */
+    public UnattendedJob(World world, Shape shape, String profileName, FailurePolicy policy) {
         this.world = world;
         world.log(shape.toString());
-        JsonNode profile = LabelledWorkload.settings("unattended");
+        JsonNode profile = LabelledWorkload.settings(profileName);
         group = world.addGroup("job", shape.pods(), "'podAction':'None'");
         group.owner = shape.owner();
         job = new SimJob(
@@ -71,12 +76,19 @@ public final class UnattendedJob {
         job.agentWaitSeconds = 300;
         job.timeoutSeconds = 30;
         job.onStart = command -> crashIfDefective(command, world.random.nextDouble(2, CRASH_SECONDS));
-        group.edit("'detection':%s,'remediation':%s".formatted(profile.path("detection"), profile.path("remediation")));
-        workload = new IndexedWorkload(world, group, shape.podsPerNode());
-        workload.onScheduled.add(pod -> pod.startsAt = world.now() + world.random.nextDouble(3));
-        group.workload = Optional.of(workload);
+        group.edit("'detection':%s,'remediation':%s"
+                .formatted(
+                        profile.path("detection"),
+                        profile.has("remediation") ? profile.path("remediation") : "{'mode':'Observe'}"));
+        workload = new IndexedWorkload(world, group, shape.podsPerNode(), policy);
         referee = new ReplacementReferee(world, group, job);
         world.referee.replacements = Optional.of(referee);
+    }
+
+    /** Lets the commands run that program. */
+    public void run(Program program) {
+        job.onStart = program::started;
+        program.onStuck = job.unkillable::add;
     }
 
     /** Lets the commands of those pods crash now, and soon after each start. Returns what ends that. */
@@ -140,16 +152,12 @@ public final class UnattendedJob {
         if (workload.lacksRoom()) {
             return Optional.of("no node has room");
         }
-        if (present.stream().anyMatch(pod -> pod.operatorBlocked && pod.isReachable())) {
-            return Optional.of("an agent has lost only the operator");
-        }
+
         if (job.referee.wentSilentAsAWhole()) {
             return Optional.of("the job went silent as a whole");
         }
-        if (2 * present.stream().filter(SimPod::reachesOperator).count() < group.replicas
-                && (2 * world.nodes.stream().filter(node -> !node.reachesApi()).count() > world.nodes.size()
-                        || present.stream().anyMatch(pod -> !pod.isReachable() && pod.node.reachesApi()))) {
-            return Optional.of("most agents are silent, on live nodes or with most nodes");
+        if (present.stream().noneMatch(SimPod::reachesOperator)) {
+            return Optional.of("no agent reaches the operator");
         }
         return Optional.of("two nodes are bad")
                 .filter(why -> world.nodes.stream()

@@ -37,13 +37,19 @@ public final class WatchedRanks {
     /** Lets rank 0 block for the rest of the epoch. */
     public void hang() {
         hangs.put(job.job.referee.latestEpoch(), world.now());
-        job.referee.onCrash(job.workload.pod(0), Crash.EXCEPTION);
+        job.workload.scheduled(0).ifPresent(pod -> job.referee.onCrash(pod, Crash.EXCEPTION));
+    }
+
+    /** Lets rank 0 go on. */
+    public void resume() {
+        hangs.clear();
     }
 
     private void report() {
         job.job.commands.stream().filter(SimCommand::isUndisturbed).forEach(command -> {
             Start start = starts.computeIfAbsent(
-                    command.ranks.epoch(), epoch -> new Start(lock.apply(job.workload.pod(0)), world.now()));
+                    command.ranks.epoch(),
+                    epoch -> new Start(job.workload.scheduled(0).map(lock).orElse(Lock.NONE), world.now()));
             if (start.lock() != Lock.NONE) {
                 job.referee.onLifelessStart(command.pod);
             }

@@ -75,6 +75,11 @@ public final class World implements AutoCloseable {
         return group;
     }
 
+    /** Returns whether the network has no room for another pod. */
+    public boolean isOutOfHosts() {
+        return usedHosts >= MAX_PODS;
+    }
+
     int nextHost() {
         return usedHosts++;
     }

@@ -81,7 +81,9 @@ public final class Ladder {
                 return Stream.of(new Order(
                         pod, new Removal(removal.ground(), removal.id(), List.of(Reason.WOULD_END_WORKLOAD))));
             }
+            // A pod that has worked on the node since the last replacement speaks for it.
             boolean moves = pod.live()
+                    && removal.id().round() > 1
                     && removal.ground().isOnLiveNode()
                     && canMove(facts, pod)
                     && new Recurrence(facts.history(), Attempt.unanswered(facts.epoch(), facts.now(), pod))

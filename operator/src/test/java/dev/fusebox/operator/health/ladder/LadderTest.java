@@ -196,6 +196,7 @@ class LadderTest {
 
     @Test
     void secondPodThatDoesNotAnswerOnALiveNodeAccusesIt() {
+        expect("9 lost@a1x 900", s -> lose(s, Ground.NO_ANSWER), "NEW_POD NO_ANSWER");
         expect("9 lost@a1x", s -> lose(s, Ground.NO_ANSWER), MOVES + " NO_ANSWER");
         expect("9 lost@a1x", s -> lose(s, Ground.SILENT_NODE), "NEW_POD SILENT_NODE");
         expect("9 lost@b1y lost@a1x", s -> lose(s, Ground.NO_ANSWER), "NEW_POD NO_ANSWER");
@@ -245,7 +246,14 @@ class LadderTest {
         story.holdUp = new Facts.HoldUp(
                 Map.of(
                         story.pod("a2x"),
-                        new Removal(ground, new RemovalId(RemovalId.Kind.REPLACE, 1, "a", 1), List.of())),
+                        new Removal(
+                                ground,
+                                new RemovalId(
+                                        RemovalId.Kind.REPLACE,
+                                        1,
+                                        "a",
+                                        story.last().end() == Attempt.End.UNANSWERED ? 2 : 1),
+                                List.of())),
                 Map.of(),
                 Optional.empty());
         return story;

@@ -1,0 +1,200 @@
+package dev.fusebox.world.cluster;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * A training program, with or without Fusebox. Its ranks meet, load, and then make one step per second. A rank that
+ * misses a peer, at the rendezvous or later, fails after NCCL's timeout.
+ */
+public final class Program {
+    public static final int TIMEOUT_SECONDS = 600;
+
+    /** A defect strikes at this step of a run, before the next checkpoint. */
+    public static final int CRASH_STEP = 5;
+
+    private static final int CHECKPOINT_STEPS = 30;
+
+    /** How long the ranks load after they have met. */
+    public int startSeconds = 1;
+
+    public boolean reportsSteps;
+
+    /** Whether a rank fails as soon as a peer's connection closes, as over TCP. Over InfiniBand it blocks. */
+    public boolean failsWithPeers;
+
+    /** Is told when the ranks begin and end a silent pause. */
+    public Consumer<Boolean> onPause = paused -> {};
+
+    Consumer<SimPod> onStuck = pod -> pod.outlivesKill = true;
+
+    private final World world;
+    private final int size;
+    private final Map<Predicate<SimPod>, Crash> defects = new LinkedHashMap<>();
+
+    /** The ranks at the rendezvous, with the times of their starts. */
+    private final Map<Rank, Double> waiting = new LinkedHashMap<>();
+
+    private final List<Run> runs = new ArrayList<>();
+    private long checkpoint;
+    private int steadySeconds;
+    private int starts;
+    private double startedAt;
+
+    /** One command. */
+    interface Rank {
+        SimPod pod();
+
+        /** Returns whether it runs, is not frozen, and has got no signal. */
+        boolean isUndisturbed();
+
+        /** Returns whether its first process has exited. */
+        boolean hasExited();
+
+        void fail(Crash how, OptionalLong step);
+    }
+
+    /** Ranks that have met. */
+    private final class Run {
+        final List<Rank> ranks;
+        final long resumed = checkpoint;
+        int steps = -startSeconds;
+        int blockedSeconds;
+        int pauseSeconds;
+
+        Run(List<Rank> ranks) {
+            this.ranks = ranks;
+        }
+
+        /** Returns whether the ranks have made a step. */
+        boolean tick() {
+            if (pauseSeconds > 0 && --pauseSeconds == 0 && canCommunicate(ranks)) {
+                onPause.accept(false);
+            }
+            if (pauseSeconds > 0 || !canCommunicate(ranks)) {
+                blockedSeconds++;
+                ranks.stream()
+                        .filter(rank -> blockedSeconds >= TIMEOUT_SECONDS || seesClosedConnection(rank))
+                        .toList()
+                        .forEach(rank -> fail(rank, Crash.LOST_PEER));
+                return false;
+            }
+            blockedSeconds = 0;
+            steps++;
+            if (steps >= CRASH_STEP) {
+                defects.forEach((where, how) ->
+                        ranks.stream().filter(rank -> where.test(rank.pod())).forEach(rank -> fail(rank, how)));
+            }
+            checkpoint = Math.max(checkpoint, resumed + steps - Math.floorMod(steps, CHECKPOINT_STEPS));
+            return steps > 0;
+        }
+
+        boolean seesClosedConnection(Rank rank) {
+            return failsWithPeers
+                    && ranks.stream()
+                            .anyMatch(peer -> peer.hasExited()
+                                    && peer.pod().node.reachesApi()
+                                    && peer.pod().reaches(rank.pod()));
+        }
+
+        void fail(Rank rank, Crash how) {
+            if (rank.isUndisturbed()) {
+                rank.fail(how, reportsSteps && steps > 0 ? OptionalLong.of(resumed + steps) : OptionalLong.empty());
+            }
+        }
+    }
+
+    public Program(World world, int size) {
+        this.world = world;
+        this.size = size;
+        world.everySecond(this::tick);
+    }
+
+    void started(Rank rank) {
+        waiting.put(rank, world.now());
+        startedAt = world.now();
+    }
+
+    private void tick() {
+        waiting.keySet().removeIf(Rank::hasExited);
+        runs.removeIf(run -> run.ranks.stream().allMatch(Rank::hasExited));
+        Map<Integer, Rank> newest = new TreeMap<>();
+        waiting.keySet().forEach(rank -> newest.put(rank.pod().index(), rank));
+        List<Rank> met = List.copyOf(newest.values());
+        if (met.size() == size && canCommunicate(met)) {
+            met.forEach(waiting::remove);
+            runs.add(new Run(met));
+            starts++;
+        }
+        waiting.forEach((rank, since) -> {
+            if (world.now() - since >= TIMEOUT_SECONDS && rank.isUndisturbed()) {
+                rank.fail(Crash.LOST_PEER, OptionalLong.empty());
+            }
+        });
+        boolean stepped = false;
+        for (Run run : runs) {
+            stepped |= run.tick();
+        }
+        steadySeconds = stepped ? steadySeconds + 1 : 0;
+    }
+
+    private static boolean canCommunicate(List<Rank> ranks) {
+        return ranks.stream()
+                .allMatch(rank -> rank.isUndisturbed()
+                        && rank.pod().reaches(ranks.getFirst().pod()));
+    }
+
+    /** Lets the ranks in those pods crash in every run.  */
+    public void alwaysCrash(Predicate<SimPod> where, Crash how) {
+        defects.put(where, how);
+    }
+
+    /** Lets the pod's rank crash once, if it has met its peers. */
+    public void crash(SimPod pod, Crash how) {
+        runs.forEach(run -> run.ranks.stream().filter(rank -> rank.pod() == pod).forEach(rank -> run.fail(rank, how)));
+    }
+
+    /** Lets the pod's rank crash, and leave a process behind that survives SIGKILL. */
+    public void crashAndStay(SimPod pod) {
+        onStuck.accept(pod);
+        crash(pod, Crash.EXCEPTION);
+    }
+
+    /** Lets the ranks that work now stand still for that long, without a sign of life. */
+    public void pause(int seconds) {
+        if (steadySeconds > 0) {
+            runs.forEach(run -> run.pauseSeconds = seconds);
+            onPause.accept(true);
+        }
+    }
+
+    /** Returns for how long the job has made its steps without a break. */
+    public int steadySeconds() {
+        return steadySeconds;
+    }
+
+    /** Returns how often ranks have met. */
+    public int starts() {
+        return starts;
+    }
+
+    /** Returns when the latest command has started. */
+    public double startedAt() {
+        return startedAt;
+    }
+
+    /** Returns whether a timer may still act: a command runs beside those that work, or on a silent node. */
+    public boolean hasLooseEnds() {
+        return runs.size() > 1
+                || !waiting.isEmpty()
+                || runs.stream()
+                        .flatMap(run -> run.ranks.stream())
+                        .anyMatch(rank -> !rank.pod().node.reachesApi());
+    }
+}

@@ -1,0 +1,59 @@
+package dev.fusebox.world.twin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Situations from public reports and from reviews, each beside its twin. Ranks fail with their peers, and report no steps. */
+class KnownStoriesTest {
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            # story                       | manifest          | pods | spare | autoscaler | placement | budget | faults
+            two crashes, local volumes    | LEADER_WORKER_SET | 2 | 1 | 0   | PINNED    | false | UNRELATED_CRASHES
+            two crashes, a full pool      | GUIDES_JOB        | 2 | 0 | 0   | FIRST_FIT | false | UNRELATED_CRASHES
+            a dead mount, a full pool     | SAMPLE_JOB_SET    | 2 | 0 | 0   | FIRST_FIT | false | DEAD_MOUNT
+            the pool has no room          | SAMPLE_JOB_SET    | 2 | 2 | 0   | ONE_POOL  | false | PREEMPTED
+            a budget demands all pods     | SAMPLE_JOB_SET    | 2 | 1 | 0   | FIRST_FIT | true  | POD_CUT_OFF
+            a budget, and a lost node     | SAMPLE_JOB_SET    | 2 | 1 | 0   | FIRST_FIT | true  | NODE_LOST
+            a quarantined node            | SAMPLE_JOB_SET    | 2 | 1 | 0   | FIRST_FIT | false | NODE_QUARANTINED
+            a new node in twelve minutes  | PYTORCH_JOB       | 3 | 0 | 720 | FIRST_FIT | false | BAD_NODE
+            two of three pods are cut off | GUIDES_JOB        | 3 | 2 | 0   | FIRST_FIT | false | TWO_PODS_CUT_OFF
+            no operator, then a crash     | GUIDES_JOB        | 3 | 2 | 0   | FIRST_FIT | false | OPERATOR_LOST CRASH
+            no operator, then an eviction | GUIDES_JOB        | 3 | 2 | 0   | FIRST_FIT | false | OPERATOR_LOST EVICTED
+            a broken pod network          | GUIDES_JOB        | 3 | 2 | 0   | FIRST_FIT | false | NODE_WITHOUT_POD_NETWORK
+            four pods split evenly        | GUIDES_JOB        | 4 | 2 | 0   | FIRST_FIT | false | EVEN_SPLIT
+            an agent stalls               | JOB_WITHOUT_RETRY | 3 | 2 | 0   | FIRST_FIT | false | AGENT_STOPPED
+            a storage outage              | GUIDES_JOB        | 3 | 0 | 0   | FIRST_FIT | false | STORAGE_OUTAGE
+            a silent checkpoint           | GUIDES_JOB        | 3 | 0 | 0   | FIRST_FIT | false | SILENT_PAUSE
+            """)
+    void jobCompletesAndIsNoWorseOffThanItsTwin(
+            String story,
+            Manifest manifest,
+            int pods,
+            int spare,
+            int autoscaler,
+            Plot.Placement placement,
+            boolean budget,
+            String faults) {
+        String[] names = faults.split(" ", -1);
+        List<Plot.Event> events = IntStream.range(0, names.length)
+                .mapToObj(i -> new Plot.Event(TwinFault.valueOf(names[i]), i, 30 * i, 130))
+                .toList();
+        Plot plot = new Plot(
+                1,
+                manifest,
+                pods,
+                new Plot.Cluster(spare, autoscaler, placement, budget),
+                new Plot.Code(20, 30, 1, false, true),
+                events);
+        StringBuilder timelines = new StringBuilder(story + ": ");
+
+        Comparison result = Comparison.run(plot, "unattended", timelines::append);
+
+        assertThat(result.verdict()).as(timelines::toString).isIn(Comparison.Verdict.BETTER, Comparison.Verdict.ALIKE);
+        assertThat(result.violations()).as(timelines::toString).isEmpty();
+    }
+}

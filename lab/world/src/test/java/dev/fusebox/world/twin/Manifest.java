@@ -1,0 +1,34 @@
+package dev.fusebox.world.twin;
+
+import dev.fusebox.world.cluster.FailurePolicy;
+import dev.fusebox.world.cluster.SimOwner;
+
+/** Workloads as people write them. */
+enum Manifest {
+    /** As deploy/samples/jobset.yaml. */
+    SAMPLE_JOB_SET(SimOwner.JOB_SET, new FailurePolicy(false, 0, true, true, 3)),
+    RESTARTING_JOB_SET(SimOwner.RESTARTING_JOB_SET, new FailurePolicy(false, 0, false, false, 3)),
+    JOB_SET_WITH_ONE_RESTART(SimOwner.RESTARTING_JOB_SET, new FailurePolicy(false, 0, false, false, 1)),
+    /** As docs/guides/unattended.md. */
+    GUIDES_JOB(SimOwner.JOB, new FailurePolicy(false, 3, true, true, 0)),
+    DEFAULT_JOB(SimOwner.JOB, new FailurePolicy(false, 6, false, false, 0)),
+    JOB_WITHOUT_RETRY(SimOwner.JOB, new FailurePolicy(false, 0, false, false, 0)),
+    JOB_ON_FAILURE(SimOwner.JOB, new FailurePolicy(true, 6, false, false, 0)),
+    PYTORCH_JOB(SimOwner.PYTORCH_JOB),
+    STATEFUL_SET(SimOwner.STATEFUL_SET),
+    LEADER_WORKER_SET(SimOwner.LEADER_WORKER_SET);
+
+    final SimOwner owner;
+
+    @SuppressWarnings("ImmutableEnumChecker") // A record of primitives.
+    final FailurePolicy policy;
+
+    Manifest(SimOwner owner) {
+        this(owner, FailurePolicy.unlimited(owner));
+    }
+
+    Manifest(SimOwner owner, FailurePolicy policy) {
+        this.owner = owner;
+        this.policy = policy;
+    }
+}

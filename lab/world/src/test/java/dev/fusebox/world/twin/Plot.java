@@ -1,0 +1,114 @@
+package dev.fusebox.world.twin;
+
+import dev.fusebox.world.cluster.SimOwner;
+import dev.fusebox.world.cluster.UnattendedJob;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** All that both sides of a seed share. Pod i begins on node i. */
+record Plot(int seed, Manifest manifest, int pods, Cluster cluster, Code code, List<Event> events) {
+    /**
+     * The cluster.
+     *
+     * @param autoscalerSeconds 0 for no autoscaler
+     * @param budget whether a PodDisruptionBudget refuses all evictions
+     */
+    record Cluster(int spareNodes, int autoscalerSeconds, Placement placement, boolean budget) {}
+
+    /** How the scheduler chooses among the nodes that have room. */
+    enum Placement {
+        FIRST_FIT,
+        DRAWN,
+        PINNED,
+        ONE_POOL
+    }
+
+    /** The program, and its pods' grace period. */
+    record Code(int startSeconds, int graceSeconds, int saveSeconds, boolean reportsSteps, boolean failsWithPeers) {}
+
+    /** A fault at the pod or node with that index, at a time after the first fault. Some last for {@code seconds}. */
+    record Event(TwinFault fault, int index, int at, int seconds) {}
+
+    /** Consecutive seeds go through the first faults. Half of them add a second one. */
+    static Plot draw(int seed) {
+        SplittableRandom random = new SplittableRandom(~seed);
+        Manifest manifest = pick(random, List.of(Manifest.values()));
+        int pods = pick(random, List.of(2, 2, 2, 3, 3, 4));
+        List<TwinFault> faults = List.of(TwinFault.values());
+        List<Event> events = new ArrayList<>();
+        events.add(new Event(faults.get(seed % faults.size()), random.nextInt(pods), 0, length(random)));
+        if (random.nextBoolean()) {
+            events.add(new Event(
+                    pick(random, faults),
+                    random.nextInt(pods),
+                    random.nextInt(pick(random, List.of(2, 20, 60, 200))),
+                    length(random)));
+        }
+        int grace = pick(random, List.of(10, 30, 30, 30, 30, 30, 90, 90, 120, 600));
+        int start =
+                random.nextInt(20) == 0 ? random.nextInt(300, 1_201) : pick(random, List.of(5, 10, 20, 30, 60, 120));
+        return new Plot(
+                seed,
+                manifest,
+                pods,
+                cluster(random, manifest.owner, pods),
+                new Code(
+                        start,
+                        grace,
+                        Math.min(grace, pick(random, List.of(1, 5, 60))),
+                        random.nextBoolean(),
+                        random.nextBoolean()),
+                events);
+    }
+
+    private static Cluster cluster(SplittableRandom random, SimOwner owner, int pods) {
+        boolean budget = random.nextInt(10) == 0;
+        boolean special = random.nextInt(5) == 0;
+        if (special && owner.isJob() && owner != SimOwner.JOB) {
+            return new Cluster(pods, 0, Placement.ONE_POOL, budget);
+        }
+        return new Cluster(
+                pick(random, List.of(0, 1, 1, 2, 3)),
+                random.nextBoolean() ? random.nextInt(120, 721) : 0,
+                special && !owner.finishes()
+                        ? Placement.PINNED
+                        : pick(random, List.of(Placement.FIRST_FIT, Placement.DRAWN)),
+                budget);
+    }
+
+    private static int length(SplittableRandom random) {
+        return random.nextInt(5, pick(random, List.of(20, 90, 300)));
+    }
+
+    private static <T> T pick(SplittableRandom random, List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    UnattendedJob.Shape shape() {
+        return new UnattendedJob.Shape(manifest.owner, pods, 1, pods, code.graceSeconds, false, false);
+    }
+
+    /** Returns when the last fault has begun, and those that pass have passed. */
+    int calmAt() {
+        return events.stream()
+                .mapToInt(event -> event.at + (event.fault.passes() ? event.seconds : 0))
+                .max()
+                .orElse(0);
+    }
+
+    @Override
+    public String toString() {
+        return "seed %d: %s of %d, %s, %s, %s"
+                .formatted(
+                        seed,
+                        manifest,
+                        pods,
+                        events.stream()
+                                .map(event -> event.fault + " at " + event.index + " from " + event.at
+                                        + (event.fault.passes() ? " for " + event.seconds : ""))
+                                .toList(),
+                        cluster,
+                        code);
+    }
+}

@@ -1,0 +1,197 @@
+package dev.fusebox.world.twin;
+
+import dev.fusebox.world.cluster.Crash;
+import dev.fusebox.world.cluster.Excuses;
+import dev.fusebox.world.cluster.SimNode;
+import dev.fusebox.world.cluster.SimPod;
+import dev.fusebox.world.cluster.World;
+import dev.fusebox.world.fault.AgentKilled;
+import dev.fusebox.world.fault.AgentStopped;
+import dev.fusebox.world.fault.PodFrozen;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** The faults of a twin seed, by what they belong to. */
+enum TwinFault {
+    // A process
+    CRASH,
+    UNRELATED_CRASHES,
+    OUT_OF_MEMORY,
+    HANG,
+    SILENT_PAUSE,
+    AGENT_STOPPED,
+    AGENT_KILLED,
+    // A pod
+    DEAD_MOUNT,
+    POD_FROZEN,
+    POD_FROZEN_BRIEFLY,
+    POD_CUT_OFF,
+    POD_PARTITIONED,
+    TWO_PODS_CUT_OFF,
+    EVEN_SPLIT,
+    OPERATOR_LOST,
+    UNKILLABLE,
+    EVICTED,
+    PREEMPTED,
+    KUBELET_FAILS_POD,
+    // A node
+    NODE_LOST,
+    NODE_CUT_OFF,
+    NODE_CUT_OFF_BRIEFLY,
+    NODE_DELETED,
+    NODE_REBOOTED,
+    NODE_DRAINED,
+    NODE_QUARANTINED,
+    NODE_WITHOUT_POD_NETWORK,
+    BAD_NODE,
+    BAD_DEVICE,
+    // All
+    STORAGE_OUTAGE,
+    BUG_IN_ONE_RANK,
+    BUG_IN_ALL_RANKS,
+    LEADER_LOST,
+    API_SERVER_DOWN;
+
+    boolean passes() {
+        return switch (this) {
+            case UNRELATED_CRASHES,
+                    SILENT_PAUSE,
+                    AGENT_STOPPED,
+                    AGENT_KILLED,
+                    POD_FROZEN_BRIEFLY,
+                    NODE_CUT_OFF_BRIEFLY,
+                    NODE_REBOOTED,
+                    STORAGE_OUTAGE,
+                    LEADER_LOST,
+                    API_SERVER_DOWN -> true;
+            default -> false;
+        };
+    }
+
+    /** A fault of a process or pod hits the pod that has the index at that time, if there is one. */
+    void inject(Side side, int index, int seconds) {
+        side.world.log(this + " at index " + index);
+        if (compareTo(STORAGE_OUTAGE) >= 0) {
+            hitAll(side, index, seconds);
+        } else if (compareTo(NODE_LOST) >= 0) {
+            hitNode(side, side.world.nodes.get(index), seconds);
+        } else if (compareTo(DEAD_MOUNT) >= 0) {
+            side.workload.scheduled(index).ifPresent(pod -> hitPod(side, pod, seconds));
+        } else {
+            side.workload.scheduled(index).ifPresent(pod -> hitProcess(side, pod, seconds));
+        }
+    }
+
+    private void hitProcess(Side side, SimPod pod, int seconds) {
+        switch (this) {
+            case CRASH -> side.program.crash(pod, Crash.EXCEPTION);
+            case UNRELATED_CRASHES -> {
+                side.program.crash(pod, Crash.STORAGE);
+                side.world.after(seconds, () -> CRASH.inject(side, pod.index(), 0));
+            }
+            case OUT_OF_MEMORY -> side.program.crash(pod, Crash.OUT_OF_MEMORY);
+            case HANG -> side.program.pause(Integer.MAX_VALUE);
+            case SILENT_PAUSE -> {
+                side.program.pause(seconds);
+                side.allowRestart(Excuses.Kind.SILENT_PAUSE, 0);
+            }
+            default -> {
+                (this == AGENT_STOPPED ? new AgentStopped() : new AgentKilled()).inject(side.world, pod, seconds);
+                side.allowRestart(Excuses.Kind.AGENT_FAULT, seconds);
+            }
+        }
+    }
+
+    private void hitPod(Side side, SimPod pod, int seconds) {
+        World world = side.world;
+        switch (this) {
+            case DEAD_MOUNT -> side.program.alwaysCrash(pod::equals, Crash.STORAGE);
+            case POD_FROZEN -> pod.setFrozen(true);
+            case POD_FROZEN_BRIEFLY -> new PodFrozen().inject(world, pod, seconds);
+            case POD_CUT_OFF -> cutOff(world, pod);
+            case POD_PARTITIONED -> world.split(List.of(pod));
+            case TWO_PODS_CUT_OFF -> IntStream.range(0, 2).forEach(index -> POD_CUT_OFF.inject(side, index, 0));
+            case EVEN_SPLIT ->
+                world.split(pod.group.pods().stream()
+                        .filter(other -> other.index() % 2 == pod.index() % 2)
+                        .toList());
+            case OPERATOR_LOST -> {
+                pod.operatorBlocked = true;
+                side.allowRestart(Excuses.Kind.AGENT_FAULT, 0);
+            }
+            case UNKILLABLE -> side.program.crashAndStay(pod);
+            case EVICTED -> pod.evict();
+            case PREEMPTED -> {
+                side.workload.scheduler.taken.add(pod.node);
+                world.api.whenUp(() -> world.api.delete(pod.path, Map.of()));
+            }
+            default -> pod.failByKubelet();
+        }
+    }
+
+    private void hitNode(Side side, SimNode node, int seconds) {
+        World world = side.world;
+        switch (this) {
+            case NODE_LOST -> node.powerOff();
+            case NODE_CUT_OFF -> world.isolate(List.of(node));
+            case NODE_CUT_OFF_BRIEFLY -> {
+                node.setCutOff(true);
+                world.after(seconds, () -> node.setCutOff(false));
+            }
+            case NODE_DELETED -> {
+                node.powerOff();
+                world.after(seconds, node::delete);
+            }
+            case NODE_REBOOTED -> {
+                node.powerOff();
+                world.after(seconds, node::powerOn);
+            }
+            case NODE_DRAINED -> {
+                node.setUnschedulable(true);
+                node.evictAll();
+            }
+            case NODE_QUARANTINED -> {
+                node.setUnschedulable(true);
+                node.pods().forEach(pod -> side.program.crash(pod, Crash.EXCEPTION));
+            }
+            case NODE_WITHOUT_POD_NETWORK -> forAllPodsOn(side, node, pod -> cutOff(world, pod));
+            default -> {
+                side.program.alwaysCrash(pod -> pod.node == node, Crash.EXCEPTION);
+                forAllPodsOn(side, node, pod -> pod.unhealthyDevice |= this == BAD_DEVICE);
+            }
+        }
+    }
+
+    private void hitAll(Side side, int index, int seconds) {
+        World world = side.world;
+        switch (this) {
+            case STORAGE_OUTAGE -> {
+                double endAt = world.now() + seconds;
+                side.program.alwaysCrash(pod -> world.now() < endAt, Crash.STORAGE);
+            }
+            case BUG_IN_ONE_RANK -> side.program.alwaysCrash(pod -> pod.index() == index, Crash.EXCEPTION);
+            case BUG_IN_ALL_RANKS -> side.program.alwaysCrash(pod -> true, Crash.EXCEPTION);
+            case LEADER_LOST -> world.operators.leader().ifPresent(leader -> leader.lose(seconds));
+            default -> {
+                world.api.setUp(false);
+                world.after(seconds, () -> world.api.setUp(true));
+            }
+        }
+    }
+
+    private static void forAllPodsOn(Side side, SimNode node, Consumer<SimPod> hit) {
+        node.pods().forEach(hit);
+        side.workload.onScheduled.add(pod -> {
+            if (pod.node == node) {
+                hit.accept(pod);
+            }
+        });
+    }
+
+    private static void cutOff(World world, SimPod pod) {
+        world.split(List.of(pod));
+        pod.operatorBlocked = true;
+    }
+}
