@@ -91,6 +91,7 @@ nav:
   - Kubernetes:
     - reference/failuregroup.md
     - reference/profiles.md
+    - reference/recovery.md
     - reference/stepping-aside.md
     - reference/status.md
     - reference/incidents.md

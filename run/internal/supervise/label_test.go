@@ -56,3 +56,11 @@ func TestCommandThatIsDoneDoesNotRunAgainWhenItsGroupStepsAside(t *testing.T) {
 		},
 	})
 }
+
+func TestEvictedRankOfALabelledJobReportsNoSuccess(t *testing.T) {
+	saves, evicted := []run{{saves: s, exitsWith0AfterSave: true}}, []signalAt{{10 * s, syscall.SIGTERM}}
+	playAll(t, map[string]scene{
+		"labelled": {runs: saves, signals: evicted, labelledJob: true, code: 143},
+		"hand-written": {runs: saves, signals: evicted, code: 0},
+	})
+}

@@ -60,6 +60,7 @@ type scene struct {
 	waitForAll            bool
 	// hookRuns makes the command a server.
 	hookRuns func() bool
+labelledJob bool
 
 	// story is what the supervisor must do, code its exit code, and logs a part of its log.
 	story string
@@ -132,7 +133,7 @@ func play(t *testing.T, c scene) *stage {
 		code = (&Supervisor{
 			Group: p, Lifeline: p, Command: p, Signals: signals, Grace: 5 * s, Wait: cmp.Or(c.wait, 10*time.Minute),
 			WaitForAll: c.waitForAll, Restarts: c.restarts, GiveUpAfter: c.giveUpAfter, SaveWithin: c.saveWithin,
-			HookRuns: c.hookRuns,
+			HookRuns: c.hookRuns, LabelledJob: c.labelledJob,
 			Log:      func(line string) { p.locked(func() { p.log = append(p.log, line) }) },
 		}).Run()
 	})

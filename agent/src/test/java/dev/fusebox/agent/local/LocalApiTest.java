@@ -453,6 +453,13 @@ class LocalApiTest {
     }
 
     @Test
+    void withheldErrorLinesReachTheOperatorOnlyAsTraits() throws Exception {
+        post("/v1/groups/trainer/failure", "{\"epoch\":4,\"withheldLines\":\"secret: out of memory\"}");
+
+        assertThat(reported).singleElement().asString().doesNotContain("secret").contains("out_of_memory: true");
+    }
+
+    @Test
     void localApiServesTheFirstErrorOnlyOfThePreviousEpoch() throws Exception {
         FirstError.Builder first = FirstError.newBuilder()
                 .setPodName("trainer-2")

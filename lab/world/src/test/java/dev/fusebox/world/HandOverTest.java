@@ -34,6 +34,7 @@ class HandOverTest extends UnattendedScenario {
         leader().crash();
         job.group.editRemediation("'pauseRequests':['me']");
         world.run(600);
+        assertThat(job.group.reason("Stalled")).isEqualTo("MembersCannotStart");
         job.group.editRemediation("'pauseRequests':[]");
         world.run(280);
         assertThat(job.job.handedOverAt).as(world::timeline).isZero();

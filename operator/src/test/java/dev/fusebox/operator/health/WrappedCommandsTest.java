@@ -5,6 +5,7 @@ import static dev.fusebox.proto.v1.SupervisorReport.State.WAITING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.input.NodeState;
+import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.NewPodRules;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
@@ -14,6 +15,7 @@ import dev.fusebox.operator.roster.TestingSpec;
 import dev.fusebox.operator.roster.Unattended;
 import dev.fusebox.operator.roster.WorkloadState;
 import dev.fusebox.operator.roster.WrappedCommand;
+import dev.fusebox.proto.ErrorLines;
 import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.CommandError;
 import dev.fusebox.proto.v1.CommandFailure;
@@ -23,6 +25,10 @@ import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.RunAdvice;
 import dev.fusebox.proto.v1.RunAdvice.Action;
+import dev.fusebox.proto.v1.SupervisorReport;
+import dev.fusebox.proto.v1.SupervisorReports;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -37,6 +43,7 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
     /** The clock of the wait stands for this long. */
     private static final int FENCE_MILLISECONDS = 7_000;
 
+    private boolean failsAlone;
     private Set<Integer> fatalCodes = Set.of(42);
 
     private void wrap(boolean needsRanks, int... numbers) {
@@ -47,7 +54,7 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
                 false,
                 false,
                 false,
-                false,
+                failsAlone,
                 fatalCodes,
                 false,
                 NewPodRules.UNKNOWN);
@@ -70,6 +77,14 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
     }
 
     private void fail(int number, int code, Symptom symptom) {
+        fail(
+                number,
+                CommandFailure.newBuilder()
+                        .setSymptom(symptom)
+                        .setError(CommandError.newBuilder().setExitCode(code)));
+    }
+
+    private void fail(int number, CommandFailure.Builder failure) {
         GroupEpoch epoch = GroupEpoch.newBuilder()
                 .setGroup(cluster.controller.spec().key())
                 .setEpoch(1)
@@ -91,12 +106,7 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
                                 .build()));
         cluster.controller.commandFailed(
                 Objects.requireNonNull(cluster.pods.get(uid(number))),
-                CommandFailure.newBuilder()
-                        .setGroupEpoch(epoch)
-                        .setBurntFuse(true)
-                        .setSymptom(symptom)
-                        .setError(CommandError.newBuilder().setExitCode(code))
-                        .build(),
+                failure.setGroupEpoch(epoch).setBurntFuse(true).build(),
                 cluster.nowNanos);
     }
 
@@ -180,5 +190,65 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
         assertThat(epochAfter(20_000)).isZero();
         assertThat(advice(1).getAction()).isEqualTo(action);
         assertThat(cluster.state().remediation().stall().isPresent()).isEqualTo(needsRanks);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CUDA out of memory, false", "CUDA error, true"})
+    void withheldErrorLinesGiveTheSameHistory(String line, boolean accuses) {
+        List<History> histories = new ArrayList<>();
+        for (CommandFailure.Builder failure : List.of(
+                CommandFailure.newBuilder().setError(CommandError.newBuilder().addLines(line)),
+                CommandFailure.newBuilder().setTraits(ErrorLines.traits(List.of(line))))) {
+            cluster = new VirtualCluster();
+            labelledTraining();
+            fail(1, failure.setSymptom(Symptom.RAISED));
+            histories.add(cluster.run(100).history());
+        }
+
+        assertThat(histories.getLast()).isEqualTo(histories.getFirst());
+        assertThat(histories.getLast().of(1).orElseThrow().attempt().suspect().isPresent())
+                .isEqualTo(accuses);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0", "false, 1"})
+    void failureAtAStepIsChargedToNoSupervisor(boolean hasStep, int charged) {
+        labelledTraining();
+        CommandError.Builder error = CommandError.newBuilder().setExitCode(1);
+        fail(1, CommandFailure.newBuilder().setSymptom(Symptom.RAISED).setError(hasStep ? error.setStep(7) : error));
+        supervisors(WAITING, 0, 1, 2);
+
+        assertThat(epochAfter(3_000)).isEqualTo(2);
+        assertThat(cluster.rosters(1).getLast().getBlame().getChargedCount()).isEqualTo(charged);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, STEP_ASIDE", "false, EXIT"})
+    void shardGoesOnAloneOnlyByAStoredDecision(boolean stored, Action action) {
+        failsAlone = true;
+        training(3);
+        wrap(false, 0, 1, 2);
+        fail(1, 42, Symptom.RAISED);
+        supervisors(WAITING, 0, 1, 2);
+        epochAfter(1_000);
+        cluster.controller.ladder().handOverStored(stored ? 1 : 0);
+        epochAfter(30_000);
+
+        assertThat(advice(0).getAction()).isEqualTo(action);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void finishedMemberLearnsWhetherAWatchedRankWorks(boolean noWatchedRank) {
+        labelledTraining();
+        supervisors(SupervisorReport.State.PAUSED, 0, 1);
+        cluster.agentStates.supervisors(
+                uid(2),
+                SupervisorReports.newBuilder()
+                        .addReports(SupervisorReport.newBuilder().setEpoch(1).setNoWatchedRank(noWatchedRank))
+                        .build());
+        cluster.run(100);
+
+        assertThat(advice(0).getNoRankWorks()).isEqualTo(noWatchedRank);
     }
 }

@@ -75,6 +75,7 @@ class WorkloadAdapterTest {
                 "{spec: {replicatedJobs: [{name: a, template: {spec: {%s}}}], failurePolicy: {%s}}, status: {restartsCountTowardsMax: 1}}"
                         .formatted(job, policy);
         assertThat(adapter(WorkloadKind.JOB_SET, object).recreatesAllPods("a")).isEqualTo(recreates);
+        assertThat(adapter(WorkloadKind.JOB_SET, object).hasSpareRestart("a")).isEqualTo(policy.contains("Ignore"));
     }
 
     @ParameterizedTest

@@ -40,9 +40,6 @@ public final class SimJob {
     /** Whether a label has wrapped the commands. The pods' containers restart, as under OnFailure. */
     public boolean labelled;
 
-    /** After this time, the command of rank 0 fails in every epoch. */
-    public OptionalDouble failsAfterSeconds = OptionalDouble.empty();
-
     /** The pods whose commands survive SIGKILL. */
     public final Set<SimPod> unkillable = new HashSet<>();
 
@@ -174,9 +171,6 @@ public final class SimJob {
         commands.add(command);
         everStarted.computeIfAbsent(command.pod, first -> new HashMap<>()).put(command.ranks.epoch(), command);
         onStart.accept(command);
-        if (command.rank() == 0) {
-            failsAfterSeconds.ifPresent(seconds -> command.exitAfter(seconds, 1));
-        }
     }
 
     void stopped(SimCommand command) {
