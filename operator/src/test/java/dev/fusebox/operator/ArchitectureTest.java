@@ -4,13 +4,44 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.input.ProbeJudge;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 @AnalyzeClasses(packages = "dev.fusebox.operator", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
+    /** The types of health whose methods change nothing, and Since, of which the planner has its own instances. */
+    private static final Set<String> SAFE_TYPES = Set.of(
+            "Case",
+            "Fence",
+            "GroupState",
+            "History",
+            "Incident",
+            "Ladder",
+            "Moment",
+            "ProbeJudge",
+            "ReceivedBurn",
+            "Recovery",
+            "RemediationView",
+            "RepairResults",
+            "ReportedSupervisors",
+            "ReportedValues",
+            "Since",
+            "Stalls");
+
+    /** The methods that only read, in the types of health that have state. */
+    private static final Pattern QUERIES =
+            Pattern.compile("AgentStates[.](burn|connection|epochOf|isAttached|supervisors)"
+                    + "|ClusterFacts[.](leases|node|nodeState|nodes|pod|podsOn)|NodeLeaseTracker[.]freshness");
+
     @ArchTest
     static final ArchRule PACKAGES_HAVE_NO_CYCLES =
             slices().matching("dev.fusebox.operator.(*)..").should().beFreeOfCycles();
@@ -115,4 +146,37 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .haveSimpleName("CommandDeadlines");
+
+    @ArchTest
+    static final ArchRule ONE_CLASS_JUDGES_THE_RESULTS_OF_PROBES = noClasses()
+            .that()
+            .doNotBelongToAnyOf(ProbeJudge.class, AgentStates.class)
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(AgentStates.ProbeResult.class)
+            .orShould()
+            .accessTargetWhere(DescribedPredicate.describe(
+                    "it is AgentStates.probed",
+                    access -> access.getTargetOwner().isEquivalentTo(AgentStates.class)
+                            && access.getName().equals("probed")));
+
+    @ArchTest
+    static final ArchRule REPAIR_CHANGES_NO_STATE_OF_HEALTH = noClasses()
+            .that()
+            .resideInAPackage("dev.fusebox.operator.repair..")
+            .should()
+            .accessTargetWhere(DescribedPredicate.describe(
+                    "it is not known to only read health", ArchitectureTest::mayChangeHealth));
+
+    private static boolean mayChangeHealth(JavaAccess<?> access) {
+        JavaClass owner = access.getTargetOwner();
+        String name = access.getName();
+        boolean readsValue =
+                owner.isEnum() || (owner.isRecord() && owner.tryGetField(name).isPresent());
+        return owner.getPackageName().startsWith("dev.fusebox.operator.health")
+                && !readsValue
+                && !name.equals("<init>")
+                && !SAFE_TYPES.contains(owner.getSimpleName())
+                && !QUERIES.matcher(owner.getSimpleName() + "." + name).matches();
+    }
 }

@@ -15,6 +15,8 @@ import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.health.model.Stalls;
+import dev.fusebox.operator.health.model.Stalls.Source;
 import dev.fusebox.operator.health.suspicion.MissingMember;
 import dev.fusebox.operator.health.suspicion.OpenFailureCases;
 import dev.fusebox.operator.health.suspicion.SuspicionAggregator;
@@ -86,19 +88,21 @@ final class GroupStateBuilder {
                 cases.open(),
                 survivorsToReplace(),
                 epoch.fuse() == Fuse.INTACT ? "" : waiting.what(),
-                remediation.under(
-                        spec.remediation(),
-                        incidents
-                                .givenUp()
-                                .or(() -> unschedulable)
-                                .or(wrapped::stall)
-                                .or(() -> lifeless.stall(now.nowNanos()))
-                                .or(waiting::stall)
-                                .or(() -> wrapped.longWait(waiting.what(), now.nowNanos()))),
+                remediation.under(spec.remediation(), stalls(unschedulable, now.nowNanos())),
                 now.pods().failedToStart(spec),
                 unreplaced,
                 updateTimeLost(now, unreplaced),
                 ProgressReport.getDefaultInstance());
+    }
+
+    private Stalls stalls(Optional<RemediationView.Stall> unschedulable, long nowNanos) {
+        return Stalls.NONE
+                .with(Source.GIVEN_UP, incidents::givenUp)
+                .with(Source.UNSCHEDULABLE_PODS, () -> unschedulable)
+                .with(Source.WRAPPED_COMMANDS, wrapped::stall)
+                .with(Source.LIFELESS_RESTART, () -> lifeless.stall(nowNanos))
+                .with(Source.HELD_UP_PODS, waiting::stall)
+                .with(Source.LONG_WAIT, () -> wrapped.longWait(waiting.what(), nowNanos));
     }
 
     private void updateWait(Evaluation now, List<MissingMember> missing) {

@@ -1,6 +1,7 @@
 package dev.fusebox.operator.health;
 
 import dev.fusebox.operator.health.model.RemediationView.Stall;
+import dev.fusebox.operator.health.model.Since;
 import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import dev.fusebox.operator.roster.PodFact;
 import java.util.List;
@@ -11,7 +12,7 @@ final class UnschedulablePods {
     /** Time for the scheduler to preempt other pods, or for an autoscaler to add a node. */
     private static final long PATIENCE_NANOS = 300_000_000_000L;
 
-    private Optional<Long> sinceNanos = Optional.empty();
+    private final Since shortage = new Since();
 
     /**
      * Returns the stall, once the shortage has lasted.
@@ -23,8 +24,8 @@ final class UnschedulablePods {
                 .filter(pod -> pod.diagnosis(Kind.UNSCHEDULABLE).isPresent())
                 .toList();
         boolean tooFew = !pending.isEmpty() && selected.size() - pending.size() < minMembers;
-        sinceNanos = tooFew ? Optional.of(sinceNanos.orElse(nowNanos)) : Optional.empty();
-        return sinceNanos
+        shortage.update(tooFew, nowNanos);
+        return shortage.startNanos()
                 .filter(since -> nowNanos - since >= PATIENCE_NANOS)
                 .map(since -> new Stall(
                         interrupted ? Stall.Kind.REPLACEMENTS_CANNOT_START : Stall.Kind.MEMBERS_CANNOT_START,

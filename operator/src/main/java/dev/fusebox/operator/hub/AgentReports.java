@@ -2,6 +2,7 @@ package dev.fusebox.operator.hub;
 
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
+import dev.fusebox.operator.health.input.ProbeJudge;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.ingest.DropReason;
@@ -65,10 +66,7 @@ record AgentReports(
             }
             case PROBED -> {
                 // Agents repeat their results, and the ticks evaluate a group with a case anyway.
-                boolean repeated = agentStates
-                        .probed(uid, message.getProbed().getSubject())
-                        .filter(last -> last.reachable() == message.getProbed().getReachable())
-                        .isPresent();
+                boolean repeated = new ProbeJudge(agentStates, nowNanos).isRepeated(uid, message.getProbed());
                 agentStates.report(uid, message.getProbed(), nowNanos);
                 if (!repeated) {
                     groups.agentChanged(uid);

@@ -7,6 +7,7 @@ import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.Moment;
+import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.health.suspicion.ProbeAssignments;
 import dev.fusebox.operator.history.FailureHistory;
 import dev.fusebox.operator.repair.Job;
@@ -451,7 +452,8 @@ public final class Hub {
             ManagedGroup group = groups.get(key).orElseThrow();
             if (group.evaluatedSinceJudged() || !one.planner().isIdle()) {
                 assignProbes(group, one.state());
-                if (group.judged(planner.view(one).under(one.spec().remediation(), sizeLimits.stall(one.state())))) {
+                Stalls ofSize = Stalls.NONE.with(Stalls.Source.SIZE_LIMIT, () -> sizeLimits.stall(one.state()));
+                if (group.judged(planner.view(one).under(one.spec().remediation(), ofSize))) {
                     groups.markDirty(group);
                 }
             }

@@ -2,6 +2,7 @@ package dev.fusebox.operator.hub;
 
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.Since;
 import dev.fusebox.operator.status.StatusSummary;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -24,7 +25,7 @@ final class StatusDebounce {
     private static final long MORE_TO_COME_NANOS = 5_000_000_000L;
 
     private volatile Optional<GroupState> published = Optional.empty();
-    private Optional<Long> changedSinceNanos = Optional.empty();
+    private final Since deferred = new Since();
 
     /** Returns the state to write, without the changes that are still delayed. */
     Optional<GroupState> published() {
@@ -35,15 +36,15 @@ final class StatusDebounce {
     Outcome update(GroupState state, long now) {
         Optional<GroupState> before = published;
         if (before.filter(state::equals).isPresent()) {
-            changedSinceNanos = Optional.empty();
+            deferred.update(false, now);
             return Outcome.UNCHANGED;
         }
         boolean urgent = before.filter(t -> t.life().equals(state.life())).isEmpty();
-        long since = changedSinceNanos.orElse(now);
+        long waitedNanos = deferred.length(now).toNanos();
         // RemediationAllowed must turn True before the repair's requests are sent.
         boolean atOnce = urgent || StatusSummary.allowsRepairAgain(before.orElseThrow(), state);
-        if (!atOnce && (now - since < QUIET_NANOS || (now - since < MORE_TO_COME_NANOS && isMoreToCome(state)))) {
-            changedSinceNanos = Optional.of(since);
+        if (!atOnce && (waitedNanos < QUIET_NANOS || (waitedNanos < MORE_TO_COME_NANOS && isMoreToCome(state)))) {
+            deferred.update(true, now);
             return Outcome.DEFERRED;
         }
         if (urgent) {
@@ -51,7 +52,7 @@ final class StatusDebounce {
             LOG.info("group={} epoch={} fuse={} members={}", state.key(), state.epoch(), state.fuse(), members);
         }
         published = Optional.of(state);
-        changedSinceNanos = Optional.empty();
+        deferred.update(false, now);
         return Outcome.PUBLISHED;
     }
 

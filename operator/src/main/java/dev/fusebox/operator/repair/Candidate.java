@@ -3,6 +3,8 @@ package dev.fusebox.operator.repair;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.rules.Decision;
 import dev.fusebox.operator.rules.Reason;
+import dev.fusebox.operator.rules.RepairSituation;
+import dev.fusebox.operator.rules.ReplacementSituation;
 import dev.fusebox.operator.rules.Situation;
 import java.util.HashSet;
 import java.util.Optional;
@@ -39,21 +41,19 @@ final class Candidate {
             retry = new Retry();
         }
         if ((now.isForced() && !situation.isForced())
-                || now.removal().isPresent() != situation.removal().isPresent()) {
+                || (now instanceof RepairSituation) != (situation instanceof RepairSituation)) {
             // The obstacles that were shown are those of another action.
             shown = Optional.empty();
         }
         situation = now;
-        removes = now.removal().filter(removal -> removal.doubts().isEmpty()).isPresent();
+        removes = now instanceof ReplacementSituation replacement
+                && replacement.removal().doubts().isEmpty();
         Decision decision = new Decision(
                 now.pod().uid(), now.pod().name(), now.action(), byRules.or(() -> byWorker.flatMap(Result::blockedBy)));
         changedNanos = latest.equals(Optional.of(decision)) ? changedNanos : nowNanos;
         latest = Optional.of(decision);
         // A step that is refused is skipped at once, so its reason has no time to last.
-        boolean givenUp =
-                now.removal().filter(removal -> removal.doubts().isEmpty()).isPresent()
-                        && !now.replacesLostPod()
-                        && !isComing();
+        boolean givenUp = removes && !now.replacesLostPod() && !isComing();
         boolean settled = givenUp || nowNanos - changedNanos >= SETTLED_NANOS;
         shown = settled || shown.isEmpty() || is(Result.DONE) ? latest : shown;
         return decision.blockedBy()

@@ -3,6 +3,7 @@ package dev.fusebox.operator.repair;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
+import dev.fusebox.operator.health.input.ProbeJudge;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodFact;
@@ -103,5 +104,9 @@ record ClusterView(
 
     Lease lease(String node) {
         return facts.leases().freshness(node, now.nanos());
+    }
+
+    ProbeJudge probes() {
+        return new ProbeJudge(agents, now.nanos());
     }
 }

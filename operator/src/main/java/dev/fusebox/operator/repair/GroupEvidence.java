@@ -3,6 +3,7 @@ package dev.fusebox.operator.repair;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.AgentStates.Connection;
+import dev.fusebox.operator.health.input.ProbeJudge;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Moment;
@@ -11,7 +12,6 @@ import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.rules.Evidence;
 import dev.fusebox.operator.rules.Evidence.SelfReport;
-import dev.fusebox.operator.rules.EvidenceRule;
 import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.VerdictKind;
 import java.util.ArrayList;
@@ -26,12 +26,6 @@ import java.util.Set;
 /** Finds the members of one group that may need a repair now, and what the agents report about them. */
 final class GroupEvidence {
     static final int PROBERS = 5;
-
-    /** Probe results are repeated every 5 s, so one may be lost. */
-    static final int FRESH_PROBE_SECONDS = 12;
-
-    /** An agent that restarts, or switches to TLS, attaches again within this time. */
-    private static final int REATTACH_SECONDS = 10;
 
     final List<PodFact> suspects;
 
@@ -56,7 +50,7 @@ final class GroupEvidence {
                 .filter(pod -> pod.injected() && pod.running())
                 .filter(pod -> !isSuspect(pod) || selfReport(pod) != SelfReport.NOTHING)
                 .toList();
-        spansZones = zones(state.selected()) > 1;
+        spansZones = ProbeJudge.spansZones(state.selected());
         // One prober per node, and those in different zones first.
         Set<String> nodes = new HashSet<>();
         Set<String> zones = new HashSet<>();
@@ -101,7 +95,7 @@ final class GroupEvidence {
         return isWatched(pod)
                 && cluster.agents().epochOf(pod.uid(), spec.key()) < state.epoch()
                 && detachedSinceNanos(pod)
-                        .filter(since -> cluster.now().secondsSince(since) >= REATTACH_SECONDS)
+                        .filter(since -> cluster.now().nanos() - since >= AgentStates.REATTACH_NANOS)
                         .isPresent();
     }
 
@@ -168,45 +162,11 @@ final class GroupEvidence {
         boolean attached = cluster.agents().isAttached(pod.uid());
         return new Evidence(
                 selfReport(pod),
-                probes(pod, failedNanos),
+                cluster.probes().count(probersOf(pod), pod.uid(), failedNanos, spansZones),
                 attached ? OptionalLong.empty() : OptionalLong.of(now.secondsSince(changedNanos)),
                 cluster.lease(pod.node()),
                 cluster.answering().contains(pod.node()),
                 now.secondsSince(failedNanos),
                 Evidence.Silence.UNCONFIRMED);
-    }
-
-    private Evidence.Probes probes(PodFact suspect, long failedNanos) {
-        Moment now = cluster.now();
-        List<PodFact> asked = probersOf(suspect);
-        List<PodFact> failing = new ArrayList<>();
-        int steady = 0;
-        boolean reached = false;
-        for (PodFact prober : asked) {
-            Optional<AgentStates.ProbeResult> result = cluster.agents()
-                    .probed(prober.uid(), suspect.uid())
-                    .filter(r -> r.atNanos() - failedNanos >= 0 && now.secondsSince(r.atNanos()) < FRESH_PROBE_SECONDS);
-            if (result.isPresent() && result.get().reachable()) {
-                reached = true;
-            } else if (result.isPresent()) {
-                failing.add(prober);
-                // If this prober has only just reached the operator again, the suspect's agent may be about to.
-                long attachedNanos =
-                        cluster.agents().connection(prober.uid()).orElseThrow().sinceNanos();
-                long seconds = Math.min(
-                        now.secondsSince(attachedNanos),
-                        now.secondsSince(result.get().sinceNanos()));
-                steady += seconds >= EvidenceRule.STEADY_SECONDS ? 1 : 0;
-            }
-        }
-        return new Evidence.Probes(asked.size(), failing.size(), steady, spansZones && zones(failing) < 2, reached);
-    }
-
-    private static long zones(List<PodFact> pods) {
-        return pods.stream()
-                .map(PodFact::zone)
-                .filter(zone -> !zone.isEmpty())
-                .distinct()
-                .count();
     }
 }

@@ -5,6 +5,7 @@ import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.Since;
+import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.health.recovery.RepairResults;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodDiagnosis;
@@ -16,6 +17,7 @@ import dev.fusebox.operator.rules.Limits;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.operator.rules.RepairHistory;
+import dev.fusebox.operator.rules.ReplacementSituation;
 import dev.fusebox.operator.rules.Situation;
 import java.time.Duration;
 import java.time.Instant;
@@ -123,7 +125,7 @@ public final class GroupPlanner {
             largestSize = 0;
         }
         against = limits.against(spec.remediation());
-        Situations situations = new Situations(group, found, limits, history, cluster);
+        Situations situations = new Situations(group, limits, history, cluster);
         suspects.forEach(situations::addSuspect);
         RepairHistory known = history.orElse(RepairHistory.empty(spec)).current(spec, now.wall());
         Map<String, Removal> lost = replacements.review(group, pods, known, cluster);
@@ -267,10 +269,10 @@ public final class GroupPlanner {
         Optional.ofNullable((planned.onNode() ? onNodes : onPods).get(uid))
                 .ifPresent(candidate -> candidate.ended(job, result, now.nanos()));
         if (!result.outcome().isEmpty()) {
-            String note = planned.removal()
-                    .filter(Removal::isMove)
-                    .map(move -> "Node " + planned.pod().node() + " was closed to new pods: " + planned.why() + ".")
-                    .orElse("");
+            String note = planned instanceof ReplacementSituation replacement
+                            && replacement.removal().isMove()
+                    ? "Node " + planned.pod().node() + " was closed to new pods: " + planned.why() + "."
+                    : "";
             RemediationView.Done last = new RemediationView.Done(
                     uid, incident, planned.action().name(), result.outcome(), now.wall(), note);
             done = Stream.concat(Stream.of(last), done.stream()).limit(MAX_DONE).toList();
@@ -283,12 +285,12 @@ public final class GroupPlanner {
 
     /** Returns what the status shows, without a stall. */
     RemediationView view(GroupSpec spec, boolean lacksAllRights, Instant wall) {
-        List<Reason> reasons = new ArrayList<>(against);
+        List<Reason> reasons = new ArrayList<>();
         if (historyFails) {
             reasons.add(Reason.LEDGER_UNKNOWN);
         }
-        history.filter(stored -> stored.current(spec, wall).isSpent(spec.remediation(), wall))
-                .ifPresent(spent -> reasons.add(Reason.ofSpentBudget(spec.remediation())));
+        history.flatMap(stored -> stored.current(spec, wall).againstBudget(spec.remediation(), wall))
+                .ifPresent(reasons::add);
         if (lacksAllRights) {
             reasons.add(Reason.RIGHTS_MISSING);
         }
@@ -300,7 +302,8 @@ public final class GroupPlanner {
                 spec.remediation(),
                 candidates().map(Candidate::shown).toList(),
                 abandoned,
-                Optional.empty(),
+                Stalls.NONE,
+                against,
                 reasons,
                 done,
                 candidates().anyMatch(Candidate::isDue));

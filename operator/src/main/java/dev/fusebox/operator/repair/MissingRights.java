@@ -9,7 +9,6 @@ import dev.fusebox.operator.roster.RemediationPolicy.PodAction;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.Reason;
-import dev.fusebox.proto.v1.Fate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -163,18 +162,11 @@ final class MissingRights {
 
     /** Returns one right for each kind of action on pods. */
     private static Stream<Job.Ask> onPods(GroupSpec spec, boolean withFallback) {
-        PodAction ofPod = spec.remediation().podAction();
-        boolean evicts = ofPod == PodAction.EVICT
-                || ofPod == PodAction.RESTART && withFallback
-                || spec.remediation().replace()
-                || spec.fate() == Fate.RESTART_PODS;
         Stream.Builder<Job.Ask> needs = Stream.builder();
-        if (evicts) {
+        if (Grants.needsEviction(spec, withFallback)) {
             needs.add(new Job.Ask("create", "pods/eviction", spec.namespace(), "podActions.enabled=true"));
         }
-        if (ofPod == PodAction.DELETE
-                || spec.remediation().forceDelete()
-                || spec.remediation().replace()) {
+        if (Grants.needsDeletion(spec)) {
             needs.add(new Job.Ask("delete", "pods", spec.namespace(), "podActions.enabled=true"));
         }
         return needs.build();

@@ -1,7 +1,6 @@
 package dev.fusebox.operator.repair;
 
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ReportedValues;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Moment;
@@ -73,14 +72,9 @@ final class PeerSilence {
                     .limit(GroupEvidence.PROBERS)
                     .toList();
             probers.put(uid, asked);
-            List<Boolean> answers = asked.stream()
-                    .flatMap(prober -> cluster.agents().probed(prober, uid).stream())
-                    .filter(result -> isFresh(result.atNanos(), cluster))
-                    .map(AgentStates.ProbeResult::reachable)
-                    .toList();
             // Once a pod terminates, its controller may delete all that could probe it.
-            boolean fails = answers.contains(false) || (pod.ending() && before.containsKey(uid));
-            if (fails && !answers.contains(true)) {
+            boolean staysSilent = pod.ending() && before.containsKey(uid);
+            if (cluster.probes().reaches(asked, uid).map(reached -> !reached).orElse(staysSilent)) {
                 long known = before.getOrDefault(uid, cluster.now().nanos());
                 sinceNanos.put(
                         uid,
@@ -116,15 +110,11 @@ final class PeerSilence {
                         && burn.report().getCause().getSubjectsList().contains(uid))
                 .flatMap(burn -> burn
                         .notifiedNanos()
-                        .filter(at -> isFresh(at, cluster))
+                        .filter(cluster.probes()::isFresh)
                         .flatMap(at -> ReportedValues.before(
                                 at, burn.report().getLostContact().getSilentMilliseconds()))
                         .stream())
                 .max(Long::compare);
-    }
-
-    private static boolean isFresh(long atNanos, ClusterView cluster) {
-        return cluster.now().secondsSince(atNanos) < GroupEvidence.FRESH_PROBE_SECONDS;
     }
 
     /** Returns, by the UID of each pod in doubt, the members that shall probe it. */

@@ -13,6 +13,7 @@ import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodFact;
@@ -63,10 +64,6 @@ public final class RepairPlanner {
             return spec.remediation().mode() != Mode.OBSERVE;
         }
 
-        boolean replaces() {
-            return spec.remediation().replacesPods();
-        }
-
         boolean awaitsResume() {
             return state.fuse() == Fuse.BURNT && !spec.reformsAutomatically();
         }
@@ -99,7 +96,7 @@ public final class RepairPlanner {
             if (!group.state().atRest()
                     || !group.planner().isIdle()
                     || group.recovery().step() != Step.RESTART
-                    || (group.replaces() && group.pods().get().stream().anyMatch(PodFact::ending))
+                    || Replacements.needReview(group)
                     || (group.repairs()
                             && (!view.stale().isEmpty()
                                     || group.state().present().size()
@@ -166,7 +163,8 @@ public final class RepairPlanner {
                 spec, group.restartsInPlace(), grants.allowsOnSilentNodes(spec, Action.Kind.onNodes(spec)));
         RemediationView shown = group.planner().view(spec, barred, view.now().wall());
         return shown.under(
-                spec.remediation(), Stalls.of(group, shown.decisions(), view).or(() -> rights.stall(spec)));
+                spec.remediation(),
+                RepairStalls.of(group, shown.decisions(), view).with(Stalls.Source.RIGHTS, () -> rights.stall(spec)));
     }
 
     /** Returns the actions for which the operator lacks a right in that group. */

@@ -2,10 +2,13 @@ package dev.fusebox.operator.repair;
 
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.health.model.RemediationView.Stall;
+import dev.fusebox.operator.health.model.Since;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Limits;
 import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.operator.rules.RepairHistory;
+import dev.fusebox.operator.rules.RepairSituation;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,8 +25,7 @@ final class Replacements {
     /** The pods that were lost beyond doubt, by UID. */
     private Map<String, Removal> confirmed = new HashMap<>();
 
-    private Optional<Long> unreachableSinceNanos = Optional.empty();
-    private Optional<Stall> stall = Optional.empty();
+    private final Since unreachable = new Since();
 
     /** Returns the pods that are lost, or may be, by UID. Takes the group's pods, terminating ones too. */
     Map<String, Removal> review(
@@ -53,37 +55,47 @@ final class Replacements {
         }
         boolean agentsCrash = started.isEmpty()
                 && pods.stream().anyMatch(pod -> pod.containers().comingBack().isPresent());
-        updateStall(rule.hearsTooFew || rule.mostAreSilent || agentsCrash, cluster.now());
+        unreachable.update(
+                rule.hearsTooFew || rule.mostAreSilent || agentsCrash,
+                cluster.now().nanos());
         return lost;
     }
 
+    /** Returns whether a group at rest may have a lost pod: one that does not finish terminating. */
+    static boolean needReview(RepairPlanner.Group group) {
+        return group.spec().remediation().replacesPods()
+                && group.pods().get().stream().anyMatch(PodFact::ending);
+    }
+
+    /** Returns whether the object is left to replacements: a pod without an action, or a node that looks well. */
+    static boolean supersede(RepairSituation repair) {
+        boolean nodeLooksWell = !repair.evidence().lease().isStale() && !repair.hasNodeFault();
+        return repair.policy().replacesPods()
+                && (repair.onNode() ? nodeLooksWell : repair.action().kind() == Action.Kind.NONE);
+    }
+
     private static boolean applies(RepairPlanner.Group group, List<PodFact> pods, ClusterView cluster) {
-        return group.replaces()
+        return group.spec().remediation().replacesPods()
                 && !group.awaitsResume()
                 && pods.stream()
                         .anyMatch(pod -> cluster.isSupervised(pod, group.spec().key()));
-    }
-
-    private void updateStall(boolean unreachable, Moment now) {
-        unreachableSinceNanos = unreachable ? Optional.of(unreachableSinceNanos.orElse(now.nanos())) : Optional.empty();
-        stall = unreachableSinceNanos
-                .filter(since -> now.secondsSince(since) >= STALL_SECONDS)
-                .map(
-                        since -> new Stall(
-                                Stall.Kind.AGENTS_UNREACHABLE,
-                                "Most agents of the group do not reach the operator or each other, so Fusebox cannot tell which pod is lost."
-                                        + " Check the network policies, the nodes, and the log of the container fusebox-agent."));
     }
 
     Map<String, List<String>> probers() {
         return silence.probers();
     }
 
-    Optional<Stall> stall() {
-        return stall;
+    Optional<Stall> stall(Moment now) {
+        if (!unreachable.hasLasted(STALL_SECONDS, now.nanos())) {
+            return Optional.empty();
+        }
+        return Optional.of(new Stall(
+                Stall.Kind.AGENTS_UNREACHABLE,
+                "Most agents of the group do not reach the operator or each other, so Fusebox cannot tell which pod is lost."
+                        + " Check the network policies, the nodes, and the log of the container fusebox-agent."));
     }
 
     boolean isIdle() {
-        return probers().isEmpty() && unreachableSinceNanos.isEmpty();
+        return probers().isEmpty() && unreachable.startNanos().isEmpty();
     }
 }

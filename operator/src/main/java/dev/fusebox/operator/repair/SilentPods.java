@@ -6,7 +6,7 @@ import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.Evidence;
 import dev.fusebox.operator.rules.Lease;
 import dev.fusebox.operator.rules.RepairHistory;
-import dev.fusebox.operator.rules.Situation;
+import dev.fusebox.operator.rules.RepairSituation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +82,7 @@ final class SilentPods {
         return pod.ending()
                 && cluster.agents().connection(pod.uid()).isEmpty()
                 && history.filter(stored -> stored.contains(
-                                Situation.deadNodeId(spec, pod.node()),
+                                RepairSituation.deadNodeId(spec, pod.node()),
                                 cluster.now().wall()))
                         .isPresent();
     }

@@ -12,6 +12,8 @@ import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.operator.rules.RemovalId;
 import dev.fusebox.operator.rules.RepairHistory;
+import dev.fusebox.operator.rules.RepairSituation;
+import dev.fusebox.operator.rules.ReplacementSituation;
 import dev.fusebox.operator.rules.Situation;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,19 +29,13 @@ final class Situations {
     final Map<String, Situation> onPods = new LinkedHashMap<>();
 
     private final RepairPlanner.Group group;
-    private final GroupEvidence found;
     private final Limits limits;
     private final Optional<RepairHistory> history;
     private final ClusterView cluster;
 
-    Situations(
-            RepairPlanner.Group group,
-            GroupEvidence found,
-            Limits limits,
-            Optional<RepairHistory> history,
-            ClusterView cluster) {
+    Situations(RepairPlanner.Group group, Limits limits, Optional<RepairHistory> history, ClusterView cluster) {
+
         this.group = group;
-        this.found = found;
         this.limits = limits;
         this.history = history;
         this.cluster = cluster;
@@ -47,21 +43,14 @@ final class Situations {
 
     /** Adds what podAction and nodeAction call for. */
     void addSuspect(PodFact pod, Evidence evidence) {
-        Situation ofNode = situation(true, pod, evidence, Optional.empty());
+        RepairSituation ofNode = situation(true, pod, evidence);
         if (needsNodeAction(ofNode)) {
             onNodes.put(pod.uid(), ofNode);
         }
-        Situation ofPod = situation(false, pod, evidence, Optional.empty());
-        boolean onlyReplaces = group.replaces() && ofPod.action().kind() == Action.Kind.NONE;
-        if ((pod.live() || ofPod.isForced()) && !onlyReplaces) {
+        RepairSituation ofPod = situation(false, pod, evidence);
+        if ((pod.live() || ofPod.isForced()) && !Replacements.supersede(ofPod)) {
             onPods.put(pod.uid(), ofPod);
         }
-    }
-
-    /** Adds what remediation.replace calls for, in the place of any other action on that object. */
-    private void addRemoval(boolean onNode, PodFact pod, Removal removal) {
-        Evidence evidence = found.about(pod, cluster.now().nanos());
-        (onNode ? onNodes : onPods).put(pod.uid(), situation(onNode, pod, evidence, Optional.of(removal)));
     }
 
     /** Adds the next action for one of the ladder's orders. A move's node comes first, so that no new pod lands there. */
@@ -78,29 +67,33 @@ final class Situations {
                     .orElse(1);
             id = new RemovalId(id.kind(), id.epoch(), id.rank(), round);
         }
-        addRemoval(
+        List<Reason> allDoubts =
+                Stream.concat(removal.doubts().stream(), doubts.stream()).toList();
+        Situation next = new ReplacementSituation(
                 open.isPresent(),
+                group.state().epoch(),
+                new Removal(removal.ground(), id, allDoubts),
+                cluster.figures(),
+                group.spec(),
+                history,
                 pod,
-                new Removal(
-                        removal.ground(),
-                        id,
-                        Stream.concat(removal.doubts().stream(), doubts.stream())
-                                .toList()));
+                cluster.facts().node(pod.node()),
+                cluster.now().wall());
+        // It takes the place of any repair of that object.
+        (next.onNode() ? onNodes : onPods).put(pod.uid(), next);
     }
 
-    private boolean needsNodeAction(Situation now) {
+    private static boolean needsNodeAction(RepairSituation now) {
         Action.Kind kind = now.action().kind();
         boolean held = now.node().filter(node -> !node.marker().isEmpty()).isPresent();
-        boolean looksWell = !now.evidence().lease().isStale()
-                && now.node().filter(now.policy()::namesFaultOf).isEmpty();
         return kind != Action.Kind.NONE
                 && now.evidence().selfReport() != SelfReport.BURNT
                 && (!held || kind == Action.Kind.REMEDIATION_TEMPLATE)
-                && !(group.replaces() && looksWell);
+                && !Replacements.supersede(now);
     }
 
-    private Situation situation(boolean onNode, PodFact pod, Evidence evidence, Optional<Removal> removal) {
-        return new Situation(
+    private RepairSituation situation(boolean onNode, PodFact pod, Evidence evidence) {
+        return new RepairSituation(
                 onNode,
                 group.state().epoch(),
                 evidence,
@@ -109,7 +102,6 @@ final class Situations {
                 history,
                 pod,
                 cluster.facts().node(pod.node()),
-                cluster.now().wall(),
-                removal);
+                cluster.now().wall());
     }
 }

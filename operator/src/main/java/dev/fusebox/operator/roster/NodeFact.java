@@ -55,4 +55,10 @@ public record NodeFact(
     public boolean takesPods() {
         return ready == ConditionStatus.TRUE && !tainted && !unschedulable && closure == Closure.NONE;
     }
+
+    /** Returns a node with the same role and opt-out in that state, without maintenance, cordon or marks. */
+    public NodeFact inState(ConditionStatus status, boolean taint, Set<String> faults) {
+        return new NodeFact(
+                name, uid, zone, status, controlPlane, excluded, false, false, taint, "", "", faults, Closure.NONE);
+    }
 }

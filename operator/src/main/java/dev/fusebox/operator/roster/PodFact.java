@@ -143,6 +143,32 @@ public record PodFact(
                 problems);
     }
 
+    /** Returns a pod with the same spec that runs and is ready. */
+    public PodFact asReady(boolean underEviction) {
+        return new PodFact(
+                uid,
+                namespace,
+                name,
+                labels,
+                node,
+                zone,
+                address,
+                peerPort,
+                peerTls,
+                injected,
+                /* ending= */ underEviction,
+                /* evicted= */ underEviction,
+                /* finished= */ false,
+                /* running= */ true,
+                ConditionStatus.TRUE,
+                Containers.RUNNING,
+                command,
+                owner,
+                excluded,
+                restartsInPlace,
+                List.of());
+    }
+
     /** Returns whether the pod is neither terminating nor finished. */
     public boolean live() {
         return !ending && !finished;

@@ -14,7 +14,7 @@ public final class EvidenceRule {
 
     private EvidenceRule() {}
 
-    static List<Reason> against(Situation now) {
+    static List<Reason> against(RepairSituation now) {
         Obstacles found = new Obstacles();
         SelfReport own = now.evidence().selfReport();
         found.add(Reason.FATE_OVER, now.isFate() && now.spec().fate() != Fate.RESTART_PODS);
@@ -34,27 +34,27 @@ public final class EvidenceRule {
         return found.all();
     }
 
-    private static void checkDeadNode(Situation now, Obstacles found) {
+    private static void checkDeadNode(RepairSituation now, Obstacles found) {
         found.add(Reason.LEASE_NOT_EXPIRED, now.evidence().lease() != Lease.EXPIRED);
         // The scheduler uses a dead node until the node controller has noticed, which is after the Lease's expiry.
         found.add(Reason.NODE_STILL_READY, now.nodeReady() == ConditionStatus.TRUE);
         if (now.isForced()) {
-            Limits.Cluster cluster = now.limits().cluster();
+            Limits.Cluster cluster = now.cluster();
             found.add(Reason.NODE_HAS_LIVE_MEMBERS, now.evidence().liveNeighbour());
             // The breaker counts live pods, so it closes during a long outage, once Kubernetes has evicted them all.
             found.add(Reason.OTHER_NODES_NOT_FINE, cluster.staleWithPods() > cluster.tenth());
         }
     }
 
-    private static boolean isSeenByKubernetes(Situation now) {
+    private static boolean isSeenByKubernetes(RepairSituation now) {
         PodFact pod = now.pod();
         return now.isNodeBroken()
                 || pod.ready() == ConditionStatus.FALSE
                 || pod.containers().terminated();
     }
 
-    private static void checkNode(Situation now, Obstacles found) {
-        Limits.Cluster cluster = now.limits().cluster();
+    private static void checkNode(RepairSituation now, Obstacles found) {
+        Limits.Cluster cluster = now.cluster();
         Lease lease = now.evidence().lease();
         if (now.hasNodeFault() && !lease.isStale()) {
             // A tenant could name a condition that every healthy node has.
@@ -75,7 +75,7 @@ public final class EvidenceRule {
         found.add(Reason.OTHER_NODES_NOT_FINE, cluster.stale() - 1 > cluster.tenth());
     }
 
-    private static void checkPeersOnly(Situation now, Obstacles found) {
+    private static void checkPeersOnly(RepairSituation now, Obstacles found) {
         Evidence evidence = now.evidence();
         Probes probes = evidence.probes();
         boolean unknown =

@@ -2,6 +2,8 @@ package dev.fusebox.operator.rules;
 
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.roster.RemediationPolicy.PodAction;
+import dev.fusebox.proto.v1.Fate;
 import java.util.Set;
 
 /**
@@ -17,6 +19,21 @@ public record Grants(
         Set<String> nodeActionNamespaces, Set<String> unattendedNamespaces, boolean podActions, boolean nodeActions) {
     /** Leaves every decision to RBAC. */
     public static final Grants DEFAULT = new Grants(Set.of(), Set.of(), true, true);
+
+    /** Returns whether the group needs the right to evict pods. {@code withFallback} counts restarts that become evictions. */
+    public static boolean needsEviction(GroupSpec spec, boolean withFallback) {
+        RemediationPolicy policy = spec.remediation();
+        return policy.podAction() == PodAction.EVICT
+                || (policy.podAction() == PodAction.RESTART && withFallback)
+                || policy.replace()
+                || spec.fate() == Fate.RESTART_PODS;
+    }
+
+    /** Returns whether the group needs the right to delete pods. */
+    public static boolean needsDeletion(GroupSpec spec) {
+        RemediationPolicy policy = spec.remediation();
+        return policy.podAction() == PodAction.DELETE || policy.forceDelete() || policy.replace();
+    }
 
     private boolean isUnattended(GroupSpec spec) {
         return spec.remediation().replace() && unattendedNamespaces.contains(spec.namespace());

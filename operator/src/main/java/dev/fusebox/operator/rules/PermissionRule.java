@@ -8,17 +8,12 @@ import java.util.List;
 final class PermissionRule {
     private PermissionRule() {}
 
-    static List<Reason> against(Situation now) {
-        Obstacles found = new Obstacles();
+    static List<Reason> against(RepairSituation now) {
         PodFact pod = now.pod();
         Action.Kind kind = now.action().kind();
-        Limits.Cluster cluster = now.limits().cluster();
+        Limits.Cluster cluster = now.cluster();
         boolean removesPod = kind == Action.Kind.EVICT || kind == Action.Kind.DELETE;
-        found.add(Reason.MODE_OBSERVE, now.policy().mode() == RemediationPolicy.Mode.OBSERVE);
-        found.add(Reason.PAUSED, !now.policy().pauseRequests().isEmpty());
-        found.add(
-                Reason.NO_ACTION_CONFIGURED,
-                kind == Action.Kind.NONE || !now.spec().selects(pod));
+        Obstacles found = ofGroup(now, kind != Action.Kind.NONE);
         found.add(
                 Reason.NODE_ACTIONS_NOT_ALLOWED,
                 now.onNode() && !cluster.grants().allowsOnSilentNodes(now.spec(), kind));
@@ -36,5 +31,14 @@ final class PermissionRule {
             found.add(Reason.ALREADY_CORDONED, now.onNode() && taken);
         });
         return found.all();
+    }
+
+    /** Begins the checks of a repair or a replacement with what the group's owner allows. */
+    static Obstacles ofGroup(Situation now, boolean configured) {
+        Obstacles found = new Obstacles();
+        found.add(Reason.MODE_OBSERVE, now.policy().mode() == RemediationPolicy.Mode.OBSERVE);
+        found.add(Reason.PAUSED, !now.policy().pauseRequests().isEmpty());
+        found.add(Reason.NO_ACTION_CONFIGURED, !configured || !now.spec().selects(now.pod()));
+        return found;
     }
 }

@@ -1,6 +1,5 @@
 package dev.fusebox.operator.rules;
 
-import dev.fusebox.operator.roster.RemediationPolicy;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -82,11 +81,6 @@ public enum Reason {
     /** Returns the name that conditions, events and metrics show. */
     public String text() {
         return camelCase(name());
-    }
-
-    /** Returns the reason of a group that has used up its maxActions. */
-    public static Reason ofSpentBudget(RemediationPolicy policy) {
-        return policy.replace() ? BUDGET_DELAYS : BUDGET_EXHAUSTED;
     }
 
     /** Converts the name of a constant. */

@@ -1,10 +1,11 @@
 package dev.fusebox.operator.rules;
 
+import static java.time.Instant.EPOCH;
+
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodFact;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -56,51 +57,75 @@ public record Rehearsal(
     /** Returns what keeps remediation.replace from evicting a lost pod, and deleting it by force. */
     public Optional<Reason> againstReplacing(Scene scene) {
         Removal.Ground ground = scene == Scene.LOST_NODE ? Removal.Ground.SILENT_NODE : Removal.Ground.NO_ANSWER;
-        Optional<Removal> removal = removal(ground, RemovalId.Kind.REPLACE);
+        Removal removal = removal(ground, RemovalId.Kind.REPLACE);
         return ask(scene, Step.POD, removal).or(() -> ask(scene, Step.TERMINATING_POD, removal));
     }
 
     /** Returns what keeps remediation.replace from tainting a bad node, and evicting the pod. */
     public Optional<Reason> againstMoving() {
-        Optional<Removal> removal = removal(Removal.Ground.REPEATED_FAILURE, RemovalId.Kind.MOVE);
+        Removal removal = removal(Removal.Ground.REPEATED_FAILURE, RemovalId.Kind.MOVE);
         return ask(Scene.BAD_NODE, Step.NODE, removal).or(() -> ask(Scene.BAD_NODE, Step.POD_ON_TAINTED_NODE, removal));
     }
 
     /** Returns what blocks podAction, or the eviction of a survivor under fate RestartPods. */
     public Optional<Reason> againstPodAction(Scene scene) {
-        return ask(scene, Step.POD, Optional.empty());
+        return ask(scene, Step.POD);
     }
 
     /** Returns what blocks nodeAction. */
     public Optional<Reason> againstNodeAction(Scene scene) {
-        return ask(scene, Step.NODE, Optional.empty());
+        return ask(scene, Step.NODE);
     }
 
     /** Returns what keeps forceDelete from removing a pod that terminates on a lost node. */
     public Optional<Reason> againstForcedDeletion() {
-        return ask(Scene.LOST_NODE, Step.TERMINATING_POD, Optional.empty());
+        return ask(Scene.LOST_NODE, Step.TERMINATING_POD);
     }
 
-    private static Optional<Removal> removal(Removal.Ground ground, RemovalId.Kind kind) {
-        return Optional.of(new Removal(ground, new RemovalId(kind, 1, RemovalId.ALL_RANKS, 1), List.of()));
+    private static Removal removal(Removal.Ground ground, RemovalId.Kind kind) {
+        return new Removal(ground, new RemovalId(kind, 1, RemovalId.ALL_RANKS, 1), List.of());
     }
 
-    private Optional<Reason> ask(Scene scene, Step step, Optional<Removal> removal) {
-        int nodes = otherNodes + 1;
-        Limits.Cluster cluster = new Limits.Cluster(nodes, 0, 0, 0, 0, hasWorkers, grants, LONG_AGO_SECONDS, false);
-        Situation situation = new Situation(
+    private Optional<Reason> ask(Scene scene, Step step) {
+        Limits limits = new Limits(otherNodes + 1, 1, LONG_AGO_SECONDS, otherNodes, otherNodes, cluster());
+        return ask(new RepairSituation(
                 step == Step.NODE,
                 1,
                 evidence(scene),
-                new Limits(nodes, 1, LONG_AGO_SECONDS, otherNodes, otherNodes, cluster),
+                limits,
                 spec,
-                Optional.of(new RepairHistory(RepairHistory.empty(spec).resume(), List.of(), exhausted)),
-                subject(step == Step.TERMINATING_POD),
-                node.map(now -> during(scene, now, step == Step.POD_ON_TAINTED_NODE)),
-                Instant.EPOCH,
-                removal);
+                history(),
+                podAt(step),
+                nodeAt(scene, step),
+                EPOCH));
+    }
+
+    private Optional<Reason> ask(Scene scene, Step step, Removal removal) {
+        return ask(new ReplacementSituation(
+                step == Step.NODE, 1, removal, cluster(), spec, history(), podAt(step), nodeAt(scene, step), EPOCH));
+    }
+
+    private Optional<Reason> ask(Situation situation) {
         return situation.blockedBy().or(() -> Optional.of(Reason.RIGHTS_MISSING)
                 .filter(missing -> forbidden.contains(situation.action().kind())));
+    }
+
+    private Limits.Cluster cluster() {
+        return new Limits.Cluster(otherNodes + 1, 0, 0, 0, 0, hasWorkers, grants, LONG_AGO_SECONDS, false);
+    }
+
+    private Optional<RepairHistory> history() {
+        return Optional.of(new RepairHistory(RepairHistory.empty(spec).resume(), List.of(), exhausted));
+    }
+
+    private PodFact podAt(Step step) {
+        return pod.asReady(step == Step.TERMINATING_POD);
+    }
+
+    private Optional<NodeFact> nodeAt(Scene scene, Step step) {
+        ConditionStatus ready = scene == Scene.LOST_NODE ? ConditionStatus.UNKNOWN : ConditionStatus.TRUE;
+        Set<String> faults = scene == Scene.BAD_NODE ? spec.remediation().nodeConditions() : Set.of();
+        return node.map(now -> now.inState(ready, step == Step.POD_ON_TAINTED_NODE, faults));
     }
 
     private Evidence evidence(Scene scene) {
@@ -118,49 +143,5 @@ public record Rehearsal(
                 false,
                 LONG_AGO_SECONDS,
                 Evidence.Silence.FENCED);
-    }
-
-    /** Keeps what the pod's spec says, in a pod that runs and is ready. */
-    private PodFact subject(boolean ending) {
-        return new PodFact(
-                pod.uid(),
-                pod.namespace(),
-                pod.name(),
-                pod.labels(),
-                pod.node(),
-                pod.zone(),
-                pod.address(),
-                pod.peerPort(),
-                pod.peerTls(),
-                pod.injected(),
-                ending,
-                ending,
-                false,
-                true,
-                ConditionStatus.TRUE,
-                PodFact.Containers.RUNNING,
-                pod.command(),
-                pod.owner(),
-                pod.excluded(),
-                pod.restartsInPlace(),
-                List.of());
-    }
-
-    /** Keeps the node's role and opt-out. Maintenance and marks pass, so they are left out. */
-    private NodeFact during(Scene scene, NodeFact now, boolean tainted) {
-        return new NodeFact(
-                now.name(),
-                now.uid(),
-                now.zone(),
-                scene == Scene.LOST_NODE ? ConditionStatus.UNKNOWN : ConditionStatus.TRUE,
-                now.controlPlane(),
-                now.excluded(),
-                false,
-                false,
-                tainted,
-                "",
-                "",
-                scene == Scene.BAD_NODE ? spec.remediation().nodeConditions() : Set.of(),
-                NodeFact.Closure.NONE);
     }
 }

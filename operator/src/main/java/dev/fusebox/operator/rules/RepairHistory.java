@@ -71,6 +71,12 @@ public record RepairHistory(String resume, List<Entry> actions, boolean exhauste
                 || removals + ids.stream().filter(Optional::isEmpty).count() >= policy.maxActions();
     }
 
+    /** Returns the reason against further actions, once maxActions is used up. */
+    public Optional<Reason> againstBudget(RemediationPolicy policy, Instant now) {
+        Reason reason = policy.replace() ? Reason.BUDGET_DELAYS : Reason.BUDGET_EXHAUSTED;
+        return isSpent(policy, now) ? Optional.of(reason) : Optional.empty();
+    }
+
     /** Returns whether only a person can allow further actions. Under remediation.replace, a budget only delays. */
     public boolean isLatched(RemediationPolicy policy) {
         return exhausted && !policy.replace();

@@ -9,20 +9,21 @@ import java.util.List;
  * All that can forbid a {@link Removal}. A job that waits for a pod does no work, and the barrier keeps the old command
  * and the new one apart. So the guards for servers that still serve do not apply: quorum, breaker and maintenance.
  */
-final class ReplaceRule {
+public final class ReplaceRule {
     private static final int ROUNDS_WITHOUT_PAUSE = 2;
     private static final int LONGEST_PAUSE_SECONDS = 3_600;
 
     private ReplaceRule() {}
 
-    static List<Reason> against(Situation now, Removal removal) {
-        Obstacles found = new Obstacles();
+    /** Returns those of a group's {@link Limits} that leave it no action: none, if it can still replace pods. */
+    public static List<Reason> bindingLimits(RemediationPolicy policy, List<Reason> limits) {
+        return policy.replace() ? List.of() : limits;
+    }
+
+    static List<Reason> against(ReplacementSituation now) {
+        Obstacles found = PermissionRule.ofGroup(now, now.policy().replace());
         PodFact pod = now.pod();
-        found.add(Reason.MODE_OBSERVE, now.policy().mode() == RemediationPolicy.Mode.OBSERVE);
-        found.add(Reason.PAUSED, !now.policy().pauseRequests().isEmpty());
-        found.add(
-                Reason.NO_ACTION_CONFIGURED,
-                !now.policy().replace() || !now.spec().selects(pod));
+        Removal removal = now.removal();
         found.add(Reason.POD_EXCLUDED, pod.excluded());
         found.add(Reason.NOBODY_REPLACES_IT, pod.owner().uid().isEmpty() && !pod.ending());
         found.add(Reason.NODE_UNKNOWN, now.node().isEmpty() != (removal.ground() == Removal.Ground.DELETED_NODE));
@@ -41,7 +42,7 @@ final class ReplaceRule {
     }
 
     private static void checkMove(Situation now, NodeFact node, Obstacles found) {
-        Limits.Cluster cluster = now.limits().cluster();
+        Limits.Cluster cluster = now.cluster();
         if (now.onNode()) {
             found.add(
                     Reason.NODE_ACTIONS_NOT_ALLOWED,

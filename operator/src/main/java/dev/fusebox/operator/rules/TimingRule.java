@@ -25,7 +25,7 @@ public final class TimingRule {
     }
 
     private static boolean isWarmingUp(Situation now) {
-        return now.limits().cluster().leadingSeconds() < Limits.WARM_UP_SECONDS;
+        return now.cluster().leadingSeconds() < Limits.WARM_UP_SECONDS;
     }
 
     static List<Reason> against(Situation now) {
@@ -37,7 +37,7 @@ public final class TimingRule {
                 .map(stored -> stored.current(now.spec(), time))
                 .filter(history -> !history.hasCounted(now.id(), time))
                 .ifPresent(history -> {
-                    found.add(Reason.ofSpentBudget(policy), history.isSpent(policy, time));
+                    history.againstBudget(policy, time).ifPresent(reason -> found.add(reason, true));
                     found.add(
                             Reason.TOO_SOON,
                             history.within(policy.minIntervalSeconds(), time)
@@ -45,10 +45,16 @@ public final class TimingRule {
                                     .isPresent());
                 });
         found.add(Reason.WARMING_UP, isWarmingUp(now));
-        found.add(Reason.LOOP_LATE, now.limits().cluster().loopLate());
-        if (!now.onNode() && now.removal().isEmpty()) {
+        found.add(Reason.LOOP_LATE, now.cluster().loopLate());
+        return found.all();
+    }
+
+    /** Returns what the repair of a pod still waits for. */
+    static List<Reason> waits(RepairSituation now) {
+        Obstacles found = new Obstacles();
+        if (!now.onNode()) {
             boolean restarts = now.pod().containers().comingBack().orElse(KUBELET_RESTARTS) < KUBELET_RESTARTS;
-            int patienceSeconds = now.isFate() ? FATE_SECONDS : policy.patienceSeconds();
+            int patienceSeconds = now.isFate() ? FATE_SECONDS : now.policy().patienceSeconds();
             found.add(Reason.KUBELET_RESTARTS, restarts && !now.isFate() && !now.isNodeBroken());
             found.add(Reason.WITHIN_PATIENCE, now.evidence().failedSeconds() < patienceSeconds);
             found.add(Reason.WITHIN_FENCE_TIME, now.isForced() && now.evidence().silence() != Evidence.Silence.FENCED);

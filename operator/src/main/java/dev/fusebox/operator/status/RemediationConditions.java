@@ -9,12 +9,9 @@ import dev.fusebox.operator.rules.Decision;
 import dev.fusebox.operator.rules.Reason;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** The conditions about what the operator may do, and what it waits for. */
 final class RemediationConditions {
-    private static final Set<Reason> NOT_FOR_LOST_PODS =
-            Set.of(Reason.BREAKER_OPEN, Reason.STORM_ACTIVE, Reason.TOO_FEW_AGENTS);
 
     private RemediationConditions() {}
 
@@ -28,15 +25,15 @@ final class RemediationConditions {
     }
 
     static ConditionDraft storm(GroupState state) {
-        return state.remediation().against().contains(Reason.STORM_ACTIVE)
+        return state.remediation().limits().contains(Reason.STORM_ACTIVE)
                 ? ConditionDraft.yes(
                         ConditionReason.STORM_ACTIVE,
                         ConditionReason.MANY_FAILURES,
                         "More than maxUnhealthy members have failed at once. No repair begins while that lasts, or for"
                                 + " stormCooldownSeconds afterwards. Look for a shared cause."
-                                + (state.remediation().policy().replace()
-                                        ? " Lost pods are replaced all the same."
-                                        : ""))
+                                + (state.remediation().obstacles().contains(Reason.STORM_ACTIVE)
+                                        ? ""
+                                        : " Lost pods are replaced all the same."))
                 : ConditionDraft.no(
                         ConditionReason.STORM_ACTIVE,
                         ConditionReason.NO_STORM,
@@ -73,9 +70,7 @@ final class RemediationConditions {
         if (stall.isPresent()) {
             return not(ConditionReason.of(stall.get().kind()), stall.get().message());
         }
-        Optional<Reason> forAll = view.against().stream()
-                .filter(reason -> !(view.policy().replace() && NOT_FOR_LOST_PODS.contains(reason)))
-                .findFirst();
+        Optional<Reason> forAll = view.obstacles().stream().findFirst();
         return blocked(state)
                 .or(() -> forAll.map(r -> not(r.text(), "No repair is made: " + r.message() + ".")))
                 .orElseGet(() -> willing(state));

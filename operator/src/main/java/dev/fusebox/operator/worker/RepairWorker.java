@@ -102,17 +102,12 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
         rehearse(plan, node, version);
         // The group is read last, so that only the record comes between the owner's wish and the effect.
         Read<GroupNow> group = api.group(plan.spec().key());
-        Situation now = new Situation(
-                plan.onNode(),
-                plan.epoch(),
-                plan.evidence(),
-                plan.limits(),
+        Situation now = plan.reread(
                 spec(group),
                 found(group).history(),
                 subject,
                 node.found(),
-                clock.get().wall(),
-                plan.removal());
+                clock.get().wall());
         Optional<Reason> obstacle = now.blockedBy();
         if (obstacle.isPresent()) {
             throw new Blocked(obstacle.get());

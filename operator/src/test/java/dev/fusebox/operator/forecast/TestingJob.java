@@ -12,6 +12,7 @@ import dev.fusebox.operator.health.model.Protection.Fault;
 import dev.fusebox.operator.health.model.Protection.Forecast;
 import dev.fusebox.operator.health.model.Protection.Outcome;
 import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.GroupSpec;
@@ -144,7 +145,7 @@ final class TestingJob {
                 spec.detection(detection.build()).policy(policy.policy()).spec();
         List<String> uids = pods.stream().map(PodFact::uid).toList();
         RemediationView view = new RemediationView(
-                group.remediation(), List.of(), Set.of(), Optional.empty(), against, List.of(), false);
+                group.remediation(), List.of(), Set.of(), Stalls.NONE, List.of(), against, List.of(), false);
         GroupState state = new GroupState(
                 group.key(),
                 1,

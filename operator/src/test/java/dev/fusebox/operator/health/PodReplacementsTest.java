@@ -6,6 +6,7 @@ import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.RemediationPolicy;
@@ -241,7 +242,7 @@ class PodReplacementsTest {
         Set<String> uids =
                 IntStream.range(0, members).mapToObj(VirtualCluster::uid).collect(Collectors.toSet());
         cluster.controller.remediation(new RemediationView(
-                RemediationPolicy.DEFAULT, List.of(), uids, Optional.empty(), List.of(), List.of(), false));
+                RemediationPolicy.DEFAULT, List.of(), uids, Stalls.NONE, List.of(), List.of(), List.of(), false));
     }
 
     @Test

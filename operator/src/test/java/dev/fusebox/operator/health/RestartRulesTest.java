@@ -3,6 +3,7 @@ package dev.fusebox.operator.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.PodFact;
@@ -15,7 +16,6 @@ import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.Roster;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -155,12 +155,13 @@ class RestartRulesTest {
                 RemediationPolicy.DEFAULT,
                 List.of(),
                 Set.of(),
-                Optional.empty(),
+                Stalls.NONE,
                 List.of(Reason.STORM_ACTIVE),
+                List.of(),
                 List.of(),
                 false));
         cluster.run(100);
-        assertThat(cluster.state().remediation().against()).containsExactly(Reason.STORM_ACTIVE);
+        assertThat(cluster.state().remediation().limits()).containsExactly(Reason.STORM_ACTIVE);
         assertThat(cluster.state().remediation().policy().pauseRequests()).containsExactly("upgrade");
     }
 }

@@ -7,6 +7,7 @@ import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.RemediationView.Stall;
+import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.PodDiagnosis.Kind;
@@ -66,8 +67,9 @@ class StuckJobTest extends SupervisedGroupFixture {
         cluster.pods.keySet().retainAll(List.of(uid(1)));
         FailureGroupStatus before = StatusComposer.compose(cluster.run(0), Optional.empty(), Instant.EPOCH);
         Stall stall = new Stall(Stall.Kind.REPLACEMENTS_CANNOT_START, "why");
-        cluster.controller.remediation(
-                RemediationView.EMPTY.under(VirtualCluster.SPEC.remediation(), Optional.of(stall)));
+        cluster.controller.remediation(RemediationView.EMPTY.under(
+                VirtualCluster.SPEC.remediation(),
+                Stalls.NONE.with(Stalls.Source.BLOCKED_ACTION, () -> Optional.of(stall))));
 
         GroupState stuck = cluster.run(60_000);
 

@@ -9,6 +9,7 @@ import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.TestingPod;
@@ -84,7 +85,15 @@ class StatusDebounceTest {
     }
 
     private static RemediationView view(Set<String> told, Optional<RemediationView.Stall> stall) {
-        return new RemediationView(RemediationPolicy.DEFAULT, List.of(), told, stall, List.of(), List.of(), false);
+        return new RemediationView(
+                RemediationPolicy.DEFAULT,
+                List.of(),
+                told,
+                Stalls.NONE.with(Stalls.Source.BLOCKED_ACTION, () -> stall),
+                List.of(),
+                List.of(),
+                List.of(),
+                false);
     }
 
     private static List<String> pods(int number) {

@@ -37,7 +37,7 @@ class ReplaceRuleTest {
         scene.tainted = true;
         scene.removal = lost(Ground.SILENT_NODE, 1);
         change.accept(scene);
-        return scene.situation();
+        return scene.removal.isPresent() ? scene.replacement() : scene.situation();
     }
 
     private static String obstacle(Consumer<Scene> change) {

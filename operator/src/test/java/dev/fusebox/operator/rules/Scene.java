@@ -185,7 +185,21 @@ final class Scene {
                 closure);
     }
 
-    Situation situation() {
+    Situation replacement() {
+        RepairSituation facts = situation();
+        return new ReplacementSituation(
+                onNode,
+                epoch,
+                removal.orElseThrow(),
+                facts.cluster(),
+                facts.spec(),
+                history,
+                facts.pod(),
+                facts.node(),
+                NOW);
+    }
+
+    RepairSituation situation() {
         Evidence evidence = new Evidence(
                 selfReport,
                 probes,
@@ -204,7 +218,7 @@ final class Scene {
                 new Grants(namespaces, unattended, ordinaryRights, ordinaryRights),
                 leadingSeconds,
                 loopLate);
-        return new Situation(
+        return new RepairSituation(
                 onNode,
                 epoch,
                 evidence,
@@ -213,7 +227,6 @@ final class Scene {
                 history,
                 pod.fact(),
                 Optional.of(nodeFact()).filter(any -> nodeKnown),
-                NOW,
-                removal);
+                NOW);
     }
 }

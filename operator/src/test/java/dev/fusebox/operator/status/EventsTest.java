@@ -18,6 +18,7 @@ import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.RemediationView.Stall.Kind;
+import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Reason;
@@ -42,8 +43,9 @@ class EventsTest {
                 policy(Mode.ENFORCE),
                 List.of(),
                 Set.of(),
-                Optional.empty(),
+                Stalls.NONE,
                 List.of(Reason.STORM_ACTIVE),
+                List.of(),
                 List.of(),
                 false);
     }

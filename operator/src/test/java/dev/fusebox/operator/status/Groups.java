@@ -8,6 +8,7 @@ import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
@@ -138,7 +139,7 @@ final class Groups {
 
     static RemediationView view(Mode mode, Decision... decisions) {
         return new RemediationView(
-                policy(mode), List.of(decisions), Set.of(), Optional.empty(), List.of(), List.of(), false);
+                policy(mode), List.of(decisions), Set.of(), Stalls.NONE, List.of(), List.of(), List.of(), false);
     }
 
     static RemediationView stalled(RemediationView.Stall.Kind kind, String message) {
@@ -146,7 +147,9 @@ final class Groups {
                 policy(Mode.ENFORCE),
                 List.of(),
                 Set.of(),
-                Optional.of(new RemediationView.Stall(kind, message)),
+                Stalls.NONE.with(
+                        Stalls.Source.BLOCKED_ACTION, () -> Optional.of(new RemediationView.Stall(kind, message))),
+                List.of(),
                 List.of(),
                 List.of(),
                 false);

@@ -11,6 +11,7 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
@@ -111,8 +112,9 @@ class ProblemComposerTest {
                 RemediationPolicy.DEFAULT,
                 List.of(),
                 Set.of(),
-                Optional.empty(),
+                Stalls.NONE,
                 List.of(Reason.STORM_ACTIVE),
+                List.of(),
                 List.of(),
                 false);
         assertThat(problems(under(storm))).containsExactly("Warning ManyFailures");
@@ -165,7 +167,7 @@ class ProblemComposerTest {
                 .unattended(Unattended.NOT_GRANTED)
                 .paused("upgrade")
                 .policy();
-        GroupState state = under(RemediationView.EMPTY.under(policy, Optional.empty()));
+        GroupState state = under(RemediationView.EMPTY.under(policy, Stalls.NONE));
         assertThat(problems(state)).containsExactly("Error UnattendedNotApplied", "Warning Paused");
         assertThat(StatusComposer.compose(state, "unattended", Optional.empty(), Groups.EARLY).protection.profile)
                 .isEqualTo("training");

@@ -17,6 +17,7 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.RemediationView.Stall.Kind;
+import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
 import dev.fusebox.operator.roster.TestingPolicy;
@@ -43,7 +44,8 @@ class RemediationConditionsTest {
     }
 
     private static RemediationView view(RemediationPolicy policy, Reason... against) {
-        return new RemediationView(policy, List.of(), Set.of(), Optional.empty(), List.of(against), List.of(), false);
+        return new RemediationView(
+                policy, List.of(), Set.of(), Stalls.NONE, List.of(), List.of(against), List.of(), false);
     }
 
     @Test
@@ -100,7 +102,7 @@ class RemediationConditionsTest {
 
     @Test
     void stormSetsStormActiveAndMakesRemediationAllowedFalse() {
-        FailureGroupStatus storm = first(burnt(view(policy(Mode.ENFORCE), Reason.STORM_ACTIVE)));
+        FailureGroupStatus storm = first(burnt(inStorm(policy(Mode.ENFORCE))));
         says(condition(storm, "StormActive"), "True", "ManyFailures");
         says(condition(storm, "RemediationAllowed"), "False", "StormActive");
         says(condition(first(burnt(Groups.view(Mode.ENFORCE))), "StormActive"), "False", "NoStorm");
@@ -134,8 +136,8 @@ class RemediationConditionsTest {
     @EnumSource(names = {"BUDGET_EXHAUSTED", "RIGHTS_MISSING"})
     void stallThatBlocksEveryActionGivesRemediationAllowedItsReasonAndMessage(Reason against) {
         var stall = new RemediationView.Stall(Kind.valueOf(against.name()), "what to do");
-        Condition allowed =
-                allowed(view(policy(Mode.ENFORCE), against).under(policy(Mode.ENFORCE), Optional.of(stall)));
+        Condition allowed = allowed(view(policy(Mode.ENFORCE), against)
+                .under(policy(Mode.ENFORCE), Stalls.NONE.with(Stalls.Source.BLOCKED_ACTION, () -> Optional.of(stall))));
         says(allowed, "False", against.text());
         assertThat(allowed.getMessage()).isEqualTo("what to do");
     }
@@ -146,7 +148,8 @@ class RemediationConditionsTest {
                 policy(Mode.ENFORCE),
                 List.of(blocks("a", "WithinPatience")),
                 Set.of(),
-                Optional.empty(),
+                Stalls.NONE,
+                List.of(),
                 List.of(Reason.BUDGET_EXHAUSTED),
                 List.of(),
                 true);
@@ -166,5 +169,18 @@ class RemediationConditionsTest {
     void longConditionMessageIsTruncatedTo1024Characters() {
         Condition stalled = condition(first(burnt(stalled(Kind.PDB_BLOCKED, "x".repeat(2_000)))), "Stalled");
         assertThat(stalled.getMessage()).hasSize(1_024).endsWith("...");
+    }
+
+    @Test
+    void stormIsNoObstacleForAGroupThatReplacesPods() {
+        FailureGroupStatus storm =
+                first(burnt(inStorm(new TestingPolicy(Mode.ENFORCE).replace().policy())));
+        assertThat(condition(storm, "StormActive").getMessage()).endsWith("Lost pods are replaced all the same.");
+        says(condition(storm, "RemediationAllowed"), "True", "Allowed");
+    }
+
+    private static RemediationView inStorm(RemediationPolicy policy) {
+        return new RemediationView(
+                policy, List.of(), Set.of(), Stalls.NONE, List.of(Reason.STORM_ACTIVE), List.of(), List.of(), false);
     }
 }

@@ -22,6 +22,7 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.health.model.Vote;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
 import dev.fusebox.operator.rules.Action;
@@ -39,7 +40,7 @@ class WhyTest {
 
     private static RemediationView done(RemediationView.Done... done) {
         return new RemediationView(
-                policy(Mode.ENFORCE), List.of(), Set.of(), Optional.empty(), List.of(), List.of(done), false);
+                policy(Mode.ENFORCE), List.of(), Set.of(), Stalls.NONE, List.of(), List.of(), List.of(done), false);
     }
 
     private static IncidentStatus incident(FailureGroupStatus status) {
@@ -198,7 +199,8 @@ class WhyTest {
                 policy(Mode.ENFORCE),
                 List.of(allows("a")),
                 Set.of(),
-                Optional.empty(),
+                Stalls.NONE,
+                List.of(),
                 List.of(),
                 List.of(DONE),
                 false)));

@@ -1,14 +1,17 @@
 package dev.fusebox.operator.health.epoch;
 
 import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.input.ProbeJudge;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.Vote;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.VerdictKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Decides from the agents' reports which pods may be members now. Pure; keeps nothing between evaluations.
@@ -30,20 +33,11 @@ record MemberEligibility(
     /** Pods join the first revision if they become ready within this time of each other. */
     private static final long SETTLE_NANOS = 2_000_000_000L;
 
-    /** Maximum age of a probe result. Agents repeat the probes of open cases every 5 s. */
-    private static final long FRESH_PROBE_NANOS = 12_000_000_000L;
-
-    /** Time for observers to probe an agent that returned after a burn, possibly at a new address. */
-    private static final long FOUND_NANOS = 2_000_000_000L;
-
     /** A message that arrives this long after a burn was not sent before it. */
     private static final long IN_FLIGHT_NANOS = 2_000_000_000L;
 
     /** A killed pod is back within this time, unless the kubelet backs off. */
     private static final long RETURN_NANOS = 5_000_000_000L;
-
-    /** A restarting agent reattaches within this time. */
-    private static final long LOST_NANOS = 10_000_000_000L;
 
     /**
      * Returns whether the pod may be in the first revision: its agent is attached, knows of the last burn and is
@@ -81,7 +75,8 @@ record MemberEligibility(
         boolean inEpoch = agentStates.epochOf(uid, group) == epoch && !missed;
         boolean away = agentStates
                 .connection(uid)
-                .filter(connection -> !connection.attached() && nowNanos - connection.sinceNanos() >= LOST_NANOS)
+                .filter(connection ->
+                        !connection.attached() && nowNanos - connection.sinceNanos() >= AgentStates.REATTACH_NANOS)
                 .isPresent();
         return outOfReach(uid) || (away && !inEpoch);
     }
@@ -129,15 +124,11 @@ record MemberEligibility(
 
     /** Returns whether all fresh probes by the member's voters fail. An epoch with such a member would never form. */
     boolean outOfReach(String uid) {
-        Optional<Long> returned = attachedSinceBurn(uid);
-        List<AgentStates.ProbeResult> fresh = cases.stream()
+        Stream<String> voters = cases.stream()
                 .filter(c -> c.uid().equals(uid))
                 .flatMap(c -> c.voters().stream())
-                .flatMap(voter -> agentStates.probed(voter.observer(), uid).stream())
-                .filter(probed -> nowNanos - probed.atNanos() <= FRESH_PROBE_NANOS)
-                .filter(probed -> returned.isEmpty() || probed.atNanos() - returned.get() >= FOUND_NANOS)
-                .toList();
-        return !fresh.isEmpty() && fresh.stream().noneMatch(AgentStates.ProbeResult::reachable);
+                .map(Vote::observer);
+        return new ProbeJudge(agentStates, nowNanos).isOutOfReach(voters, uid, attachedSinceBurn(uid));
     }
 
     /**

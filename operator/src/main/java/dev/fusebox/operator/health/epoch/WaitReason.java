@@ -5,6 +5,7 @@ import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.NameList;
 import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.health.model.Since;
 import dev.fusebox.operator.health.suspicion.MissingMember;
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.GroupSpec;
@@ -38,7 +39,7 @@ public final class WaitReason {
     private Set<String> lastingReasons = Set.of();
     private long lastingSinceNanos;
     private final Set<String> announcedReasons = new HashSet<>();
-    private Optional<Long> namedSinceNanos = Optional.empty();
+    private final Since namedSince = new Since();
     private Optional<RemediationView.Stall> heldUp = Optional.empty();
     private Optional<RemediationView.Stall> stall = Optional.empty();
     private long formingSinceNanos;
@@ -189,20 +190,19 @@ public final class WaitReason {
      * needs a new reason that has lasted as long.
      */
     public Optional<HealthEvent> event(long graceNanos, long nowNanos) {
+        namedSince.update(!reasons.isEmpty(), nowNanos);
         if (reasons.isEmpty()) {
-            namedSinceNanos = Optional.empty();
             stall = Optional.empty();
             announcedReasons.clear();
             return Optional.empty();
         }
-        long since = namedSinceNanos.orElse(nowNanos);
-        namedSinceNanos = Optional.of(since);
-        stall = heldUp.filter(held -> nowNanos - since >= HELD_UP_NANOS);
+        long namedNanos = namedSince.length(nowNanos).toNanos();
+        stall = heldUp.filter(held -> namedNanos >= HELD_UP_NANOS);
         if (!reasons.equals(lastingReasons)) {
             lastingReasons = reasons;
             lastingSinceNanos = nowNanos;
         }
-        long waitedNanos = nowNanos - (announcedReasons.isEmpty() ? since : lastingSinceNanos);
+        long waitedNanos = announcedReasons.isEmpty() ? namedNanos : nowNanos - lastingSinceNanos;
         if (waitedNanos < graceNanos || !announcedReasons.addAll(reasons)) {
             return Optional.empty();
         }

@@ -7,6 +7,7 @@ import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.ProgressTracker;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.Since;
 import dev.fusebox.proto.v1.ProgressReport;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +39,7 @@ public final class TimeLostTracker {
     private Optional<Long> heardNanos = Optional.empty();
 
     /** When the epoch became intact, or its job was last known not to have begun. */
-    private Optional<Long> unseenSinceNanos = Optional.empty();
+    private final Since unseen = new Since();
 
     /** The hang with which the ongoing interruption began. It still counts if the burn turns out to be no failure. */
     private Optional<Span> burntHang = Optional.empty();
@@ -67,7 +68,7 @@ public final class TimeLostTracker {
         if (report.getRanksWatched()
                 || report.getLifelessStartMilliseconds() > 0
                 || ProgressTracker.showsHang(report)) {
-            unseenSinceNanos = Optional.of(nowNanos);
+            unseen.restart(nowNanos);
         }
     }
 
@@ -130,7 +131,7 @@ public final class TimeLostTracker {
      */
     public TimeLost update(EpochState life, int members, LongPredicate noFailure, Evaluation now) {
         boolean intact = life.fuse() == Fuse.INTACT;
-        unseenSinceNanos = intact ? Optional.of(unseenSinceNanos.orElse(now.nowNanos())) : Optional.empty();
+        unseen.update(intact, now.nowNanos());
         if (!isInterrupted() && !now.pods().isIdle()) {
             Instant earliest = now.wall().minus(PODS_RETURN_WITHIN);
             Optional<Interruption> rest = lost.remainder().filter(one -> earliest.isBefore(one.since()));
@@ -165,7 +166,7 @@ public final class TimeLostTracker {
         if (resumed.isPresent()) {
             end(ongoing, members, resumed.get(), now);
         } else if (ongoing.awaits() == End.PROGRESS) {
-            unseenSinceNanos
+            unseen.startNanos()
                     .filter(since -> now.nowNanos() - since >= UNSEEN_NANOS)
                     .ifPresent(since -> end(ongoing.unmeasured(), members, since, now));
         }

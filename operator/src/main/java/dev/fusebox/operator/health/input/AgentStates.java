@@ -26,6 +26,9 @@ import java.util.regex.Pattern;
  * agent's stream and is kept until its pod is forgotten. Bounded per agent. Not thread-safe.
  */
 public final class AgentStates {
+    /** An agent that restarts, or switches to TLS, attaches again within this time. */
+    public static final long REATTACH_NANOS = 10_000_000_000L;
+
     /** Maximum number of groups kept per agent. */
     static final int MAX_GROUPS = 64;
 

@@ -4,6 +4,7 @@ import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Decision;
 import dev.fusebox.operator.rules.Reason;
+import dev.fusebox.operator.rules.ReplaceRule;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -17,7 +18,8 @@ import java.util.stream.Stream;
  * @param policy what the owner allows
  * @param decisions the newest decisions about each open case
  * @param abandoned UIDs of the pods that get no repair, because of a dry run or an exhausted budget
- * @param stall why the group waits for a person, if it does
+ * @param stalls why the group waits for a person, if it does
+ * @param limits reasons that block every repair, but no replacement
  * @param against reasons that block every action, regardless of the member
  * @param done actions that ended, newest first
  * @param actionDue whether the rules allow an action now that is neither done nor known to be refused. The decisions
@@ -27,13 +29,14 @@ public record RemediationView(
         RemediationPolicy policy,
         List<Decision> decisions,
         Set<String> abandoned,
-        Optional<Stall> stall,
+        Stalls stalls,
+        List<Reason> limits,
         List<Reason> against,
         List<Done> done,
         boolean actionDue) {
     /** The view of a group with no decisions and no actions. */
     public static final RemediationView EMPTY = new RemediationView(
-            RemediationPolicy.DEFAULT, List.of(), Set.of(), Optional.empty(), List.of(), List.of(), false);
+            RemediationPolicy.DEFAULT, List.of(), Set.of(), Stalls.NONE, List.of(), List.of(), List.of(), false);
 
     /** Returns the decisions, those about pods first: users ask about the pod, unless it has no action. */
     public Stream<Decision> podsFirst() {
@@ -42,9 +45,21 @@ public record RemediationView(
                         .thenComparing(d -> d.action().isOnNode()));
     }
 
-    /** Returns a copy with the given policy, and with {@code waiting} as its stall if it has none. */
-    public RemediationView under(RemediationPolicy newer, Optional<Stall> waiting) {
-        return new RemediationView(newer, decisions, abandoned, stall.or(() -> waiting), against, done, actionDue);
+    /** Returns a copy with that policy, and with those stalls added. */
+    public RemediationView under(RemediationPolicy newer, Stalls more) {
+        Stalls all = stalls.with(more.source(), more::first);
+        return new RemediationView(newer, decisions, abandoned, all, limits, against, done, actionDue);
+    }
+
+    /** Returns the stall that the status shows. */
+    public Optional<Stall> stall() {
+        return stalls.first();
+    }
+
+    /** Returns the reasons that leave the group neither a repair nor a replacement. */
+    public List<Reason> obstacles() {
+        return Stream.concat(ReplaceRule.bindingLimits(policy, limits).stream(), against.stream())
+                .toList();
     }
 
     /**

@@ -19,4 +19,14 @@ public final class Since {
     public Duration length(long nowNanos) {
         return Duration.ofNanos(nowNanos - sinceNanos.orElse(nowNanos));
     }
+
+    /** Returns when the condition began to hold; empty while it does not. */
+    public Optional<Long> startNanos() {
+        return sinceNanos;
+    }
+
+    /** Counts from now, as if the condition had just begun to hold. */
+    public void restart(long nowNanos) {
+        sinceNanos = Optional.of(nowNanos);
+    }
 }

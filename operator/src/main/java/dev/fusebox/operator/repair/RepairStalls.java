@@ -2,32 +2,54 @@ package dev.fusebox.operator.repair;
 
 import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.health.model.RemediationView.Stall.Kind;
+import dev.fusebox.operator.health.model.Stalls;
+import dev.fusebox.operator.health.model.Stalls.Source;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Decision;
 import dev.fusebox.operator.rules.Reason;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the first reason why a group needs a person. Pure. */
-final class Stalls {
-    private Stalls() {}
+/** Finds the reasons why the repairs of a group need a person. Pure. */
+final class RepairStalls {
+    private RepairStalls() {}
 
-    static Optional<Stall> of(RepairPlanner.Group group, List<Decision> decisions, ClusterView cluster) {
+    static Stalls of(RepairPlanner.Group group, List<Decision> decisions, ClusterView cluster) {
         GroupSpec spec = group.spec();
-        if (group.awaitsResume()) {
-            return stall(
-                    Kind.REFORM_MANUAL,
-                    "The fuse burnt, and reform is Manual. Find the cause, then give the annotation " + GroupSpec.RESUME
-                            + " a new value.");
-        }
-        if (group.planner()
+        Instant now = cluster.now().wall();
+        List<Decision> enforced = spec.remediation().mode() == RemediationPolicy.Mode.ENFORCE ? decisions : List.of();
+        return Stalls.NONE
+                .with(Source.MANUAL_REFORM, () -> ofReform(group))
+                .with(Source.BUDGET, () -> ofBudget(group, now))
+                .with(Source.BLOCKED_ACTION, () -> ofDecisions(decisions))
+                .with(
+                        Source.STUCK_POD,
+                        () -> StuckPods.stall(group.state().unreplaced(), enforced, cluster::lease, now))
+                .with(
+                        Source.UNREACHABLE_AGENTS,
+                        () -> group.planner().replacements.stall(cluster.now()))
+                .with(Source.NODE_GRANT, () -> ofNodeActions(spec, cluster));
+    }
+
+    private static Optional<Stall> ofReform(RepairPlanner.Group group) {
+        String message = "The fuse burnt, and reform is Manual. Find the cause, then give the annotation "
+                + GroupSpec.RESUME + " a new value.";
+        return group.awaitsResume() ? stall(Kind.REFORM_MANUAL, message) : Optional.empty();
+    }
+
+    private static Optional<Stall> ofBudget(RepairPlanner.Group group, Instant now) {
+        GroupSpec spec = group.spec();
+        return group.planner()
                 .history()
-                .filter(stored -> stored.current(spec, cluster.now().wall()).isLatched(spec.remediation()))
-                .isPresent()) {
-            return stall(Kind.BUDGET_EXHAUSTED, "No repair is made: " + Reason.BUDGET_EXHAUSTED.message() + ".");
-        }
+                .filter(stored -> stored.current(spec, now).isLatched(spec.remediation()))
+                .map(spent -> new Stall(
+                        Kind.BUDGET_EXHAUSTED, "No repair is made: " + Reason.BUDGET_EXHAUSTED.message() + "."));
+    }
+
+    private static Optional<Stall> ofDecisions(List<Decision> decisions) {
         for (Decision decision : decisions) {
             Optional<Reason> delay = decision.blockedBy()
                     .filter(reason -> reason == Reason.BACKING_OFF || reason == Reason.BUDGET_DELAYS);
@@ -45,14 +67,7 @@ final class Stalls {
                                 + " unhealthyPodEvictionPolicy AlwaysAllow, and that no other one selects the pod.");
             }
         }
-        boolean enforces = spec.remediation().mode() == RemediationPolicy.Mode.ENFORCE;
-        return StuckPods.stall(
-                        group.state().unreplaced(),
-                        enforces ? decisions : List.of(),
-                        cluster::lease,
-                        cluster.now().wall())
-                .or(group.planner().replacements::stall)
-                .or(() -> ofNodeActions(spec, cluster));
+        return Optional.empty();
     }
 
     private static Optional<Stall> ofNodeActions(GroupSpec spec, ClusterView cluster) {

@@ -1,0 +1,157 @@
+package dev.fusebox.operator.rules;
+
+import dev.fusebox.operator.roster.ConditionStatus;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.rules.Evidence.SelfReport;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** An action that podAction, nodeAction or the fate calls for. It needs evidence, and a calm group. */
+public record RepairSituation(
+        boolean onNode,
+        long epoch,
+        Evidence evidence,
+        Limits limits,
+        GroupSpec spec,
+        Optional<RepairHistory> history,
+        PodFact pod,
+        Optional<NodeFact> node,
+        Instant now)
+        implements Situation {
+    @Override
+    public List<Reason> obstacles() {
+        return Stream.of(
+                        PermissionRule.against(this),
+                        limits.against(policy()),
+                        EvidenceRule.against(this),
+                        TimingRule.against(this),
+                        TimingRule.waits(this))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    @Override
+    public Limits.Cluster cluster() {
+        return limits.cluster();
+    }
+
+    @Override
+    public Situation reread(
+            GroupSpec newSpec,
+            Optional<RepairHistory> newHistory,
+            PodFact newPod,
+            Optional<NodeFact> newNode,
+            Instant at) {
+        return new RepairSituation(onNode, epoch, evidence, limits, newSpec, newHistory, newPod, newNode, at);
+    }
+
+    @Override
+    public Action action() {
+        if (onNode) {
+            return new Action(
+                    Action.Kind.onNodes(spec),
+                    pod.node(),
+                    node.map(NodeFact::uid).orElse(""),
+                    pod.node());
+        }
+        if (isForced()) {
+            return new Action(Action.Kind.FORCE_DELETE, pod.name(), pod.uid(), pod.node());
+        }
+        Action.Kind kind = Action.Kind.valueOf(policy().podAction().name());
+        // The agent only ends the containers. A silent kubelet would not start them again.
+        boolean inPlace = pod.restartsInPlace()
+                && evidence.detachedSeconds().isEmpty()
+                && !evidence.lease().isStale()
+                && !hasNodeFault()
+                && !pod.containers().unhealthyDevice();
+        boolean evicts = isFate() || (kind == Action.Kind.RESTART && !inPlace);
+        return new Action(evicts ? Action.Kind.EVICT : kind, pod.name(), pod.uid(), pod.node());
+    }
+
+    @Override
+    public String id() {
+        if (clearsDeadNode()) {
+            return deadNodeId(spec, pod.node());
+        }
+        String subject = isFate()
+                ? "fate"
+                : action() + "/" + (onNode ? 0 : pod.containers().restarts());
+        return hash(spec.uid() + "/" + epoch + "/" + subject);
+    }
+
+    /** Returns the id that the removals of a group's pods from one dead node share, so that they are one repair. */
+    public static String deadNodeId(GroupSpec spec, String node) {
+        return hash(spec.uid() + "/dead/" + node);
+    }
+
+    private static String hash(String text) {
+        return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    @Override
+    public String why() {
+        String failure =
+                switch (evidence.selfReport()) {
+                    case BURNT -> "the fuse burnt, and the fate is RestartPods";
+                    case FAILED -> "the agent of " + pod.name() + " reports that its application has failed";
+                    case NOTHING, RECOVERED ->
+                        restsOnEarlierProbes()
+                                ? pod.name() + " has been silent since other nodes confirmed its failure"
+                                : evidence.probes().failing() + " of "
+                                        + evidence.probes().asked() + " other nodes cannot reach " + pod.name();
+                };
+        return failure
+                + (hasNodeFault() ? ", and its node has one of the nodeConditions" : "")
+                + (pod.containers().unhealthyDevice() ? ", and one of its devices is unhealthy" : "")
+                + (evidence.lease().isStale() ? ", and its node does not renew its Lease" : "");
+    }
+
+    @Override
+    public boolean isForced() {
+        return pod.ending() && clearsDeadNode() && policy().forceDelete() && !pod.finished();
+    }
+
+    /** Returns whether the action on the pod has to meet the stricter rules for a dead node. */
+    boolean clearsDeadNode() {
+        return !onNode
+                && isNodeSilent()
+                && (policy().forceDelete() || pod.owner().restartsItsOwnGroup());
+    }
+
+    /** Returns whether the kubelet does not renew its Lease, and the pod's agent reports nothing about itself. */
+    boolean isNodeSilent() {
+        return evidence.lease().isStale() && evidence.selfReport() == SelfReport.NOTHING;
+    }
+
+    /** Returns whether earlier probes count. Once a pod terminates, its controller may delete all that could probe it. */
+    boolean restsOnEarlierProbes() {
+        return pod.ending() && evidence.silence() != Evidence.Silence.UNCONFIRMED;
+    }
+
+    boolean isFate() {
+        return evidence.selfReport() == SelfReport.BURNT;
+    }
+
+    /** Returns whether the node has one of the conditions that the spec names. */
+    public boolean hasNodeFault() {
+        return node.filter(policy()::namesFaultOf).isPresent();
+    }
+
+    ConditionStatus nodeReady() {
+        return node.map(NodeFact::ready).orElse(ConditionStatus.UNKNOWN);
+    }
+
+    /** Returns whether Kubernetes or another tool says that the node cannot run the pod. */
+    boolean isNodeBroken() {
+        return evidence.lease() == Lease.EXPIRED
+                || nodeReady() == ConditionStatus.FALSE
+                || hasNodeFault()
+                || pod.containers().unhealthyDevice();
+    }
+}
