@@ -7,6 +7,7 @@ import dev.fusebox.core.hang.RankSample;
 import dev.fusebox.core.hang.Sample;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Notice;
+import dev.fusebox.core.time.Nanos;
 import java.util.Optional;
 import java.util.function.LongFunction;
 
@@ -16,8 +17,8 @@ import java.util.function.LongFunction;
  * failed check until it succeeds. A leave lasts until the next life; the preStop hook is final. On the loop's thread.
  */
 public final class ApplicationHealth implements NoticeListener {
-    /** The longest wait for the preStop hook or the operator to prove that an exit was planned. */
-    public static final long LONGEST_PROOF_NANOS = PendingExit.LONGEST_PROOF_NANOS;
+    /** The longest wait for the preStop hook or the operator to prove that an exit was planned, on an overloaded node. */
+    public static final long LONGEST_PROOF_NANOS = Nanos.ofMillis(10_000);
 
     private static final Input TERMINATES = new Input.Leaving("the pod terminates");
 

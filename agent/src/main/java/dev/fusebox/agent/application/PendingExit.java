@@ -1,6 +1,7 @@
 package dev.fusebox.agent.application;
 
 import dev.fusebox.core.member.Input;
+import dev.fusebox.core.member.OwnState;
 import dev.fusebox.core.time.Nanos;
 
 /**
@@ -9,17 +10,12 @@ import dev.fusebox.core.time.Nanos;
  * the exit is a failure. Until then the member hears nothing of it. On the loop's thread.
  */
 final class PendingExit {
-    /** The wait for a leave that is already on its way. No container restarts this fast. */
-    private static final long SHORTEST_NANOS = Nanos.ofMillis(100);
 
     /** Without an operator, the wait for an exec hook in a pod whose kubelet also runs it after a crash, but later. */
     private static final long EXEC_HOOK_NANOS = Nanos.ofMillis(400);
 
     /** On a quiet node the hook comes up to 0.6 s after the exit, and a failure should be known within a second. */
     private static final long PROOF_NANOS = Nanos.ofMillis(900);
-
-    /** On an overloaded node that wait grows with the load, as the time of the hook does, up to this. */
-    static final long LONGEST_PROOF_NANOS = Nanos.ofMillis(10_000);
 
     /** How long a preStop request from the network stays valid. Any pod can send one, and so delay a failure. */
     private static final long NETWORK_PRESTOP_NANOS = Nanos.ofMillis(120_000);
@@ -49,9 +45,9 @@ final class PendingExit {
 
     /** Returns the time from the exit to its deadline. */
     private long waitNanos() {
-        long nanos = SHORTEST_NANOS;
+        long nanos = OwnState.LEAVE_GRACE_NANOS;
         if (state == State.AWAITS_ANSWER || (state == State.AWAITS_HOOK && environment.hookProvesPlan())) {
-            nanos = Math.min(LONGEST_PROOF_NANOS, (long) (PROOF_NANOS * environment.slowdown()));
+            nanos = Math.min(ApplicationHealth.LONGEST_PROOF_NANOS, (long) (PROOF_NANOS * environment.slowdown()));
         } else if (state == State.AWAITS_HOOK && environment.hasExecHook()) {
             nanos = EXEC_HOOK_NANOS;
         }
@@ -113,7 +109,7 @@ final class PendingExit {
     }
 
     private boolean isRecent() {
-        return environment.nowNanos() - closedNanos < SHORTEST_NANOS;
+        return environment.nowNanos() - closedNanos < OwnState.LEAVE_GRACE_NANOS;
     }
 
     private void enter(State next) {

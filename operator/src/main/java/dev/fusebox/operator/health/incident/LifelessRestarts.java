@@ -2,6 +2,7 @@ package dev.fusebox.operator.health.incident;
 
 import dev.fusebox.operator.health.epoch.CurrentEpoch;
 import dev.fusebox.operator.health.input.Evaluation;
+import dev.fusebox.operator.health.input.ProgressTracker;
 import dev.fusebox.operator.health.ladder.HandOver;
 import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Fuse;
@@ -20,9 +21,6 @@ import java.util.concurrent.TimeUnit;
  * memory of its last start, so new pods may help. Not thread-safe; time is an argument.
  */
 public final class LifelessRestarts {
-
-    /** Agents repeat a report every 10 s. */
-    private static final long EXPIRY_NANOS = TimeUnit.SECONDS.toNanos(25);
 
     private final CurrentEpoch epoch;
     private final IncidentTracker incidents;
@@ -144,7 +142,7 @@ public final class LifelessRestarts {
         int limit = Math.max(limitSeconds(), latest.getLifelessLimitSeconds());
         return epoch.fuse() == Fuse.INTACT
                 && latest.getGroupEpoch().getEpoch() == epoch.number()
-                && nowNanos - heardNanos < EXPIRY_NANOS
+                && nowNanos - heardNanos < ProgressTracker.EXPIRY_NANOS
                 && latest.getLifelessStartMilliseconds() >= TimeUnit.SECONDS.toMillis(Math.max(leastSeconds, limit));
     }
 
