@@ -1,8 +1,8 @@
 package dev.fusebox.operator;
 
-import dev.fusebox.operator.kubernetes.ErrorText;
 import dev.fusebox.operator.kubernetes.GroupReconciler;
-import dev.fusebox.operator.kubernetes.GroupStore;
+import dev.fusebox.operator.kubernetes.requests.ErrorText;
+import dev.fusebox.operator.kubernetes.watches.GroupStore;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;

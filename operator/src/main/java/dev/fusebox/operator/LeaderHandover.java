@@ -2,8 +2,8 @@ package dev.fusebox.operator;
 
 import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.ingest.AgentGateway;
-import dev.fusebox.operator.kubernetes.EventQueue;
 import dev.fusebox.operator.kubernetes.GroupReconciler;
+import dev.fusebox.operator.kubernetes.events.EventQueue;
 import dev.fusebox.operator.leader.Leadership;
 import dev.fusebox.operator.leader.LeadershipListener;
 import dev.fusebox.operator.leader.Redirects;

@@ -51,6 +51,10 @@ class ArchitectureTest {
             slices().matching("dev.fusebox.operator.health.(*)").should().beFreeOfCycles();
 
     @ArchTest
+    static final ArchRule PACKAGES_OF_KUBERNETES_HAVE_NO_CYCLES =
+            slices().matching("dev.fusebox.operator.kubernetes.(*)").should().beFreeOfCycles();
+
+    @ArchTest
     static final ArchRule PACKAGES_OF_HEALTH_DO_NOT_KNOW_THEIR_CONTROLLER = noClasses()
             .that()
             .resideInAPackage("dev.fusebox.operator.health.*")

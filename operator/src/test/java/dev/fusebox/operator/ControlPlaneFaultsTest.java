@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.hub.HubInput;
-import dev.fusebox.operator.kubernetes.DeniedPermissions;
-import dev.fusebox.operator.kubernetes.EventQueue;
 import dev.fusebox.operator.kubernetes.GroupReconciler;
+import dev.fusebox.operator.kubernetes.events.EventQueue;
+import dev.fusebox.operator.kubernetes.watches.DeniedPermissions;
 import dev.fusebox.operator.loop.HubLoop;
 import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.rules.Grants;

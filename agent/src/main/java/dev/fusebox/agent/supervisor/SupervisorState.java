@@ -23,10 +23,6 @@ public record SupervisorState(
         int failureLimit,
         int hardLeaseMilliseconds,
         OnJoin onJoin) {
-    /** Creates the state of a released supervisor without a hard lease. */
-    public SupervisorState(String group, State state, long epoch, int graceMilliseconds, int failureLimit) {
-        this(group, state, epoch, graceMilliseconds, failureLimit, 0, OnJoin.UNSTATED);
-    }
 
     /** Returns the same state with a hard lease of that length. */
     public SupervisorState holding(int milliseconds) {

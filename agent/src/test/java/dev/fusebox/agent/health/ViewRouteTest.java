@@ -146,8 +146,8 @@ class ViewRouteTest {
                 .toList();
         List<ObserverView.Subject> subjects = members.stream()
                 .skip(1)
-                .map(member ->
-                        new GroupView.MemberView(member, GroupView.MemberState.HEALTHY, Optional.empty(), 310, 0, 5))
+                .map(member -> new GroupView.MemberView(
+                        member, GroupView.MemberState.HEALTHY, Optional.empty(), 310, 0, 5, false, List.of()))
                 .map(view -> new ObserverView.Subject(view, new Contact(Contact.Link.DIRECT, Nanos.ofMillis(42))))
                 .toList();
         Roster roster = new Roster(EPOCH, 1, members, DetectionSettings.DEFAULTS, Fate.NOTIFY, false);

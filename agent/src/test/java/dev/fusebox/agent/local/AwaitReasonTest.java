@@ -26,7 +26,9 @@ class AwaitReasonTest {
                         Optional.empty(),
                         0,
                         0,
-                        1))
+                        1,
+                        false,
+                        List.of()))
                 .toList();
         return new GroupLookup.Found(new GroupView(new GroupEpoch("team/g", 4), 1, fuse, Optional.empty(), members));
     }

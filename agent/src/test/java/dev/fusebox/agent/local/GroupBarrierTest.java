@@ -246,7 +246,7 @@ class GroupBarrierTest {
 
     private static MemberView member(MemberId id, long joinedRevision) {
         RosterMember member = new RosterMember(id, "pod-" + id.value(), "10.0.0.1:7946", "node1", "", joinedRevision);
-        return new MemberView(member, MemberState.HEALTHY, Optional.empty(), 0, 0, 1);
+        return new MemberView(member, MemberState.HEALTHY, Optional.empty(), 0, 0, 1, false, List.of());
     }
 
     private void show(MemberView... members) throws Exception {

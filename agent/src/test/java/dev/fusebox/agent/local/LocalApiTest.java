@@ -143,7 +143,7 @@ class LocalApiTest {
                 2,
                 fuse,
                 cause,
-                List.of(new MemberView(self, MemberState.HEALTHY, Optional.empty(), 0, 0, 5)));
+                List.of(new MemberView(self, MemberState.HEALTHY, Optional.empty(), 0, 0, 5, false, List.of())));
     }
 
     private HttpResponse<String> get(String path) throws Exception {

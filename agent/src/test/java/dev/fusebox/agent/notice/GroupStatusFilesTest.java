@@ -50,7 +50,7 @@ class GroupStatusFilesTest {
     private Notice become(String group, long epoch, FuseState fuse) {
         GroupEpoch groupEpoch = new GroupEpoch(group, epoch);
         RosterMember self = new RosterMember(SELF, "trainer-0", "10.0.0.1:7946", "node1", "", 1);
-        MemberView member = new MemberView(self, MemberState.HEALTHY, Optional.empty(), 0, 0, 5);
+        MemberView member = new MemberView(self, MemberState.HEALTHY, Optional.empty(), 0, 0, 5, false, List.of());
         groups.put(group, new GroupView(groupEpoch, 1, fuse, Optional.empty(), List.of(member)));
         return new Notice.RosterAcknowledged(groupEpoch, 1);
     }

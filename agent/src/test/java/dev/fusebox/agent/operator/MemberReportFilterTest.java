@@ -32,7 +32,7 @@ class MemberReportFilterTest {
     static GroupView healthyGroup(GroupEpoch in, int size) {
         List<MemberView> members = IntStream.range(0, size)
                 .mapToObj(i -> new RosterMember(new MemberId("m" + i), "", "", "n" + i, "z" + i % 3, 1))
-                .map(member -> new MemberView(member, MemberState.HEALTHY, Optional.empty(), 0, 0, 5))
+                .map(member -> new MemberView(member, MemberState.HEALTHY, Optional.empty(), 0, 0, 5, false, List.of()))
                 .toList();
         return new GroupView(in, 1, FuseState.INTACT, Optional.empty(), members);
     }

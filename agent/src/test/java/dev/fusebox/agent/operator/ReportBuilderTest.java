@@ -27,7 +27,8 @@ class ReportBuilderTest {
     void uncorroboratedVerdictIsReportedTheSameFromStateAndFromItsNotice() {
         GroupView.MemberView view = new GroupView.MemberView(
                 B, GroupView.MemberState.FAILED, Optional.of(VerdictKind.UNREACHABLE), 9, 1, 3, true, List.of());
-        Notice notice = new Notice.MemberFailed(EPOCH, new Verdict(B.id(), VerdictKind.UNREACHABLE, true, ""), 1, 3, 9);
+        Notice notice = new Notice.MemberFailed(
+                EPOCH, new Verdict(B.id(), VerdictKind.UNREACHABLE, true, ""), 1, 3, 9, Optional.empty());
 
         assertThat(ReportBuilder.member(EPOCH, view, false)).isEqualTo(ReportBuilder.member(notice, id -> false));
     }

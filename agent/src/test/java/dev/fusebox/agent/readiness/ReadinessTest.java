@@ -62,7 +62,14 @@ class ReadinessTest {
 
     private static MemberView member(String id, MemberState state, long joinedRevision) {
         return new MemberView(
-                new RosterMember(new MemberId(id), id, "", "", "", joinedRevision), state, Optional.empty(), 0, 0, 1);
+                new RosterMember(new MemberId(id), id, "", "", "", joinedRevision),
+                state,
+                Optional.empty(),
+                0,
+                0,
+                1,
+                false,
+                List.of());
     }
 
     @ParameterizedTest

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 class HardLeasesTest {
     private static final Roster ROSTER = PatientRosters.of(30_000, "10.0.0.1:7946", "10.0.0.2:7946");
     private static final GroupEpoch EPOCH = ROSTER.groupEpoch();
-    private static final SupervisorState RUNS = new SupervisorState(EPOCH.group(), State.RUNNING, 1, 120_000, 0);
+    private static final SupervisorState RUNS =
+            new SupervisorState(EPOCH.group(), State.RUNNING, 1, 120_000, 0, 0, SupervisorReport.OnJoin.UNSTATED);
     private static final SupervisorState HOLDS = RUNS.holding(30_000);
 
     private final TestingAgent agent = new TestingAgent();

@@ -37,7 +37,7 @@ class SupervisionTest {
     private final Supervision supervision = new Supervision(agent);
 
     private static SupervisorState state(State state, long epoch) {
-        return new SupervisorState("train", state, epoch, 5_000, 0);
+        return new SupervisorState("train", state, epoch, 5_000, 0, 0, SupervisorReport.OnJoin.UNSTATED);
     }
 
     private static Roster roster(long epoch, long revision, Fate fate) {
@@ -105,7 +105,8 @@ class SupervisionTest {
     @Test
     void revisionOfTheRunningEpochAndRosterOfAnotherGroupAreNotHeldBack() {
         supervision.report("run", RUNS);
-        supervision.report("other", new SupervisorState("serve", State.RUNNING, 0, 0, 0));
+        supervision.report(
+                "other", new SupervisorState("serve", State.RUNNING, 0, 0, 0, 0, SupervisorReport.OnJoin.UNSTATED));
 
         supervision.deliver(received(1, 2));
 

@@ -73,16 +73,5 @@ public record GroupView(
         public MemberView {
             blindObservers = List.copyOf(blindObservers);
         }
-
-        /** Creates a view without bad links and without an uncorroborated verdict. */
-        public MemberView(
-                RosterMember member,
-                MemberState state,
-                Optional<VerdictKind> verdict,
-                int levelMilli,
-                int votes,
-                int observers) {
-            this(member, state, verdict, levelMilli, votes, observers, false, List.of());
-        }
     }
 }

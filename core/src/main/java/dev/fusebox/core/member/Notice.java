@@ -32,12 +32,7 @@ public sealed interface Notice {
             int observers,
             int levelMilli,
             Optional<Contact.Link> link)
-            implements Notice {
-        /** Creates a notice without an own observation. */
-        public MemberFailed(GroupEpoch groupEpoch, Verdict verdict, int votes, int observers, int levelMilli) {
-            this(groupEpoch, verdict, votes, observers, levelMilli, Optional.empty());
-        }
-    }
+            implements Notice {}
 
     /**
      * The members that failed together, reported once no further verdict has followed for a while. Comes after their

@@ -69,56 +69,6 @@ public record GroupState(
         Optional<StoredFence> fence,
         History history) {
 
-    /** Creates the state as a controller knows it, without a forecast. */
-    public GroupState(
-            String key,
-            long generation,
-            long epoch,
-            Fuse fuse,
-            int minMembers,
-            List<PodFact> selected,
-            List<String> roster,
-            List<String> present,
-            int reporting,
-            List<MissingMember> missing,
-            List<Suspicion> suspicions,
-            Map<String, List<String>> blindLinks,
-            List<Incident> incidents,
-            List<Case> cases,
-            List<Case> replacements,
-            String waitingFor,
-            RemediationView remediation,
-            List<PodFact> failedToStart,
-            List<PodFact> unreplaced,
-            TimeLost timeLost,
-            ProgressReport progress) {
-        this(
-                key,
-                generation,
-                epoch,
-                fuse,
-                minMembers,
-                selected,
-                roster,
-                present,
-                reporting,
-                missing,
-                suspicions,
-                blindLinks,
-                incidents,
-                cases,
-                replacements,
-                waitingFor,
-                remediation,
-                failedToStart,
-                unreplaced,
-                timeLost,
-                progress,
-                Protection.UNKNOWN,
-                Optional.empty(),
-                History.EMPTY);
-    }
-
     /** Returns a copy with that progress. */
     public GroupState with(ProgressReport known) {
         return with(known, protection, fence, history);

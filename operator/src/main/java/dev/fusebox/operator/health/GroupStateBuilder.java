@@ -12,8 +12,10 @@ import dev.fusebox.operator.health.incident.IncidentTracker;
 import dev.fusebox.operator.health.incident.LifelessRestarts;
 import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.input.Evaluation;
+import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.health.model.Stalls.Source;
@@ -92,7 +94,10 @@ final class GroupStateBuilder {
                 now.pods().failedToStart(spec),
                 unreplaced,
                 updateTimeLost(now, unreplaced),
-                ProgressReport.getDefaultInstance());
+                ProgressReport.getDefaultInstance(),
+                Protection.UNKNOWN,
+                Optional.empty(),
+                History.EMPTY);
     }
 
     private Stalls stalls(Optional<RemediationView.Stall> unschedulable, long nowNanos) {

@@ -3,7 +3,7 @@ package dev.fusebox.operator.identity;
 import com.google.protobuf.ByteString;
 import dev.fusebox.identity.SpiffeId;
 import dev.fusebox.operator.health.model.BoundedMap;
-import dev.fusebox.operator.kubernetes.ErrorText;
+import dev.fusebox.operator.kubernetes.requests.ErrorText;
 import dev.fusebox.proto.v1.CertificateReply;
 import dev.fusebox.proto.v1.CertificateRequest;
 import dev.fusebox.proto.v1.IdentityGrpc;

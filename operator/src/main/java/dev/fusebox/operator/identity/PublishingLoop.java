@@ -1,6 +1,6 @@
 package dev.fusebox.operator.identity;
 
-import dev.fusebox.operator.kubernetes.ErrorText;
+import dev.fusebox.operator.kubernetes.requests.ErrorText;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.security.GeneralSecurityException;
 import java.time.Clock;

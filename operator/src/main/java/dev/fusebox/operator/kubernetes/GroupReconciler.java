@@ -2,6 +2,12 @@ package dev.fusebox.operator.kubernetes;
 
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
+import dev.fusebox.operator.kubernetes.events.EventQueue;
+import dev.fusebox.operator.kubernetes.releases.MixedReplicas;
+import dev.fusebox.operator.kubernetes.requests.ErrorText;
+import dev.fusebox.operator.kubernetes.watches.DeniedPermissions;
+import dev.fusebox.operator.kubernetes.watches.PodListener;
+import dev.fusebox.operator.kubernetes.watches.Watches;
 import dev.fusebox.operator.loop.HubLoop;
 import dev.fusebox.operator.status.EmptyGroup;
 import dev.fusebox.operator.status.EndedGroup;

@@ -1,6 +1,7 @@
 package dev.fusebox.operator.kubernetes;
 
 import dev.fusebox.api.v1alpha1.FailureGroup;
+import dev.fusebox.operator.kubernetes.requests.ErrorText;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;

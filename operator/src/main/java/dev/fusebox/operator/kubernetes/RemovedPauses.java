@@ -1,6 +1,7 @@
 package dev.fusebox.operator.kubernetes;
 
 import dev.fusebox.api.v1alpha1.FailureGroup;
+import dev.fusebox.operator.kubernetes.readers.LabelsAndAnnotations;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.status.GroupEvent;
 import java.util.List;

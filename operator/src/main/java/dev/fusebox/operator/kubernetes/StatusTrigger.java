@@ -2,6 +2,7 @@ package dev.fusebox.operator.kubernetes;
 
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
+import dev.fusebox.operator.kubernetes.events.EventQueue;
 import dev.fusebox.operator.status.EventComposer;
 import dev.fusebox.operator.status.GroupEvent;
 import io.fabric8.kubernetes.api.model.ObjectMeta;

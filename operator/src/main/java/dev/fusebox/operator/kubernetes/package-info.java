@@ -1,4 +1,4 @@
-/** The adapters to Kubernetes: watches, status writes, events. */
+/** The reconciler, which writes the status. The packages below have the other adapters to Kubernetes. */
 @NullMarked
 package dev.fusebox.operator.kubernetes;
 

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.leader;
 
-import dev.fusebox.operator.kubernetes.DeniedPermissions;
-import dev.fusebox.operator.kubernetes.ErrorText;
-import dev.fusebox.operator.kubernetes.RbacPermission;
+import dev.fusebox.operator.kubernetes.requests.ErrorText;
+import dev.fusebox.operator.kubernetes.watches.DeniedPermissions;
+import dev.fusebox.operator.kubernetes.watches.RbacPermission;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.leader;
 
-import dev.fusebox.operator.kubernetes.DeniedPermissions;
+import dev.fusebox.operator.kubernetes.watches.DeniedPermissions;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -14,13 +14,4 @@ public enum ConditionStatus {
             default -> UNKNOWN;
         };
     }
-
-    /** Returns the status as Kubernetes writes it. */
-    public String text() {
-        return switch (this) {
-            case TRUE -> "True";
-            case FALSE -> "False";
-            case UNKNOWN -> "Unknown";
-        };
-    }
 }

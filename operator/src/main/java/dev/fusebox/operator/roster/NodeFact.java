@@ -42,6 +42,9 @@ public record NodeFact(
     /** Label or annotation with which a pod or node opts out. */
     public static final String EXCLUDE = "fusebox.dev/exclude-from-remediation";
 
+    /** The key of Fusebox's taint. */
+    public static final String TAINT = "fusebox.dev/unreachable";
+
     /** The node annotation that has the {@link NodeMark} of a cordon or a taint. */
     public static final String MARKER = "fusebox.dev/cordoned-by";
 

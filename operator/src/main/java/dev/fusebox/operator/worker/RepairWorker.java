@@ -1,11 +1,11 @@
 package dev.fusebox.operator.worker;
 
 import dev.fusebox.operator.health.model.Moment;
-import dev.fusebox.operator.kubernetes.Answer;
-import dev.fusebox.operator.kubernetes.KubernetesApi;
-import dev.fusebox.operator.kubernetes.KubernetesApi.GroupNow;
-import dev.fusebox.operator.kubernetes.NodeRepairLock;
-import dev.fusebox.operator.kubernetes.Read;
+import dev.fusebox.operator.kubernetes.requests.Answer;
+import dev.fusebox.operator.kubernetes.requests.KubernetesApi;
+import dev.fusebox.operator.kubernetes.requests.KubernetesApi.GroupNow;
+import dev.fusebox.operator.kubernetes.requests.NodeRepairLock;
+import dev.fusebox.operator.kubernetes.requests.Read;
 import dev.fusebox.operator.repair.Job;
 import dev.fusebox.operator.repair.Orders;
 import dev.fusebox.operator.repair.Result;

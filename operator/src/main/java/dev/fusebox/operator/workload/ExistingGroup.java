@@ -3,7 +3,7 @@ package dev.fusebox.operator.workload;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.api.v1alpha1.FailureGroupSpec;
-import dev.fusebox.operator.kubernetes.Read;
+import dev.fusebox.operator.kubernetes.requests.Read;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.WorkloadState;

@@ -3,7 +3,7 @@ package dev.fusebox.operator.workload;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.fusebox.operator.kubernetes.Read;
+import dev.fusebox.operator.kubernetes.requests.Read;
 import dev.fusebox.operator.status.EndedGroup;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.workload;
 
-import dev.fusebox.operator.kubernetes.Read;
+import dev.fusebox.operator.kubernetes.requests.Read;
 import dev.fusebox.operator.roster.Owner;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.workload;
 
-import dev.fusebox.operator.kubernetes.Read;
+import dev.fusebox.operator.kubernetes.requests.Read;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

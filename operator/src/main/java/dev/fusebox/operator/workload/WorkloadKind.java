@@ -1,7 +1,7 @@
 package dev.fusebox.operator.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.fusebox.operator.kubernetes.Read;
+import dev.fusebox.operator.kubernetes.requests.Read;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.WorkloadState;
 import java.util.List;

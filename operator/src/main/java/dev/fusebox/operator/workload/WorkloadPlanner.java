@@ -2,7 +2,7 @@ package dev.fusebox.operator.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.fusebox.operator.kubernetes.Read;
+import dev.fusebox.operator.kubernetes.requests.Read;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.operator.roster.WorkloadGap;

@@ -6,6 +6,7 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
+import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.model.Protection.Fault;
@@ -167,7 +168,10 @@ final class TestingJob {
                 List.of(),
                 List.of(),
                 TimeLost.NONE,
-                ProgressReport.getDefaultInstance());
+                ProgressReport.getDefaultInstance(),
+                Protection.UNKNOWN,
+                Optional.empty(),
+                History.EMPTY);
         return tracker.update(group, state, new ProtectionTracker.Surroundings(facts, agents, grants, forbidden, gaps));
     }
 

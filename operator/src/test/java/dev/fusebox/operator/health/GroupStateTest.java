@@ -3,8 +3,10 @@ package dev.fusebox.operator.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.suspicion.MissingMember;
 import dev.fusebox.operator.health.suspicion.Suspicion;
@@ -13,6 +15,7 @@ import dev.fusebox.proto.v1.VerdictKind;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class GroupStateTest {
@@ -127,6 +130,9 @@ class GroupStateTest {
                 List.of(),
                 List.of(),
                 TimeLost.NONE,
-                ProgressReport.getDefaultInstance());
+                ProgressReport.getDefaultInstance(),
+                Protection.UNKNOWN,
+                Optional.empty(),
+                History.EMPTY);
     }
 }

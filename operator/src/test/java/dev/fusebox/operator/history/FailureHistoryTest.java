@@ -9,6 +9,7 @@ import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Moment;
+import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
@@ -249,6 +250,9 @@ class FailureHistoryTest {
                 List.of(),
                 List.of(),
                 lost,
-                ProgressReport.getDefaultInstance());
+                ProgressReport.getDefaultInstance(),
+                Protection.UNKNOWN,
+                Optional.empty(),
+                History.EMPTY);
     }
 }

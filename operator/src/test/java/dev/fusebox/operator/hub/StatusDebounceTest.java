@@ -6,8 +6,10 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.StoredIncidents;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.roster.PodFact;
@@ -75,7 +77,10 @@ class StatusDebounceTest {
                 List.of(),
                 List.of(),
                 TimeLost.NONE,
-                ProgressReport.getDefaultInstance());
+                ProgressReport.getDefaultInstance(),
+                Protection.UNKNOWN,
+                Optional.empty(),
+                History.EMPTY);
     }
 
     /** Returns an intact group in which a member has just been replaced. */

@@ -5,6 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.fusebox.operator.kubernetes.requests.Answer;
+import dev.fusebox.operator.kubernetes.requests.ApiRequests;
+import dev.fusebox.operator.kubernetes.requests.HttpApiRequests;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -25,19 +28,20 @@ import java.util.regex.Pattern;
  * The API server of the embedded cluster, which must be up and have no operator: {@code ./fusebox cluster up}. The
  * tests replace the CRD, so they never use the cluster of {@code KUBECONFIG}. Closing restores the CRD that was found.
  */
-final class EmbeddedCluster implements AutoCloseable {
+public final class EmbeddedCluster implements AutoCloseable {
     private static final Path ROOT =
             Path.of(System.getProperty("fusebox.root", "..")).toAbsolutePath();
     private static final String CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
     private static final String CRD = CRDS + "/failuregroups.fusebox.dev";
     private static final Duration DEADLINE = Duration.ofMinutes(3);
 
-    final Path kubeconfig;
-    final ApiRequests requests;
+    public final Path kubeconfig;
+    public final ApiRequests requests;
     private final KubernetesClient client;
     private final ApiRequests.Reply foundCrd;
 
-    EmbeddedCluster() throws IOException, InterruptedException {
+    /** Starts the API server. */
+    public EmbeddedCluster() throws IOException, InterruptedException {
         Matcher exported = Pattern.compile("KUBECONFIG='?([^'\n]+)").matcher(cluster("env"));
         assertThat(exported.find())
                 .as("./fusebox cluster env names a kubeconfig")
@@ -54,17 +58,18 @@ final class EmbeddedCluster implements AutoCloseable {
     }
 
     /** Returns this release's CRD. */
-    static ObjectNode crd() throws IOException {
+    public static ObjectNode crd() throws IOException {
         String yaml = Files.readString(ROOT.resolve("api/src/main/crd/failuregroups.fusebox.dev.yaml"));
         return Serialization.unmarshal(yaml, ObjectNode.class);
     }
 
-    static void eventually(String what, Callable<Boolean> condition) {
+    /** Waits until the condition holds. */
+    public static void eventually(String what, Callable<Boolean> condition) {
         await(what).atMost(DEADLINE).pollInSameThread().until(condition);
     }
 
     /** Creates or replaces the CRD, and waits until groups are served. A changed schema may take a moment longer. */
-    void install(JsonNode crd) {
+    public void install(JsonNode crd) {
         List<?> replace = List.of(Map.of("op", "replace", "path", "/spec", "value", crd.get("spec")));
         ApiRequests.Reply reply =
                 requests.get(CRD).good() ? requests.patch(CRD, Patches.JSON_PATCH, replace) : requests.post(CRDS, crd);
@@ -74,14 +79,14 @@ final class EmbeddedCluster implements AutoCloseable {
     }
 
     /** Restarts the API server, which then has forgotten all earlier resource versions. */
-    void restartApiServer() throws IOException, InterruptedException {
+    public void restartApiServer() throws IOException, InterruptedException {
         cluster("api", "stop");
         cluster("api", "start");
         eventually("the API server is ready", () -> requests.get("/readyz").good());
     }
 
     /** Deletes an object, and waits until it is gone. */
-    void remove(String path) {
+    public void remove(String path) {
         requests.delete(path, Map.of());
         eventually(path + " is gone", () -> requests.get(path).answer() == Answer.ABSENT);
     }

@@ -12,14 +12,15 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
 /** The real operator in a process of its own, as the only replica, watching one namespace. */
-final class OperatorProcess implements AutoCloseable {
+public final class OperatorProcess implements AutoCloseable {
     private static final int PROBE_MILLISECONDS = 60_000;
 
     private final Path log = Files.createTempFile("fusebox-operator", ".log");
     private final int probesPort;
     private final Process process;
 
-    OperatorProcess(Path kubeconfig, String namespace) throws IOException {
+    /** Starts the operator. */
+    public OperatorProcess(Path kubeconfig, String namespace) throws IOException {
         try (ServerSocket free = new ServerSocket(0)) {
             probesPort = free.getLocalPort();
         }
@@ -44,18 +45,20 @@ final class OperatorProcess implements AutoCloseable {
     }
 
     /** Waits for the condition, and fails at once if the operator ends. */
-    void eventually(String what, Callable<Boolean> condition) {
+    public void eventually(String what, Callable<Boolean> condition) {
         EmbeddedCluster.eventually(what, () -> {
             assertThat(process.isAlive()).as("the operator runs").isTrue();
             return condition.call();
         });
     }
 
-    void awaitLog(String text) {
+    /** Waits until the log has that text. */
+    public void awaitLog(String text) {
         eventually("the log says: " + text, () -> Files.readString(log).contains(text));
     }
 
-    void awaitReadyAndHealthy() {
+    /** Waits until both probes pass. */
+    public void awaitReadyAndHealthy() {
         eventually("/readyz and /healthz succeed", () -> succeeds("/readyz") && succeeds("/healthz"));
     }
 

@@ -3,11 +3,12 @@ package dev.fusebox.operator.kubernetes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.fusebox.operator.kubernetes.requests.ApiRequests;
 import java.util.Optional;
 
 /** Kinds of patches: RFC 7386, RFC 6902 (test, add, replace, remove of members), and strategic for lists of conditions. Pure. */
 public final class Patches {
-    static final String JSON_PATCH = "application/json-patch+json";
+    public static final String JSON_PATCH = "application/json-patch+json";
 
     private Patches() {}
 

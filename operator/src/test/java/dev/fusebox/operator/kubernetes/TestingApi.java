@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.fusebox.operator.kubernetes.requests.ApiRequests;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -47,7 +48,7 @@ public final class TestingApi implements AutoCloseable {
     public volatile boolean silent;
 
     /** The most objects that one answer had. */
-    volatile int largestPage;
+    public volatile int largestPage;
 
     private final Map<String, GenericKubernetesResource> objects = new TreeMap<>();
     private final List<HttpExchange> watchers = new ArrayList<>();
@@ -99,7 +100,7 @@ public final class TestingApi implements AutoCloseable {
     }
 
     /** What is there below that path. */
-    synchronized List<GenericKubernetesResource> all(String path) {
+    public synchronized List<GenericKubernetesResource> all(String path) {
         return objects.entrySet().stream()
                 .filter(e -> e.getKey().startsWith(path + "/"))
                 .map(Map.Entry::getValue)

@@ -3,9 +3,9 @@ package dev.fusebox.operator.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fusebox.operator.kubernetes.DeniedPermissions;
-import dev.fusebox.operator.kubernetes.RbacPermission;
 import dev.fusebox.operator.kubernetes.TestingApi;
+import dev.fusebox.operator.kubernetes.watches.DeniedPermissions;
+import dev.fusebox.operator.kubernetes.watches.RbacPermission;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Clock;

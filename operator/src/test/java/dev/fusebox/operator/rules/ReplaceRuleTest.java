@@ -94,7 +94,7 @@ class ReplaceRuleTest {
     void plannedRemovalStopsWhenReplaceIsSwitchedOff() {
         Scene scene = new Scene();
         scene.removal = lost(Ground.NO_ANSWER, 1);
-        assertThat(scene.situation().blockedBy()).contains(Reason.NO_ACTION_CONFIGURED);
+        assertThat(scene.replacement().blockedBy()).contains(Reason.NO_ACTION_CONFIGURED);
     }
 
     @Test

@@ -5,8 +5,10 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.StoredIncidents;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.roster.PodFact;
@@ -71,7 +73,10 @@ final class Groups {
                 List.of(),
                 List.of(),
                 TimeLost.NONE,
-                ProgressReport.getDefaultInstance());
+                ProgressReport.getDefaultInstance(),
+                Protection.UNKNOWN,
+                Optional.empty(),
+                History.EMPTY);
     }
 
     /** In that epoch, which burnt because of a. */
@@ -125,7 +130,10 @@ final class Groups {
                 List.of(),
                 List.of(),
                 TimeLost.NONE,
-                ProgressReport.getDefaultInstance());
+                ProgressReport.getDefaultInstance(),
+                Protection.UNKNOWN,
+                Optional.empty(),
+                History.EMPTY);
     }
 
     /** Returns a group that member a burnt in epoch 1, with the case still open. */

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 
 /** The answer to "why": what a status says of suspects, incidents and actions. */
 class WhyTest {
-    private static final RemediationView.Done DONE = new RemediationView.Done("a", 1, "Restart", "Obeyed", LATE);
+    private static final RemediationView.Done DONE = new RemediationView.Done("a", 1, "Restart", "Obeyed", LATE, "");
 
     private static RemediationView done(RemediationView.Done... done) {
         return new RemediationView(
@@ -188,7 +188,7 @@ class WhyTest {
 
     @Test
     void incidentDoesNotShowARepairOfAnotherEpoch() {
-        assertThat(incident(first(burnt(done(new RemediationView.Done("a", 9, "Evict", "Done", EARLY))))).action)
+        assertThat(incident(first(burnt(done(new RemediationView.Done("a", 9, "Evict", "Done", EARLY, ""))))).action)
                 .isEqualTo("None");
     }
 

@@ -98,11 +98,6 @@ public final class Peer {
         return session;
     }
 
-    /** Returns when the last message from the peer arrived. */
-    public long receivedNanos() {
-        return receivedNanos;
-    }
-
     /** Returns when this member last sent its epoch list to the peer. */
     public long listSentNanos() {
         return listSentNanos;

@@ -9,6 +9,7 @@ import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Session;
 import dev.fusebox.lab.sim.scenario.Fault;
 import java.util.List;
+import java.util.Optional;
 
 /** Feeds scripted notices to a meter; times are in seconds. */
 record NoticeFeeder(LevelMeter meter) {
@@ -32,7 +33,7 @@ record NoticeFeeder(LevelMeter meter) {
 
     NoticeFeeder failed(double seconds, int observer, int subject, VerdictKind kind) {
         Verdict verdict = new Verdict(m(subject), kind, false, "");
-        return say(seconds, observer, new Notice.MemberFailed(epoch(1), verdict, 3, 5, 9_000));
+        return say(seconds, observer, new Notice.MemberFailed(epoch(1), verdict, 3, 5, 9_000, Optional.empty()));
     }
 
     NoticeFeeder recovered(double seconds, int observer, int subject) {

@@ -477,7 +477,7 @@ class InvariantsTest {
 
     private static Notice failed(long epoch, int subject) {
         Verdict verdict = new Verdict(id(subject), VerdictKind.UNREACHABLE, false, "");
-        return new Notice.MemberFailed(epoch(epoch), verdict, 4, 5, 0);
+        return new Notice.MemberFailed(epoch(epoch), verdict, 4, 5, 0, Optional.empty());
     }
 
     private static GroupView view(long epoch, FuseState fuse) {

@@ -1,7 +1,7 @@
 package dev.fusebox.world.cluster;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.fusebox.operator.kubernetes.ApiRequests.Reply;
+import dev.fusebox.operator.kubernetes.requests.ApiRequests.Reply;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -2,8 +2,8 @@ package dev.fusebox.world.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.operator.kubernetes.ApiServerModel;
-import dev.fusebox.operator.kubernetes.PodReader;
-import dev.fusebox.operator.kubernetes.Read;
+import dev.fusebox.operator.kubernetes.readers.PodReader;
+import dev.fusebox.operator.kubernetes.requests.Read;
 import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.operator.workload.NamespaceView;
 import dev.fusebox.operator.workload.ProfileGate;

@@ -1,7 +1,7 @@
 package dev.fusebox.world.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.fusebox.operator.kubernetes.ApiRequests;
+import dev.fusebox.operator.kubernetes.requests.ApiRequests;
 import dev.fusebox.operator.leader.LeaseRecord;
 import dev.fusebox.operator.leader.LeaseStore;
 import java.io.IOException;

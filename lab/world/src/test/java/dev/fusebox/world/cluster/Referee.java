@@ -3,7 +3,7 @@ package dev.fusebox.world.cluster;
 import dev.fusebox.harness.audit.ActionChecker;
 import dev.fusebox.harness.audit.History;
 import dev.fusebox.harness.audit.OperatorAction;
-import dev.fusebox.operator.kubernetes.ApiRequests;
+import dev.fusebox.operator.kubernetes.requests.ApiRequests;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.fusebox.world.cluster;
 
-import dev.fusebox.operator.kubernetes.ApiRequests;
-import dev.fusebox.operator.kubernetes.Read;
+import dev.fusebox.operator.kubernetes.requests.ApiRequests;
+import dev.fusebox.operator.kubernetes.requests.Read;
 import dev.fusebox.operator.leader.LeaderCandidate;
 import dev.fusebox.proto.v1.Takeover;
 

@@ -2,8 +2,8 @@ package dev.fusebox.world.cluster;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.fusebox.operator.hub.HubInput;
-import dev.fusebox.operator.kubernetes.ApiRequests;
-import dev.fusebox.operator.kubernetes.KubernetesApi;
+import dev.fusebox.operator.kubernetes.requests.ApiRequests;
+import dev.fusebox.operator.kubernetes.requests.KubernetesApi;
 import dev.fusebox.operator.repair.Job;
 import dev.fusebox.operator.repair.Orders;
 import dev.fusebox.operator.repair.Result;

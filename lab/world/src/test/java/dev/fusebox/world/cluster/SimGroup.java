@@ -3,7 +3,7 @@ package dev.fusebox.world.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.fusebox.api.v1alpha1.FailureGroup;
-import dev.fusebox.operator.kubernetes.SpecReader;
+import dev.fusebox.operator.kubernetes.readers.SpecReader;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import java.util.Collections;
 import java.util.Comparator;

@@ -253,10 +253,6 @@ public final class EpochMembers {
         return pods.isEmpty();
     }
 
-    long epoch() {
-        return epoch;
-    }
-
     /** Makes the agent's roster due again, because it may have been lost with the old stream. */
     void reattached(String uid) {
         if (contains(uid)) {

@@ -48,12 +48,7 @@ public final class ProgressTracker {
         return changes || workBegins;
     }
 
-    /** Returns the newest report if it is current, and about this epoch with an intact fuse; otherwise an empty one. */
-    public ProgressReport of(EpochState life, long nowNanos) {
-        return isCurrent(life, nowNanos) ? latest : ProgressReport.getDefaultInstance();
-    }
-
-    /** Returns the same for the status: with a step that may be older, and without the figures that it does not show. */
+    /** Returns the current report for the status: with a step that may be older, and without the figures that it does not show. */
     public ProgressReport shown(EpochState life, long nowNanos) {
         return isCurrent(life, nowNanos) ? shown : ProgressReport.getDefaultInstance();
     }

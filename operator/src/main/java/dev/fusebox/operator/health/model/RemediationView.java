@@ -106,10 +106,5 @@ public record RemediationView(
      * @param result how it ended, one CamelCase word
      * @param note whole sentences for the incident's message, or empty
      */
-    public record Done(String caseUid, long epoch, String action, String result, Instant at, String note) {
-        /** Creates an action without a note. */
-        public Done(String caseUid, long epoch, String action, String result, Instant at) {
-            this(caseUid, epoch, action, result, at, "");
-        }
-    }
+    public record Done(String caseUid, long epoch, String action, String result, Instant at, String note) {}
 }

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.workload.sync;
 
-import dev.fusebox.operator.kubernetes.Read;
+import dev.fusebox.operator.kubernetes.requests.Read;
 import java.util.function.Supplier;
 
 /** Reads a value when it is first needed after {@link #expire}. A failed read keeps the last value. Not thread-safe. */

@@ -2,8 +2,8 @@ package dev.fusebox.operator.workload.sync;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.fusebox.operator.kubernetes.ApiRequests.Reply;
-import dev.fusebox.operator.kubernetes.Read;
+import dev.fusebox.operator.kubernetes.requests.ApiRequests.Reply;
+import dev.fusebox.operator.kubernetes.requests.Read;
 import dev.fusebox.operator.workload.ExistingGroup;
 import dev.fusebox.operator.workload.GroupHistory;
 import dev.fusebox.operator.workload.NamespaceView;

@@ -2,7 +2,7 @@ package dev.fusebox.operator.workload.sync;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.fusebox.operator.kubernetes.ApiRequests.Reply;
+import dev.fusebox.operator.kubernetes.requests.ApiRequests.Reply;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.workload.ExistingGroup;

@@ -2,7 +2,7 @@ package dev.fusebox.operator.workload.sync;
 
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.operator.hub.HubInput;
-import dev.fusebox.operator.kubernetes.ApiRequests;
+import dev.fusebox.operator.kubernetes.requests.ApiRequests;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.status.GroupEvent;
 import dev.fusebox.operator.workload.ProfileGate;

@@ -2,7 +2,7 @@ package dev.fusebox.operator.workload.sync;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.operator.hub.HubInput;
-import dev.fusebox.operator.kubernetes.Read;
+import dev.fusebox.operator.kubernetes.requests.Read;
 import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.operator.roster.WorkloadGap;
 import dev.fusebox.operator.roster.WorkloadState;

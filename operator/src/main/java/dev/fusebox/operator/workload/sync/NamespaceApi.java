@@ -1,9 +1,9 @@
 package dev.fusebox.operator.workload.sync;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.fusebox.operator.kubernetes.ApiRequests;
-import dev.fusebox.operator.kubernetes.ApiRequests.Reply;
-import dev.fusebox.operator.kubernetes.Read;
+import dev.fusebox.operator.kubernetes.requests.ApiRequests;
+import dev.fusebox.operator.kubernetes.requests.ApiRequests.Reply;
+import dev.fusebox.operator.kubernetes.requests.Read;
 import dev.fusebox.operator.workload.ExistingGroup;
 import dev.fusebox.operator.workload.Profile;
 import dev.fusebox.operator.workload.Selector;

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.workload.sync;
 
-import dev.fusebox.operator.kubernetes.ApiRequests.Reply;
+import dev.fusebox.operator.kubernetes.requests.ApiRequests.Reply;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.status.GroupEvent;
 import java.util.Optional;

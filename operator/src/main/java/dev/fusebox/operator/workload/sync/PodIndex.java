@@ -1,6 +1,6 @@
 package dev.fusebox.operator.workload.sync;
 
-import dev.fusebox.operator.kubernetes.PodListener;
+import dev.fusebox.operator.kubernetes.watches.PodListener;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.workload.WorkloadPod;
 import io.fabric8.kubernetes.api.model.Pod;

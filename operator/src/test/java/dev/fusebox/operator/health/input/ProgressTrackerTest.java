@@ -27,11 +27,11 @@ class ProgressTrackerTest {
         ProgressReport hang = report(ProgressReport.State.MEMBER_HANGS).build();
         tracker.record("a", hang, 0);
 
-        assertThat(tracker.of(INTACT, 24 * SECOND)).isEqualTo(hang);
+        assertThat(tracker.shown(INTACT, 24 * SECOND)).isEqualTo(hang);
         assertThat(List.of(
-                        tracker.of(INTACT, 25 * SECOND),
-                        tracker.of(new EpochState(2, Fuse.BURNT), 0),
-                        tracker.of(new EpochState(3, Fuse.INTACT), 0)))
+                        tracker.shown(INTACT, 25 * SECOND),
+                        tracker.shown(new EpochState(2, Fuse.BURNT), 0),
+                        tracker.shown(new EpochState(3, Fuse.INTACT), 0)))
                 .containsOnly(ProgressReport.getDefaultInstance());
     }
 
@@ -49,7 +49,7 @@ class ProgressTrackerTest {
     }
 
     @Test
-    void runningClocksChangeTheNewestReportButNotTheStatus() {
+    void runningClocksDoNotChangeTheStatus() {
         ProgressReport.Builder report = report(ProgressReport.State.PROGRESSING);
         ProgressReport plain = report.build();
         tracker.record("a", plain, 0);
@@ -59,7 +59,6 @@ class ProgressTrackerTest {
             assertThat(tracker.record("a", report.build(), at * SECOND))
                     .as("only the first progress needs an evaluation")
                     .isEqualTo(at == 10);
-            assertThat(tracker.of(INTACT, at * SECOND)).isEqualTo(report.build());
             assertThat(tracker.shown(INTACT, at * SECOND)).isEqualTo(plain);
         }
     }

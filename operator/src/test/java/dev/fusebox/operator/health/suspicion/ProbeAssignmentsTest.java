@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.Vote;
 import dev.fusebox.operator.roster.PodFact;
@@ -71,7 +73,10 @@ class ProbeAssignmentsTest {
                 List.of(),
                 List.of(),
                 TimeLost.NONE,
-                ProgressReport.getDefaultInstance());
+                ProgressReport.getDefaultInstance(),
+                Protection.UNKNOWN,
+                Optional.empty(),
+                History.EMPTY);
     }
 
     private List<String> due(Set<String> attached, GroupState... groups) {

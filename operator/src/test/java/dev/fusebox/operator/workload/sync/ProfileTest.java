@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.fusebox.api.v1alpha1.FailureGroupSpec;
-import dev.fusebox.operator.kubernetes.SpecReader;
+import dev.fusebox.operator.kubernetes.readers.SpecReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import static dev.fusebox.operator.workload.sync.TestingWorkloads.UNATTENDED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.fusebox.operator.kubernetes.SpecReader;
+import dev.fusebox.operator.kubernetes.readers.SpecReader;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.Unattended;
 import dev.fusebox.operator.roster.WorkloadGap;

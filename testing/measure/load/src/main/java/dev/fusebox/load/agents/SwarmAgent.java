@@ -189,7 +189,8 @@ final class SwarmAgent implements AgentInfo, OperatorCommandListener {
                 VerdictKind kind = subject.equals(id) ? VerdictKind.ISOLATED : VerdictKind.UNREACHABLE;
                 Verdict verdict = new Verdict(subject, kind, false, "as the swarm was told to");
                 verdicts.put(subject, kind);
-                tell(new Notice.MemberFailed(r.groupEpoch(), verdict, observers(r), observers(r), LEVEL_MILLI));
+                tell(new Notice.MemberFailed(
+                        r.groupEpoch(), verdict, observers(r), observers(r), LEVEL_MILLI, Optional.empty()));
                 if (fuse == FuseState.INTACT) {
                     BurnCause why = new BurnCause(
                             BurnCause.Kind.VERDICT,
@@ -212,7 +213,15 @@ final class SwarmAgent implements AgentInfo, OperatorCommandListener {
         Optional<VerdictKind> verdict = Optional.ofNullable(verdicts.get(member.id()));
         boolean heard = fuse != FuseState.FORMING || group.heard(member.id(), in.groupEpoch());
         MemberState alive = heard ? MemberState.HEALTHY : MemberState.FORMING;
-        return new MemberView(member, verdict.isPresent() ? MemberState.FAILED : alive, verdict, 0, 0, observers(in));
+        return new MemberView(
+                member,
+                verdict.isPresent() ? MemberState.FAILED : alive,
+                verdict,
+                0,
+                0,
+                observers(in),
+                false,
+                List.of());
     }
 
     @Override
