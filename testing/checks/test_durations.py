@@ -4,7 +4,7 @@ import re
 
 from release_support import run
 
-MAX_DURATIONS = 85
+MAX_DURATIONS = 83
 
 AGENT = "agent/src/main/java/dev/fusebox/agent"
 MEMBER = "core/src/main/java/dev/fusebox/core/member"

@@ -1,13 +1,11 @@
 package dev.fusebox.agent.supervisor;
 
-import dev.fusebox.core.time.Nanos;
 import dev.fusebox.proto.v1.RunAdvice;
 import dev.fusebox.proto.v1.SupervisorReport;
+import java.util.concurrent.TimeUnit;
 
 /** The operator's latest advice, which ends a wait that no operator is left to end. Time is an argument. */
 final class KeptAdvice {
-    /** NCCL's default timeout, after which the command would have failed without Fusebox. */
-    private static final long UNHEARD_NANOS = Nanos.ofMillis(600_000);
 
     private RunAdvice latest = RunAdvice.getDefaultInstance();
     private long ranInEpoch;
@@ -27,15 +25,17 @@ final class KeptAdvice {
     }
 
     RunAdvice at(long nowNanos) {
-        if (ranInEpoch == 0 || latest.getUnheardExitCode() == 0 || nowNanos - unheardSinceNanos < UNHEARD_NANOS) {
+        if (ranInEpoch == 0
+                || latest.getUnheardExitCode() == 0
+                || nowNanos - unheardSinceNanos < TimeUnit.SECONDS.toNanos(latest.getUnheardSeconds())) {
             return latest;
         }
         return latest.toBuilder()
                 .setAction(RunAdvice.Action.EXIT)
                 .setExitCode(latest.getUnheardExitCode())
                 .setExitEpoch(ranInEpoch)
-                .setReason(
-                        "This pod has waited for ten minutes without reaching the operator. Check the operator, and this pod's network.")
+                .setReason("This pod has waited for " + latest.getUnheardSeconds()
+                        + " s without reaching the operator. Check the operator, and this pod's network.")
                 .build();
     }
 }

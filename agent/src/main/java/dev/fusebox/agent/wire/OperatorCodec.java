@@ -157,6 +157,7 @@ public final class OperatorCodec {
 
     private static Advised advised(RunAdvice wire) {
         FieldValidator.inRange("unheard_exit_code", wire.getUnheardExitCode(), 0, 255);
+        FieldValidator.inRange("unheard_seconds", wire.getUnheardSeconds(), 0, Integer.MAX_VALUE);
         FieldValidator.inRange("exit_code", wire.getExitCode(), wire.getAction() == RunAdvice.Action.EXIT ? 1 : 0, 255);
         FieldValidator.counter("exit_epoch", wire.getExitEpoch());
         return new Advised(wire.toBuilder()

@@ -33,7 +33,7 @@ class HandOverTest extends UnattendedScenario {
         world.run(330);
         leader().crash();
         job.group.editRemediation("'pauseRequests':['me']");
-        world.run(600);
+        world.run(630);
         assertThat(job.group.reason("Stalled")).isEqualTo("MembersCannotStart");
         job.group.editRemediation("'pauseRequests':[]");
         world.run(280);

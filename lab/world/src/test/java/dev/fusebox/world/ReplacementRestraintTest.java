@@ -116,7 +116,7 @@ class ReplacementRestraintTest extends UnattendedScenario {
         expectAfter(120);
         pod(2).setFrozen(false);
         expectRecoveryWithin(150);
-        expectAfter(0, "evicted m0", "evicted m1");
+        assertThat(actions("")).containsExactlyInAnyOrder("evicted m0", "evicted m1");
     }
 
     @ParameterizedTest

@@ -1,9 +1,11 @@
 package dev.fusebox.operator.hub;
 
 import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.ladder.Step;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Since;
 import dev.fusebox.operator.status.StatusSummary;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,7 +44,9 @@ final class StatusDebounce {
         boolean urgent = before.filter(t -> t.life().equals(state.life())).isEmpty();
         long waitedNanos = deferred.length(now).toNanos();
         // RemediationAllowed must turn True before the repair's requests are sent.
-        boolean atOnce = urgent || StatusSummary.allowsRepairAgain(before.orElseThrow(), state);
+        boolean atOnce = urgent
+                || !climbs(before.orElseThrow()).equals(climbs(state))
+                || StatusSummary.allowsRepairAgain(before.orElseThrow(), state);
         if (!atOnce && (waitedNanos < QUIET_NANOS || (waitedNanos < MORE_TO_COME_NANOS && isMoreToCome(state)))) {
             deferred.update(true, now);
             return Outcome.DEFERRED;
@@ -54,6 +58,15 @@ final class StatusDebounce {
         published = Optional.of(state);
         deferred.update(false, now);
         return Outcome.PUBLISHED;
+    }
+
+    /** The next leader must know of a step that has removed pods, or ended their commands. */
+    private static List<Step> climbs(GroupState state) {
+        return state.history()
+                .runs()
+                .flatMap(entry -> entry.next().stream())
+                .filter(step -> step != Step.RESTART)
+                .toList();
     }
 
     private boolean isMoreToCome(GroupState state) {

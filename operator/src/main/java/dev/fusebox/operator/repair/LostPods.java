@@ -1,6 +1,7 @@
 package dev.fusebox.operator.repair;
 
 import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.barrier.CommandBarrier;
 import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.health.input.Supervisor;
 import dev.fusebox.operator.health.model.Fuse;
@@ -24,8 +25,6 @@ import java.util.stream.Stream;
  * the rule. Pure.
  */
 final class LostPods {
-    /** A wrapped command waits this long for its agent's start, and then fails. */
-    private static final int AGENT_START_SECONDS = 300;
 
     private final RepairPlanner.Group group;
     private final GroupState state;
@@ -122,7 +121,7 @@ final class LostPods {
         return cluster.agents().connection(uid).isEmpty()
                 && state.cases().stream().noneMatch(open -> open.uid().equals(uid))
                 && Math.max(silence.seconds(pod, cluster.now()), silence.unheardSeconds(pod, cluster.now()))
-                        < AGENT_START_SECONDS;
+                        < CommandBarrier.START_SECONDS;
     }
 
     /** A pod that has only lost its kubelet can work, and so can one that has lost the operator in an intact epoch. */

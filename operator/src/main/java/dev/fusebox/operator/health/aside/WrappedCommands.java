@@ -73,6 +73,7 @@ public final class WrappedCommands {
         boolean noRankWorks = epoch.fuse() == Fuse.INTACT && wrapped.stream().noneMatch(this::mayRunWatchedRank);
         advice = wrapped.stream().collect(Collectors.toMap(PodFact::uid, pod -> advice(pod, now)
                 .setUnheardExitCode(endsUnheard ? Exits.neutralCode(pod) : 0)
+                .setUnheardSeconds((int) HandOver.TIMEOUT_SECONDS)
                 .setNoRankWorks(
                         noRankWorks && agentStates.hasFinished(pod, epoch.spec().key()))
                 .build()));

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,10 +25,10 @@ import java.util.stream.Stream;
  */
 public final class CommandBarrier {
     /**
-     * After this long, a pod whose supervisor does not wait no longer holds up the others: its image may never arrive,
-     * or its script may never call {@code fusebox-run}.
+     * The time that a pod gets to start, which is the label's {@code --agent-wait}. After it, a supervisor that does not
+     * wait no longer holds up the others: its image may never arrive, or its script may never call {@code fusebox-run}.
      */
-    private static final long START_NANOS = 300_000_000_000L;
+    public static final int START_SECONDS = 300;
 
     private final String group;
     private final AgentStates agentStates;
@@ -126,7 +127,8 @@ public final class CommandBarrier {
     }
 
     private boolean isOverdue(PodFact pod) {
-        return nowNanos - expectedSinceNanos.getOrDefault(pod.uid(), nowNanos) >= START_NANOS;
+        return nowNanos - expectedSinceNanos.getOrDefault(pod.uid(), nowNanos)
+                >= TimeUnit.SECONDS.toNanos(START_SECONDS);
     }
 
     private Supervisor supervisor(PodFact pod) {

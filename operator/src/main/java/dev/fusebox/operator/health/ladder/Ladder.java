@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Decides how a job recovers. docs/reference/recovery.md has the table. Pure. */
@@ -102,9 +103,12 @@ public final class Ladder {
         if (!mark.hasOutsideEvidence() && withoutRoom.toMinutes() >= minutes) {
             return Optional.of("the job finds no other room");
         }
-        List<History.Entry> since = history.entries().stream()
-                .dropWhile(entry -> entry.attempt().epoch() != mark.move().epoch()
-                        || !entry.attempt().isOn(node))
+        // A leader that is lost during a move may not have stored its last attempt.
+        List<History.Entry> since = history.entries().reversed().stream()
+                .filter(entry -> entry.attempt().epoch() <= mark.move().epoch()
+                        && entry.attempt().isOn(node))
+                .limit(1)
+                .flatMap(last -> history.entries().stream().dropWhile(Predicate.not(last::equals)))
                 .toList();
         // If all ranks have a bug, the fastest one ends the others and seems to fail alone.
         return since.stream()
