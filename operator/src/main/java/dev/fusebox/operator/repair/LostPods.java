@@ -4,6 +4,7 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.barrier.CommandBarrier;
 import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.health.input.Supervisor;
+import dev.fusebox.operator.health.ladder.HandOver;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.EvidenceRule;
@@ -155,7 +156,9 @@ final class LostPods {
         }
         boolean mostNodesAreSilent =
                 2 * cluster.figures().stale() > cluster.figures().nodes();
-        if (heard.isEmpty() && (ground == Ground.SILENT_NODE ? mostNodesAreSilent : hearsTooFew)) {
+        // The program would have failed by that time, and the fence has the last word anyway.
+        boolean timedOut = silence.unheardSeconds(pod, cluster.now()) >= HandOver.TIMEOUT_SECONDS;
+        if (heard.isEmpty() && !timedOut && (ground == Ground.SILENT_NODE ? mostNodesAreSilent : hearsTooFew)) {
             return Optional.of(Reason.OPERATOR_MAY_BE_CUT_OFF);
         }
         if (cluster.lease(pod.node()) == Lease.UNKNOWN) {

@@ -181,7 +181,7 @@ public final class CommandDeadlines implements Fence {
         long assumedNanos = lease == 0 || !supervised
                 ? 0
                 : Math.max(
-                        ConfirmedContacts.fenceNanos(lease),
+                        ConfirmedContacts.afterWitnessNanos(lease),
                         FenceTime.of(detection, fence.graceNanos()).nanos());
         return succession.awaitsUnseenPod(Math.max(assumedNanos, fenceNanos()), hardLeaseMilliseconds > 0, nowNanos);
     }

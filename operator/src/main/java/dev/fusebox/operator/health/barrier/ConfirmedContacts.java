@@ -60,9 +60,9 @@ public final class ConfirmedContacts {
         return Math.max(SHORTEST_LEASE_MILLISECONDS, Math.max(timeout, detection.getRefusedTimeoutMilliseconds()));
     }
 
-    /** Returns how long after its last contact a command with that lease has been killed; 0 without a lease. */
-    static long fenceNanos(int leaseMilliseconds) {
-        return leaseMilliseconds == 0 ? 0 : leaseMilliseconds * 1_000_000L + MARGIN_NANOS;
+    /** Returns how long after its last contact a command with that lease has been killed. */
+    private static long fenceNanos(int leaseMilliseconds) {
+        return leaseMilliseconds * 1_000_000L + MARGIN_NANOS;
     }
 
     /** Returns how long after a witness has turned away such a command has been killed. Its fuse burns within a lease. */

@@ -96,8 +96,8 @@ class SuccessionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"OBSERVE, 14000", "ENFORCE, 31000"})
-    void successorWithoutARecordWaitsForTheFenceTimeOrTheHardLease(Mode mode, long until) {
+    @CsvSource({"OBSERVE, 14000", "ENFORCE, 61000"})
+    void successorWithoutARecordWaitsForTheFenceTimeOrTwoHardLeases(Mode mode, long until) {
         TestingFence job = successor(Optional.empty()).replace(mode);
         assertAwaitsUnseenPodUntil(job.attach(B, supervisor(State.WAITING)), until);
     }
@@ -109,7 +109,7 @@ class SuccessionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"b, 31000", "c, 14000", "stranger, 14000"})
+    @CsvSource({"b, 61000", "c, 14000", "stranger, 14000"})
     void successorLearnsOfAHardLeaseOnlyFromASurvivingWitness(String witness, long until) {
         TestingFence job = successor(Optional.empty()).deleteByForce(A);
         job.attach(B, supervisor(State.WAITING))
