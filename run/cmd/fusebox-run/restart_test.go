@@ -95,3 +95,16 @@ func TestGiveUpAfterExitsWith123WhenTheSameFailureRepeats(t *testing.T) {
 		t.Errorf("%q, %s", fake.Calls(), r.err.String())
 	}
 }
+
+func TestErrorLines0StillReadsTheErrorButPassesNoLineOn(t *testing.T) {
+	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
+	fake.AutoAdvanceEpochs(t)
+
+	r := prepare(t, fake.Endpoint, "--error-lines=0", "sh", "-c",
+		`[ $FUSEBOX_EPOCH = 5 ] || { echo RuntimeError: Connection closed by peer >&2; exit 1; }`).start(t)
+
+	if code, log := r.exitCode(t), r.err.String(); code != 0 || !strings.Contains(log, "after it lost a peer") ||
+		strings.Contains(log, "its last error lines") {
+		t.Errorf("%d, %s", code, log)
+	}
+}

@@ -4,7 +4,9 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.barrier.CommandBarrier;
 import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.health.input.Supervisor;
+import dev.fusebox.operator.health.ladder.Attempt;
 import dev.fusebox.operator.health.ladder.HandOver;
+import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.EvidenceRule;
@@ -122,7 +124,14 @@ final class LostPods {
         return cluster.agents().connection(uid).isEmpty()
                 && state.cases().stream().noneMatch(open -> open.uid().equals(uid))
                 && Math.max(silence.seconds(pod, cluster.now()), silence.unheardSeconds(pod, cluster.now()))
-                        < CommandBarrier.START_SECONDS;
+                        < (followsSilentPod(pod) ? Replacements.STALL_SECONDS : CommandBarrier.START_SECONDS);
+    }
+
+    private boolean followsSilentPod(PodFact pod) {
+        return state.history().entries().stream()
+                .map(History.Entry::attempt)
+                .anyMatch(last ->
+                        last.end() == Attempt.End.UNANSWERED && last.epoch() == state.epoch() && last.isOn(pod.node()));
     }
 
     /** A pod that has only lost its kubelet can work, and so can one that has lost the operator in an intact epoch. */

@@ -18,7 +18,7 @@ import java.util.Optional;
 /** Follows the lost pods of one group from review to review. Not thread-safe; time is an argument. */
 final class Replacements {
     /** Agents find a new leader, or come back after a crash, well within this time. */
-    private static final int STALL_SECONDS = 2 * Limits.WARM_UP_SECONDS;
+    static final int STALL_SECONDS = 2 * Limits.WARM_UP_SECONDS;
 
     private final PeerSilence silence = new PeerSilence();
 

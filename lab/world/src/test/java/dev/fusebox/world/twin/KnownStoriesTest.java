@@ -27,6 +27,8 @@ class KnownStoriesTest {
             four pods split evenly        | GUIDES_JOB        | 4 | 2 | 0   | FIRST_FIT | false | EVEN_SPLIT
             an agent stalls               | JOB_WITHOUT_RETRY | 3 | 2 | 0   | FIRST_FIT | false | AGENT_STOPPED
             a storage outage              | GUIDES_JOB        | 3 | 0 | 0   | FIRST_FIT | false | STORAGE_OUTAGE
+            an outage of one rank         | DEFAULT_JOB       | 3 | 2 | 0   | FIRST_FIT | false | OUTAGE_OF_ONE_RANK
+            a node without the operator   | GUIDES_JOB        | 3 | 2 | 0   | FIRST_FIT | false | NODE_WITHOUT_OPERATOR CRASH
             a silent checkpoint           | GUIDES_JOB        | 3 | 0 | 0   | FIRST_FIT | false | SILENT_PAUSE
             """)
     void jobCompletesAndIsNoWorseOffThanItsTwin(

@@ -45,10 +45,12 @@ enum TwinFault {
     NODE_DRAINED,
     NODE_QUARANTINED,
     NODE_WITHOUT_POD_NETWORK,
+    NODE_WITHOUT_OPERATOR,
     BAD_NODE,
     BAD_DEVICE,
     // All
     STORAGE_OUTAGE,
+    OUTAGE_OF_ONE_RANK,
     BUG_IN_ONE_RANK,
     BUG_IN_ALL_RANKS,
     LEADER_LOST,
@@ -64,6 +66,7 @@ enum TwinFault {
                     NODE_CUT_OFF_BRIEFLY,
                     NODE_REBOOTED,
                     STORAGE_OUTAGE,
+                    OUTAGE_OF_ONE_RANK,
                     LEADER_LOST,
                     API_SERVER_DOWN -> true;
             default -> false;
@@ -156,6 +159,10 @@ enum TwinFault {
                 node.setUnschedulable(true);
                 node.pods().forEach(pod -> side.program.crash(pod, Crash.EXCEPTION));
             }
+            case NODE_WITHOUT_OPERATOR -> {
+                forAllPodsOn(side, node, pod -> pod.operatorBlocked = true);
+                side.allowRestart(Excuses.Kind.AGENT_FAULT, 0);
+            }
             case NODE_WITHOUT_POD_NETWORK -> forAllPodsOn(side, node, pod -> cutOff(world, pod));
             default -> {
                 side.program.alwaysCrash(pod -> pod.node == node, Crash.EXCEPTION);
@@ -167,9 +174,10 @@ enum TwinFault {
     private void hitAll(Side side, int index, int seconds) {
         World world = side.world;
         switch (this) {
-            case STORAGE_OUTAGE -> {
+            case STORAGE_OUTAGE, OUTAGE_OF_ONE_RANK -> {
                 double endAt = world.now() + seconds;
-                side.program.alwaysCrash(pod -> world.now() < endAt, Crash.STORAGE);
+                side.program.alwaysCrash(
+                        pod -> world.now() < endAt && (this == STORAGE_OUTAGE || pod.index() == index), Crash.STORAGE);
             }
             case BUG_IN_ONE_RANK -> side.program.alwaysCrash(pod -> pod.index() == index, Crash.EXCEPTION);
             case BUG_IN_ALL_RANKS -> side.program.alwaysCrash(pod -> true, Crash.EXCEPTION);

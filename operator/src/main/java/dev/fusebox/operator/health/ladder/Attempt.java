@@ -80,7 +80,7 @@ public record Attempt(long epoch, Instant at, End end, Run run, Failure failure,
                 && failure.hasExitCode(other.failure.exitCode);
     }
 
-    boolean isOn(String node) {
+    public boolean isOn(String node) {
         return suspect.filter(pod -> pod.node.equals(node)).isPresent();
     }
 

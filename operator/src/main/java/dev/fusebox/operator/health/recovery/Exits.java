@@ -6,6 +6,7 @@ import dev.fusebox.operator.health.ladder.HandOver;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.operator.roster.WrappedCommand;
 import dev.fusebox.proto.v1.RunAdvice;
 import java.util.List;
@@ -30,6 +31,9 @@ public final class Exits {
     /** By UID, the restart counts of the pods whose supervisors are to exit before their first command. */
     private final Map<String, Integer> unstarted;
 
+    /** The UID of the only pod that exits, if the others would each spend a retry for nothing. */
+    private final Optional<String> only;
+
     private boolean stored;
 
     Exits(HandOver reason, Facts facts, Commands commands, Evaluation now) {
@@ -37,6 +41,12 @@ public final class Exits {
         this.reason = reason;
         this.failed = facts.failed().filter(any -> !endsWait);
         this.commands = commands;
+        this.only = failed.filter(its -> reason.kind() == HandOver.Kind.NO_PROGRESS
+                        && its.userLimit() == 0
+                        && its.attempt().suspect().isPresent())
+                .flatMap(Facts.Failed::culprit)
+                .filter(Exits::isReplacedAlone)
+                .map(PodFact::uid);
         this.decidedNanos = now.nowNanos();
         this.unstarted = facts.pods().stream()
                 .filter(pod -> endsWait && !commands.hasRun(pod))
@@ -44,6 +54,10 @@ public final class Exits {
     }
 
     HealthEvent event() {
+        if (only.isPresent()) {
+            return new HealthEvent.SteppedAside(
+                    reason.why() + " The failed command exits, and its controller decides what follows.");
+        }
         return new HealthEvent.SteppedAside(reason.why()
                 + (reason.kind() == HandOver.Kind.FAILS_IN_GROUP
                         ? " The commands go on as without the labels, and are only watched."
@@ -62,7 +76,7 @@ public final class Exits {
                         .filter(pod -> commands.waits(pod)
                                 && pod.containers().restarts() == unstarted.getOrDefault(pod.uid(), -1))
                         .toList()));
-        return !unstarted.isEmpty() || pods.stream().anyMatch(commands::hasRun);
+        return !unstarted.isEmpty() || pods.stream().anyMatch(this::isDue);
     }
 
     /** A command goes on alone only by a stored decision. If that cannot be stored in time, the command exits. */
@@ -73,13 +87,25 @@ public final class Exits {
                 .map(Facts.Failed::exitCode);
         boolean goesOn = reason.kind() == HandOver.Kind.FAILS_IN_GROUP || (ownCode.isEmpty() && isIndependent(pod));
         boolean delayed = (goesOn && !stored) || (reason.kind() == HandOver.Kind.FATAL_CODE && ownCode.isEmpty());
-        if ((commands.hasRun(pod) || unstarted.containsKey(pod.uid()))
+        if ((isDue(pod) || unstarted.containsKey(pod.uid()))
                 && (!delayed || TimeUnit.NANOSECONDS.toSeconds(nowNanos - decidedNanos) >= LEAD_SECONDS)) {
             advice.setAction(goesOn && stored ? RunAdvice.Action.STEP_ASIDE : RunAdvice.Action.EXIT)
                     .setExitCode(ownCode.orElseGet(() -> neutralCode(pod)))
                     .setExitEpoch(commands.hasRun(pod) ? commands.epoch().number() : 0)
                     .setReason(reason.why());
         }
+    }
+
+    private boolean isDue(PodFact pod) {
+        return commands.hasRun(pod) && only.stream().allMatch(pod.uid()::equals);
+    }
+
+    private static boolean isReplacedAlone(PodFact pod) {
+        RunRules rules = pod.command().rules();
+        return rules.size() > 0
+                && !rules.recreatesAllPods()
+                && !rules.failsAlone()
+                && pod.containers().restarts() == 0;
     }
 
     /** An independent shard goes on by itself, because an exit would spend its own retries. */

@@ -102,8 +102,7 @@ public final class RecoveryTracker {
                 attempts.history(), epoch.number(), now.wall(), pods, failed, holdUp, forbidden(pods, holdUp));
         answer = Ladder.decide(facts);
         answer.handOver()
-                .filter(reason -> reason.kind() == HandOver.Kind.NO_EPOCH
-                        || (exits.isEmpty() && pods.stream().anyMatch(commands::hasRun)))
+                .filter(reason -> reason.kind() == HandOver.Kind.NO_EPOCH || (exits.isEmpty() && isUnfinished(facts)))
                 .ifPresent(reason -> handOver(reason, facts, now));
         exits = exits.filter(open -> epoch.fuse() != Fuse.INTACT && open.update(pods));
         return exits.map(any -> "the commands to exit, so that their controller can act")
@@ -111,6 +110,21 @@ public final class RecoveryTracker {
                         .map(order -> order.step() == Step.NEW_POD
                                 ? "the failed pod to be replaced"
                                 : "the failed pod to leave its node"));
+    }
+
+    /** A hand-over for a failure that this or an earlier leader has begun is over once its cause has exited. */
+    private boolean isUnfinished(Facts facts) {
+        boolean repeated = answer.handOver()
+                .filter(reason -> reason.kind() == HandOver.Kind.NO_PROGRESS)
+                .isPresent();
+        return facts.failed()
+                .filter(failed -> repeated
+                        && failed.userLimit() == 0
+                        && failed.exitCode() > 0
+                        && facts.history().standstill().handOvers() > 0)
+                .map(failed -> failed.culprit().stream())
+                .orElse(facts.pods().stream())
+                .anyMatch(commands::hasRun);
     }
 
     private void handOver(HandOver reason, Facts facts, Evaluation now) {
