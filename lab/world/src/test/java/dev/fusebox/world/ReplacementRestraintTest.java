@@ -101,6 +101,21 @@ class ReplacementRestraintTest extends UnattendedScenario {
     }
 
     @Test
+    void workingJobStaysWhenAnAgentLosesTheOperatorWhileItsEpochForms() {
+        start();
+        job.requestBurn(pod(1));
+        for (int tick = 0; tick < 20_000 && !job.job.referee.hasBegun(2); tick++) {
+            world.run(0.000_1);
+        }
+        world.run(0.000_6);
+        pod(0).operatorBlocked = true;
+
+        expectAfter(120);
+        assertThat(job.group.status().path("fuse").asText()).as(world::timeline).isEqualTo("Forming");
+        assertThat(job.job.runsInAllPods()).as(world::timeline).isTrue();
+    }
+
+    @Test
     void workingJobStaysWhenAKubeletIsSilent() {
         start();
         node(0).kubeletSilent = true;

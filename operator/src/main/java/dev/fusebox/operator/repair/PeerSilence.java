@@ -33,8 +33,14 @@ final class PeerSilence {
         Set<String> accused = state.faulty();
         Set<String> watched = state.reachedByPeers().collect(Collectors.toSet());
         forgetSlowStarts(started, cluster);
+        // To the operator, an epoch still forms if a member went unheard just before the commands started.
+        boolean works = state.fuse() == Fuse.INTACT
+                || (state.fuse() == Fuse.FORMING
+                        && started.stream()
+                                .anyMatch(pod ->
+                                        cluster.agents().supervisors(pod.uid()).isRunning(state.key())));
         unheardSinceNanos = started.stream()
-                .filter(pod -> state.fuse() != Fuse.INTACT && cluster.now().leading() && !cluster.hears(pod))
+                .filter(pod -> !works && cluster.now().leading() && !cluster.hears(pod))
                 .collect(Collectors.toMap(
                         PodFact::uid,
                         pod -> unheardSinceNanos.getOrDefault(

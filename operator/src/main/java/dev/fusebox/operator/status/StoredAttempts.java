@@ -19,7 +19,7 @@ public final class StoredAttempts {
     private StoredAttempts() {}
 
     static Optional<RecoveryStatus> compose(History history) {
-        if (history.entries().isEmpty()) {
+        if (history.equals(History.EMPTY)) {
             return Optional.empty();
         }
         RecoveryStatus status = new RecoveryStatus();

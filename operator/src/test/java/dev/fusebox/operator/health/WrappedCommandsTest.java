@@ -251,4 +251,18 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
 
         assertThat(advice(0).getNoRankWorks()).isEqualTo(noWatchedRank);
     }
+
+    @Test
+    void exitOfAVictimInAHandOverDoesNotBecomeTheCause() {
+        labelledTraining();
+        fail(1, 42, Symptom.RAISED);
+        supervisors(WAITING, 0, 1, 2);
+        epochAfter(100);
+        History before = cluster.state().history();
+        cluster.accuse(1, 0, 1);
+        cluster.accuse(2, 0, 1);
+
+        assertThat(cluster.run(100).history()).isEqualTo(before);
+        assertThat(cluster.state().incidents().getFirst().subjects()).containsExactly(uid(1));
+    }
 }

@@ -43,14 +43,16 @@ public final class Excuses {
     }
 
     private void sample() {
+        if (job.workload.hasFailed()) {
+            return;
+        }
         lasting.clear();
         if (program.steadySeconds() > 0) {
             return;
         }
         List<SimPod> pods = job.group.pods();
         boolean blocked = pods.stream().anyMatch(pod -> pod.operatorBlocked && pod.isReachable());
-        boolean stranded =
-                blocked && (!job.group.allowsActions() || pods.stream().noneMatch(SimPod::reachesOperator));
+        boolean stranded = blocked && !job.group.allowsActions();
         if (world.operators.leader().isEmpty() || !world.api.isUp() || stranded) {
             lasting.add(Kind.NO_OPERATOR);
         }
@@ -74,8 +76,10 @@ public final class Excuses {
         return new EnumMap<>(seconds);
     }
 
-    /** Returns the excuse that holds now, and has no end of its own. */
+    /** Returns the excuse that has held for minutes, and has no end of its own. */
     public Optional<Kind> lasting() {
-        return lasting.stream().findFirst();
+        return lasting.stream()
+                .filter(kind -> seconds.getOrDefault(kind, 0) >= Program.TIMEOUT_SECONDS / 2)
+                .findFirst();
     }
 }

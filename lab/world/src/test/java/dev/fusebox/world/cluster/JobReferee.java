@@ -75,6 +75,11 @@ public final class JobReferee {
         }
     }
 
+    /** Returns whether the operator has sent a roster of that epoch. */
+    public boolean hasBegun(long epoch) {
+        return epochBegunAt.containsKey(epoch);
+    }
+
     void onRoster(long epoch) {
         epochBegunAt.putIfAbsent(epoch, world.now());
     }

@@ -79,7 +79,7 @@ public final class UnattendedJob {
         group.edit("'detection':%s,'remediation':%s"
                 .formatted(
                         profile.path("detection"),
-                        profile.has("remediation") ? profile.path("remediation") : "{'mode':'Observe'}"));
+                        profile.path("remediation").has("mode") ? profile.path("remediation") : "{'mode':'Observe'}"));
         workload = new IndexedWorkload(world, group, shape.podsPerNode(), policy);
         referee = new ReplacementReferee(world, group, job);
         world.referee.replacements = Optional.of(referee);

@@ -31,6 +31,8 @@ final class Side implements AutoCloseable {
     final Optional<Excuses> excuses;
     private final Plot plot;
     private double begunAt;
+    private int pending;
+    private int calmAt;
 
     /** How a side stands. */
     enum Fate {
@@ -69,9 +71,23 @@ final class Side implements AutoCloseable {
                 .isTrue();
         program.startSeconds = plot.code().startSeconds();
         begunAt = world.now();
-        plot.events()
-                .forEach(event ->
-                        world.after(event.at(), () -> event.fault().inject(this, event.index(), event.seconds())));
+        plot.events().forEach(this::schedule);
+    }
+
+    /** Injects the fault after its delay, or as soon after that as it has a target. */
+    void schedule(Plot.Event event) {
+        pending++;
+        world.after(event.at(), () -> inject(event));
+    }
+
+    private void inject(Plot.Event event) {
+        if (event.fault().hasTarget(this, event.index())) {
+            pending--;
+            calmAt = Math.max(calmAt, now() + (event.fault().passes() ? event.seconds() : 0));
+            event.fault().inject(this, event.index(), event.seconds());
+        } else {
+            world.after(1, () -> inject(event));
+        }
     }
 
     private void wrap(UnattendedJob ours) {
@@ -126,7 +142,7 @@ final class Side implements AutoCloseable {
             return Fate.FAILED;
         }
         int calmSeconds = program.hasLooseEnds() ? TIMERS_SECONDS + plot.code().graceSeconds() : WORK_SECONDS;
-        return program.steadySeconds() >= WORK_SECONDS && now() >= plot.calmAt() + calmSeconds
+        return program.steadySeconds() >= WORK_SECONDS && pending == 0 && now() >= calmAt + calmSeconds
                 ? Fate.COMPLETED
                 : Fate.OPEN;
     }

@@ -73,7 +73,15 @@ enum TwinFault {
         };
     }
 
-    /** A fault of a process or pod hits the pod that has the index at that time, if there is one. */
+    /** A fault needs a process that works, or a pod that lives, so that it misses neither side. */
+    boolean hasTarget(Side side, int index) {
+        if (compareTo(DEAD_MOUNT) < 0 || this == UNKILLABLE) {
+            return side.program.steadySeconds() > 0;
+        }
+        return compareTo(NODE_LOST) >= 0
+                || side.workload.scheduled(index).filter(SimPod::isLive).isPresent();
+    }
+
     void inject(Side side, int index, int seconds) {
         side.world.log(this + " at index " + index);
         if (compareTo(STORAGE_OUTAGE) >= 0) {
@@ -92,7 +100,7 @@ enum TwinFault {
             case CRASH -> side.program.crash(pod, Crash.EXCEPTION);
             case UNRELATED_CRASHES -> {
                 side.program.crash(pod, Crash.STORAGE);
-                side.world.after(seconds, () -> CRASH.inject(side, pod.index(), 0));
+                side.schedule(new Plot.Event(CRASH, pod.index(), seconds, 0));
             }
             case OUT_OF_MEMORY -> side.program.crash(pod, Crash.OUT_OF_MEMORY);
             case HANG -> side.program.pause(Integer.MAX_VALUE);

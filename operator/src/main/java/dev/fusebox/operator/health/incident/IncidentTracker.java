@@ -7,6 +7,7 @@ import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.health.input.ReceivedBurn;
 import dev.fusebox.operator.health.input.ReportedValues;
 import dev.fusebox.operator.health.ladder.History;
+import dev.fusebox.operator.health.ladder.Step;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.health.model.RemediationView;
@@ -149,13 +150,19 @@ public final class IncidentTracker {
             members.forEach(uid -> agentStates.members(uid, burnt).forEach(report -> current.add(uid, report)));
         }
         newest.ifPresent(incident -> addBurns(incident, now));
-        newest.filter(incident -> incident.evidence.changed).ifPresent(incident -> {
-            incident.explain();
-            Optional.ofNullable(incident.explanation.times().get(TimelineEvent.COMMAND_FAILED))
-                    .filter(nanos -> !incident.isRestored() && timeLost.hasStoodStillSince(nanos))
-                    .ifPresent(nanos -> timeLost.beganBy(incident.epoch, nanos, now));
-            incident.countError(history);
-        });
+        // The exits and evictions that a step of the ladder brings about are no cause.
+        newest.filter(incident -> incident.evidence.changed
+                        && history.of(incident.epoch)
+                                        .flatMap(History.Entry::next)
+                                        .orElse(Step.RESTART)
+                                == Step.RESTART)
+                .ifPresent(incident -> {
+                    incident.explain();
+                    Optional.ofNullable(incident.explanation.times().get(TimelineEvent.COMMAND_FAILED))
+                            .filter(nanos -> !incident.isRestored() && timeLost.hasStoodStillSince(nanos))
+                            .ifPresent(nanos -> timeLost.beganBy(incident.epoch, nanos, now));
+                    incident.countError(history);
+                });
         newest.ifPresent(incident -> addContainerEnds(incident, now.nowNanos()));
         if (runIsOver || workload == WorkloadState.SUSPENDED) {
             timeLost.runEnded();

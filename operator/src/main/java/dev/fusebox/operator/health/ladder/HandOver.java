@@ -2,6 +2,7 @@ package dev.fusebox.operator.health.ladder;
 
 import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.operator.roster.WrappedCommand;
+import dev.fusebox.operator.rules.Removal;
 import java.util.Optional;
 
 /**
@@ -96,10 +97,10 @@ public record HandOver(Kind kind, String why) {
 
     /** New pods for all are something else only while old ones hold their places. Each repeat doubles the wait. */
     static Optional<HandOver> forWait(Facts facts, Facts.Waiting waiting) {
-        long first =
-                waiting.hasSurvivor() && facts.allRules(rules -> rules.newPod().hasSpareRestart())
-                        ? EARLY_SECONDS
-                        : waiting.blocker().map(any -> TIMEOUT_SECONDS).orElse(LONGEST_WAIT_SECONDS);
+        long first = waiting.hasSurvivor()
+                        && (facts.allRules(rules -> rules.newPod().hasSpareRestart()) || survivorsMayBeAtFault(facts))
+                ? EARLY_SECONDS
+                : waiting.blocker().map(any -> TIMEOUT_SECONDS).orElse(LONGEST_WAIT_SECONDS);
         long limit = (long) Math.min(
                 LONGEST_WAIT_SECONDS,
                 Math.scalb((double) first, facts.history().standstill().handOvers()));
@@ -110,5 +111,14 @@ public record HandOver(Kind kind, String why) {
                 Kind.NO_EPOCH,
                 "No epoch could begin for " + waiting.seconds() / 60 + " minutes"
                         + waiting.blocker().map(why -> ", because " + why).orElse("") + "."));
+    }
+
+    /** Two new pods of a rank have not reached the old ones, and the workload has a retry for each pod. */
+    private static boolean survivorsMayBeAtFault(Facts facts) {
+        return facts.holdUp().lost().values().stream()
+                        .anyMatch(lost -> lost.ground() == Removal.Ground.NO_ANSWER
+                                && lost.id().round() > 2)
+                && facts.allRules(
+                        rules -> rules.newPod().evictionsLeft() >= facts.pods().size());
     }
 }

@@ -46,6 +46,9 @@ public final class RecoveryTracker {
     private WaitClock clock;
     private long attemptEpoch;
 
+    /** Whether a created group has been intact. Its controller may have deleted all pods without an incident. */
+    private boolean wasIntact;
+
     /** By pod UID: the number of epochs in which its container has run. */
     private Map<String, Integer> starts = Map.of();
 
@@ -180,13 +183,18 @@ public final class RecoveryTracker {
         Map<PodFact, Removal> lost = new LinkedHashMap<>();
         results.lost().forEach((uid, removal) -> Optional.ofNullable(now.byUid().get(uid))
                 .ifPresent(pod -> lost.put(pod, removal)));
-        lost.forEach((pod, removal) -> pod.command()
-                .deletion()
-                .filter(any -> removal.isConfirmed() && removal.ground().isOnLiveNode())
-                .map(deletion -> Attempt.unanswered(
-                        removal.id().epoch(), deletion.deadline().minusSeconds(deletion.graceSeconds()), pod))
-                .ifPresent(attempt ->
-                        attempts.change(history -> history.with(attempt).with(attempt, Step.NEW_POD))));
+        // Many pods that are lost together must not push all runs out of the history.
+        lost.entrySet().stream()
+                .filter(one ->
+                        one.getValue().isConfirmed() && one.getValue().ground().isOnLiveNode())
+                .flatMap(one -> one.getKey().command().deletion().stream()
+                        .map(deletion -> Attempt.unanswered(
+                                one.getValue().id().epoch(),
+                                deletion.deadline().minusSeconds(deletion.graceSeconds()),
+                                one.getKey())))
+                .limit(History.MAX_ENTRIES / 4)
+                .forEach(attempt ->
+                        attempts.change(history -> history.with(attempt).with(attempt, Step.NEW_POD)));
         return lost;
     }
 
@@ -207,8 +215,10 @@ public final class RecoveryTracker {
             clock = new WaitClock(0);
             recordWait(0);
         }
+        wasIntact |= epoch.fuse() == Fuse.INTACT
+                && pods.stream().anyMatch(pod -> pod.command().rules().size() > 0);
         boolean runs = mayRun
-                && attemptEpoch > 0
+                && (wasIntact || !attempts.history().equals(History.EMPTY))
                 && (epoch.phase() == GroupPhase.GATHERING || epoch.phase() == GroupPhase.FORMING)
                 && !results.underWay()
                 && epoch.spec().remediation().pauseRequests().isEmpty()

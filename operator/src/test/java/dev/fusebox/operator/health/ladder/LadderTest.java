@@ -270,4 +270,16 @@ class LadderTest {
     private static void expect(String words, Consumer<Story> change, String answer) {
         assertThat(new Story(words).with(change).answer()).isEqualTo(answer);
     }
+
+    @ParameterizedTest
+    @CsvSource({"NO_ANSWER, 3, 1, true", "NO_ANSWER, 2, 1, false", "NO_ANSWER, 3, 0, false", "NO_OPERATOR, 3, 1, false"
+    })
+    void survivorsThatTwoNewPodsHaveNotReachedAreHandedOverEarly(Ground ground, int round, int retries, boolean early) {
+        Story story = new Story("600").with(s -> s.newPod = evictions(retries));
+        Removal lost = new Removal(ground, new RemovalId(RemovalId.Kind.REPLACE, 1, "b", round), List.of());
+        story.holdUp = new Facts.HoldUp(
+                Map.of(story.pod("b3y"), lost), Map.of(), Optional.of(new Facts.Waiting(120, true, Optional.empty())));
+
+        assertThat(story.decide().handOver().isPresent()).isEqualTo(early);
+    }
 }
