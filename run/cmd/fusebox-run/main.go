@@ -198,7 +198,7 @@ func superviseCommand(
 		WaitForAll:  o.WaitForAll,
 		Restarts:    o.Restarts,
 		GiveUpAfter: o.GiveUpAfter,
-LabelledJob: o.ByLabel && !o.Server,
+		LabelledJob: o.ByLabel && !o.Server,
 		Log:         log,
 	}
 	if o.Server {

@@ -23,8 +23,8 @@ type Client struct {
 	OnHang func(ctx context.Context, hang Hang, pid int)
 	// OnLeave, if set, gets the id of each member that leaves a watched epoch. It must not block.
 	OnLeave func(id string)
-// WithholdsErrorLines is whether the command's error lines must stay in the pod.
-WithholdsErrorLines bool
+	// WithholdsErrorLines is whether the command's error lines must stay in the pod.
+	WithholdsErrorLines bool
 
 	address string
 	// process identifies this process to the agent, so that its leave applies to its own lifeline.

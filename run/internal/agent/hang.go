@@ -73,9 +73,9 @@ type Diagnosis struct {
 
 // Diagnose adds the diagnosis to the hang that names this member. It is shortened until it fits into a request.
 func (c Client) Diagnose(ctx context.Context, found Diagnosis) error {
-if c.WithholdsErrorLines {
-found.ErrorLines = ""
-}
+	if c.WithholdsErrorLines {
+		found.ErrorLines = ""
+	}
 	found.Output = found.Output[:min(len(found.Output), maxOutputBytes)]
 	for {
 		body, err := marshalText(found)

@@ -54,7 +54,7 @@ func (g *Group) MeetWithoutOperator(
 			return Start{}, context.Cause(ctx)
 		case err == nil:
 			g.lastRank = start.Rank
-g.lastEpoch, g.firstLeaseMilliseconds = start.Epoch, start.Renewal.HardLeaseMilliseconds
+			g.lastEpoch, g.firstLeaseMilliseconds = start.Epoch, start.Renewal.HardLeaseMilliseconds
 			return start, nil
 		case errors.As(err, new(finalError)) || agent.IsFinal(err):
 			return Start{}, err

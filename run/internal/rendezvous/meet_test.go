@@ -66,8 +66,8 @@ func TestMeetStartsWithoutALeaseWhenTheAgentIsOfAnEarlierRelease(t *testing.T) {
 
 func TestOnlyRank0WithoutItsOwnWaitEndsWhenNoWatchedRankHasWorkedForHalfAMinute(t *testing.T) {
 	for _, c := range []struct {
-		rank int
-		sinceWork time.Duration
+		rank          int
+		sinceWork     time.Duration
 		ownWait, ends bool
 	}{{0, 30 * time.Second, false, true}, {0, 29 * time.Second, false, false}, {1, time.Hour, false, false}, {0, time.Hour, true, false}} {
 		g := Group{OwnWait: c.ownWait, lastRank: c.rank, Log: func(string) {}}

@@ -37,16 +37,16 @@ type Group struct {
 	ByLabel bool
 	// FailureLimit is passed on to the operator.
 	FailureLimit int
-// OwnWait is whether rank 0 waits for the others also if none of them runs a watched rank.
-OwnWait bool
-	Log          func(string)
+	// OwnWait is whether rank 0 waits for the others also if none of them runs a watched rank.
+	OwnWait bool
+	Log     func(string)
 
 	// hadLeft is whether this member had left before this program started.
 	hadLeft  bool
 	lifeline *agent.Lifeline
 	// lastRank is that of the latest command.
-lastRank int
-// lastEpoch is that of the latest command; 0 before the first.
+	lastRank int
+	// lastEpoch is that of the latest command; 0 before the first.
 	lastEpoch int64
 	// firstLeaseMilliseconds is the length of the hard lease with which that command has started.
 	firstLeaseMilliseconds int64
@@ -225,13 +225,13 @@ func (g *Group) Leave(ctx context.Context) error { return g.Client.Leave(ctx) }
 // burn do not count, because members that were waiting have already turned to the next epoch.
 func (g *Group) AwaitOthers(ctx context.Context, epoch int64) (unfinished []string) {
 	unfinished = []string{"the other members"}
-workedAt := time.Now()
+	workedAt := time.Now()
 	for pause := retryBackoff(); ; {
 		advice := g.adviceWhenDone(ctx, epoch)
-if !advice.NoRankWorks {
-workedAt = time.Now()
-}
-if g.endsAlone(advice, time.Since(workedAt)) {
+		if !advice.NoRankWorks {
+			workedAt = time.Now()
+		}
+		if g.endsAlone(advice, time.Since(workedAt)) {
 			return nil
 		}
 		known, _ := g.Client.Groups(ctx)

@@ -60,7 +60,7 @@ func TestCommandThatIsDoneDoesNotRunAgainWhenItsGroupStepsAside(t *testing.T) {
 func TestEvictedRankOfALabelledJobReportsNoSuccess(t *testing.T) {
 	saves, evicted := []run{{saves: s, exitsWith0AfterSave: true}}, []signalAt{{10 * s, syscall.SIGTERM}}
 	playAll(t, map[string]scene{
-		"labelled": {runs: saves, signals: evicted, labelledJob: true, code: 143},
+		"labelled":     {runs: saves, signals: evicted, labelledJob: true, code: 143},
 		"hand-written": {runs: saves, signals: evicted, code: 0},
 	})
 }

@@ -59,8 +59,8 @@ type scene struct {
 	wait, saveWithin      time.Duration
 	waitForAll            bool
 	// hookRuns makes the command a server.
-	hookRuns func() bool
-labelledJob bool
+	hookRuns    func() bool
+	labelledJob bool
 
 	// story is what the supervisor must do, code its exit code, and logs a part of its log.
 	story string
@@ -134,7 +134,7 @@ func play(t *testing.T, c scene) *stage {
 			Group: p, Lifeline: p, Command: p, Signals: signals, Grace: 5 * s, Wait: cmp.Or(c.wait, 10*time.Minute),
 			WaitForAll: c.waitForAll, Restarts: c.restarts, GiveUpAfter: c.giveUpAfter, SaveWithin: c.saveWithin,
 			HookRuns: c.hookRuns, LabelledJob: c.labelledJob,
-			Log:      func(line string) { p.locked(func() { p.log = append(p.log, line) }) },
+			Log: func(line string) { p.locked(func() { p.log = append(p.log, line) }) },
 		}).Run()
 	})
 	if told := strings.Join(p.told, "; "); c.story != "" && told != c.story {

@@ -62,8 +62,8 @@ type Supervisor struct {
 	Restarts int
 	// GiveUpAfter is how often the job may fail with one exit code at one step; 0 for any number.
 	GiveUpAfter int
-// LabelledJob is whether a label has wrapped a command whose exit with 0 tells its controller that the work is done.
-LabelledJob bool
+	// LabelledJob is whether a label has wrapped a command whose exit with 0 tells its controller that the work is done.
+	LabelledJob bool
 	// HookRuns is set for a server, whose exit with 0 is a failure unless its pod asked for it. It returns whether a
 	// hook or probe runs in the container.
 	HookRuns func() bool
