@@ -87,7 +87,11 @@ def all_agents_crash(bed: Testbed) -> None:
 
 
 def one_agent_crashes(bed: Testbed) -> None:
-    _crash_agents(bed, "one-agent-crashes", 1)
+    """Two pods in a row fail on one node, which is then held as bad."""
+    with bed.bad_node_turn, ExitStack() as stack:
+        for node in SOUND_NODES:
+            stack.callback(bed.release, node)
+        _crash_agents(bed, "one-agent-crashes", 1)
 
 
 def _crash_agents(bed: Testbed, name: str, count: int) -> None:
