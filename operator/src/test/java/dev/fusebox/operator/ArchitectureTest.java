@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 class ArchitectureTest {
     /** The types of health whose methods change nothing, and Since, of which the planner has its own instances. */
     private static final Set<String> SAFE_TYPES = Set.of(
+            "Attempt",
             "Case",
             "Fence",
             "GroupState",
