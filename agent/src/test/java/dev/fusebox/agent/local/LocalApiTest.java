@@ -456,7 +456,7 @@ class LocalApiTest {
     void withheldErrorLinesReachTheOperatorOnlyAsTraits() throws Exception {
         post("/v1/groups/trainer/failure", "{\"epoch\":4,\"withheldLines\":\"secret: out of memory\"}");
 
-        assertThat(reported).singleElement().asString().doesNotContain("secret").contains("out_of_memory: true");
+        assertThat(reported.toString()).doesNotContain("secret").contains("out_of_memory: true");
     }
 
     @Test

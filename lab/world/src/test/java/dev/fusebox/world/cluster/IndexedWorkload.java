@@ -82,7 +82,8 @@ public final class IndexedWorkload {
     }
 
     boolean lacksRoom() {
-        return places.stream().anyMatch(place -> place.unscheduled.isPresent());
+        return places.stream().anyMatch(place -> place.pod.isEmpty())
+                && world.nodes.stream().noneMatch(scheduler::hasRoom);
     }
 
     void sync() {

@@ -75,7 +75,7 @@ public final class Scheduler {
         return world.nodes.indexOf(node) / poolSize;
     }
 
-    private boolean hasRoom(SimNode node) {
+    boolean hasRoom(SimNode node) {
         return !taken.contains(node)
                 && node.takesPods()
                 && node.pods().stream().filter(pod -> !pod.isReplaceable()).count() < podsPerNode;

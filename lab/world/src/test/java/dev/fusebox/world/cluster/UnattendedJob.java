@@ -153,6 +153,10 @@ public final class UnattendedJob {
             return Optional.of("no node has room");
         }
 
+        if (runningCommands() >= job.settings.minMembers()
+                && present.stream().anyMatch(pod -> pod.operatorBlocked && pod.isReachable())) {
+            return Optional.of("it runs, but an agent has lost the operator");
+        }
         if (job.referee.wentSilentAsAWhole()) {
             return Optional.of("the job went silent as a whole");
         }

@@ -46,11 +46,11 @@ public final class Ladder {
 
     private static Optional<Order> climb(Facts facts, Attempt last, Facts.Site site) {
         PodFact pod = site.pod();
-        Recurrence recurrence = new Recurrence(facts.history(), last);
+        Recurrence recurrence = new Recurrence(facts.history(), last, facts.pods());
         Stream<Order> anotherNode = Stream.of(
                         when(pod.containers().unhealthyDevice(), Ground.UNHEALTHY_DEVICE),
                         when(site.listedCondition(), Ground.NODE_CONDITION),
-                        when(recurrence.accusesNode(facts.pods()), Ground.REPEATED_FAILURE))
+                        when(recurrence.accusesNode(), Ground.REPEATED_FAILURE))
                 .flatMap(Optional::stream)
                 .filter(ground -> canMove(facts, pod))
                 .map(ground -> order(facts, pod, ground, RemovalId.Kind.MOVE));
@@ -87,8 +87,9 @@ public final class Ladder {
                     && removal.id().round() > 1
                     && removal.ground().isOnLiveNode()
                     && canMove(facts, pod)
-                    && new Recurrence(facts.history(), Attempt.unanswered(facts.epoch(), facts.now(), pod))
-                            .accusesNode(facts.pods());
+                    && new Recurrence(
+                                    facts.history(), Attempt.unanswered(facts.epoch(), facts.now(), pod), facts.pods())
+                            .accusesNode();
             return Stream.concat(
                     when(moves, Ground.REPEATED_FAILURE)
                             .map(ground -> order(facts, pod, ground, RemovalId.Kind.MOVE))

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.health.ladder;
 
+import dev.fusebox.operator.health.model.StoredFence;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.RepairHistory;
 import java.util.List;
@@ -9,13 +10,19 @@ import java.util.stream.Stream;
 
 /** Compares an attempt that one pod has ended with the earlier ones. Pure. */
 final class Recurrence {
-    private final Attempt.Suspect suspect;
+    /** The hashes of the attempt's pod, and of those that live beside it. */
+    private final Set<String> present;
+
     private final List<Attempt> onNode;
     private final boolean alsoElsewhere;
     private final boolean inEarlierPodOfRank;
 
-    Recurrence(History history, Attempt last) {
-        suspect = last.suspect().orElseThrow();
+    Recurrence(History history, Attempt last, List<PodFact> pods) {
+        Attempt.Suspect suspect = last.suspect().orElseThrow();
+        present = Stream.concat(
+                        Stream.of(suspect.pod()),
+                        pods.stream().map(PodFact::uid).map(StoredFence::hash))
+                .collect(Collectors.toSet());
         History earlier = history.before(last);
         List<Attempt> streak = last.end() == Attempt.End.FAILED && !earlier.gotFurther(last)
                 ? earlier.inStreak().map(History.Entry::attempt).toList()
@@ -31,8 +38,7 @@ final class Recurrence {
         // A job that is stuck must not stay on its node for a failure that it has since got over.
         alsoElsewhere = (streak.isEmpty() ? alike : streak)
                 .stream().anyMatch(one -> one.hasSameErrorAs(last) && !one.isOn(suspect.node()));
-        inEarlierPodOfRank = streak.stream()
-                .anyMatch(one -> one.isOfRank(suspect.rank()) && !one.suspect().equals(last.suspect()));
+        inEarlierPodOfRank = streak.stream().anyMatch(one -> one.isOfRank(suspect.rank()) && isOfEarlierPod(one));
     }
 
     /** Returns whether the failure has returned on its node, and no new pod has been tried against it. */
@@ -40,15 +46,12 @@ final class Recurrence {
         return !onNode.isEmpty() && !inEarlierPodOfRank;
     }
 
-    /** Returns whether a pod that is no longer among these has caused it there too, and no other node has it. */
-    boolean accusesNode(List<PodFact> pods) {
-        Set<String> present = pods.stream()
-                .filter(pod -> pod.node().equals(suspect.node()))
-                .map(pod -> Attempt.Suspect.of(pod).pod())
-                .collect(Collectors.toSet());
-        return !alsoElsewhere
-                && onNode.stream()
-                        .map(one -> one.suspect().orElseThrow().pod())
-                        .anyMatch(pod -> !pod.equals(suspect.pod()) && !present.contains(pod));
+    /** Returns whether an earlier pod has caused it there too, and no other node has it. */
+    boolean accusesNode() {
+        return !alsoElsewhere && onNode.stream().anyMatch(this::isOfEarlierPod);
+    }
+
+    private boolean isOfEarlierPod(Attempt attempt) {
+        return !present.contains(attempt.suspect().orElseThrow().pod());
     }
 }

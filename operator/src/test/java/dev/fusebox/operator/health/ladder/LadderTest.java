@@ -88,6 +88,7 @@ class LadderTest {
 
     @Test
     void nodeIsAccusedByAPodThatHasGoneAndNotByANeighbour() {
+        expect("9:e@a1x 9:e@a2x", s -> s.others.add(s.pod("a1x")), "NEW_POD RESTART_FAILED");
         expect(IN_TWO_PODS, s -> s.ending = true, MOVES);
         expect("9:e@b1x 9:e@a1x", s -> s.others.add(s.pod("b1x")), "NEW_POD RESTART_FAILED");
     }
