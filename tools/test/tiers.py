@@ -23,8 +23,10 @@ QUICK = [
 ]
 REST = [
     Stage(["java-lint", "lint build-kubernetes"], is_gate=True),
+    # Chromium aborts its requests when a network address comes or goes, as the cluster's do.
+    Stage(["browser"]),
     # The suites on the cluster mostly wait, and these watch no pod with tight timeouts.
-    Stage(["upgrade operator", "clients sources", "extras control-plane kubectl browser"]),
+    Stage(["upgrade operator", "clients sources", "extras control-plane kubectl"]),
     # Any work of normal priority would starve the agents of these suites.
     Stage(["six-agents unattended end-to-end installed", "images"]),
 ]
