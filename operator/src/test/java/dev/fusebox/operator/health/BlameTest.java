@@ -229,6 +229,17 @@ class BlameTest {
         assertThat(epoch.reform().getBlame().getChargedList()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, Left cart-2", "true, Unclear"})
+    void lossThatShowsLateIsTheCauseUnlessItsPodHasToldOfTheBurn(boolean told, String cause) {
+        FailingEpoch epoch = new FailingEpoch(VirtualCluster.intact(3));
+        epoch.notified = told ? List.of(0, 1, 2) : List.of(0, 1);
+        epoch.after(List.of(
+                burnsAndReports(0, victim(300)), reports(1, victim(200)), e -> e.cluster.run(9_000), deleted(2)));
+
+        assertThat(epoch.incident().cause).startsWith(cause);
+    }
+
     @Test
     void failureLongAfterADeletionIsCharged() {
         FailingEpoch epoch = after(List.of(deleted(2), e -> e.cluster.run(31_000)));

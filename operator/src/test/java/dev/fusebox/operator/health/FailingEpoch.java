@@ -27,6 +27,8 @@ final class FailingEpoch {
     private final long epoch;
     private final long zeroNanos;
     private boolean burnt;
+    /** The members that report the burn. */
+    List<Integer> notified = ALL;
 
     FailingEpoch(VirtualCluster cluster) {
         this.cluster = cluster;
@@ -97,7 +99,7 @@ final class FailingEpoch {
                 .setCause(cause)
                 .build();
         if (!burnt) {
-            ALL.forEach(member -> cluster.agentStates.report(uid(member), report));
+            notified.forEach(member -> cluster.agentStates.report(uid(member), report));
         }
         burnt = true;
     }

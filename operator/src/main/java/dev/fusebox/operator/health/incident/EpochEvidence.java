@@ -177,6 +177,11 @@ final class EpochEvidence {
         }
     }
 
+    /** Returns whether the member has reported the burn, or a failure of its command. */
+    boolean hasHeard(String uid) {
+        return burns.containsKey(uid) || reports.containsKey(uid);
+    }
+
     /** Returns whether the pods of all members with work left were deleted, and none was evicted or has failed. */
     boolean allWereDeleted() {
         return !endedPods.isEmpty()

@@ -95,7 +95,11 @@ record Explanation(
                         && (own.isFatal() || loss.verdict() == VerdictKind.APPLICATION_FAILED));
         known.endedPods.forEach((uid, end) -> losses.merge(uid, end, Explanation::firstLoss));
         return Optional.of(CauseRule.find(
-                        known.reports.values(), losses.values(), known.members.values(), known.namedHang))
+                        known.reports.values(),
+                        losses.values(),
+                        known.members.values(),
+                        known::hasHeard,
+                        known.namedHang))
                 .filter(found -> !byJoin || found.error().isEmpty());
     }
 
