@@ -8,6 +8,7 @@ import (
 
 	"fusebox.dev/run/internal/agent"
 	"fusebox.dev/run/internal/agenttest"
+	"fusebox.dev/run/internal/testenv"
 )
 
 const losesExitCode = "python3 job.py; echo finished"
@@ -32,6 +33,11 @@ func runRank(t *testing.T, option, script, lines string, variables ...string) (*
 
 func runAdvisedRank(t *testing.T, advice agent.Advice, option, script, lines string, variables ...string) (*invocation, int) {
 	t.Parallel()
+	r := startRank(t, advice, option, script, lines, variables...)
+	return r, r.exitCode(t)
+}
+
+func startRank(t *testing.T, advice agent.Advice, option, script, lines string, variables ...string) *invocation {
 	fake := agenttest.Start(t, agenttest.GroupOfThree(1))
 	fake.SetBarrier(agent.Answer{Advice: advice})
 	r := prepare(t, fake.Endpoint, option, "--restarts=0", "--grace=1m", "--", "sh", "-c", script)
@@ -44,7 +50,7 @@ func runAdvisedRank(t *testing.T, advice agent.Advice, option, script, lines str
 	writeBelow(t, r.Dir, "job.py", "from os import _exit\nimport atexit, ctypes, os, sys, threading, time\n"+
 		"import torch.distributed as dist\ndist.init_process_group()\ndef die(): os.kill(os.getpid(), 9)\n"+lines)
 	r.Env = append(append(r.Env, "PYTHONPATH="+filepath.Join(r.Dir, "site-packages")), variables...)
-	return r, r.start(t).exitCode(t)
+	return r.start(t)
 }
 
 func TestHealthyEndOfARankIsNoFailure(t *testing.T) {
@@ -167,6 +173,35 @@ func TestAdviceFailsARankBehindAWrappedScriptUnlessTheUserRefuses(t *testing.T) 
 			r, _ := runAdvisedRank(t, advice, "--torchrun", losesExitCode, "1/0", variable)
 			if got := strings.Count(r.err.String(), "raised an exception: the command has failed"); got != want {
 				t.Errorf("the rank has failed the command %d times, and not %d", got, want)
+			}
+		})
+	}
+}
+
+func TestRankThatAbortsIsJudgedByItsOwnErrorAndNotByItsSiblings(t *testing.T) {
+	const aborts = "terminate called after throwing an instance of 'c10::DistBackendError'\n  what():  "
+	const ecc, timeout = aborts + "CUDA error: uncorrectable ECC error encountered\n", aborts + "collective operation timeout\n"
+	const raises = "[rank0]: Traceback (most recent call last):\n[rank0]:   File \"train.py\", line 1, in f\n[rank0]: "
+	const loss, other = raises + "RuntimeError: Connection closed by peer\n", raises + "KeyError: 3\n"
+	for name, c := range map[string]struct {
+		option, output string
+		victim         bool
+	}{
+		"an ECC error, and then a loss":      {"--fail-with-rank", ecc + loss, false},
+		"the same without a probe":           {"--torchrun", ecc + loss, false},
+		"an ECC error after a caught loss":   {"--fail-with-rank", loss + ecc, false},
+		"a timeout, and then another error":  {"--fail-with-rank", timeout + other, true},
+		"a timeout after a caught error":     {"--fail-with-rank", other + timeout, true},
+		"a loss, and then a sibling's abort": {"--torchrun", loss + ecc, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			// A write of this size returns only when the errors before it have been read.
+			const lines = `os.write(2, os.environb[b"OUTPUT"] + b"\r" * 200_000); os.abort()`
+			r := startRank(t, agent.Advice{}, c.option, "ulimit -c 0; python3 job.py; exit 1", lines, "OUTPUT="+c.output, "FUSEBOX_RUN_OPTIONS=--restarts=1")
+			testenv.Eventually(t, "the failure is logged", func() bool { return strings.Contains(r.err.String(), "the command ended with") })
+			if got := strings.Contains(r.err.String(), "after it lost a peer"); got != c.victim {
+				t.Errorf("taken for a victim: %v", got)
 			}
 		})
 	}

@@ -158,15 +158,20 @@ func (h *Host) ErrorLines() string {
 	return h.tail.lines(h.KeptErrorLines)
 }
 
-// Traceback returns when the command began to print a Python traceback in the last seconds, and its last lines. at is
-// zero if it did not.
-func (h *Host) Traceback() (at time.Time, lines string) {
+// Traceback returns when the command began to print its first error of the last seconds, and that error's lines. at is
+// zero if there is none.
+func (h *Host) Traceback() (at time.Time, lines string) { return h.recentError((*tail).traceback) }
+
+// Abort is like Traceback, but only for the error with which a process has aborted.
+func (h *Host) Abort() (at time.Time, lines string) { return h.recentError((*tail).abort) }
+
+func (h *Host) recentError(find func(*tail, int, time.Time) (time.Time, string)) (time.Time, string) {
 	h.mutex.Lock()
 	defer h.mutex.Unlock()
 	if h.tail == nil {
 		return time.Time{}, ""
 	}
-	return h.tail.traceback(h.KeptErrorLines, time.Now())
+	return find(h.tail, h.KeptErrorLines, time.Now())
 }
 
 // AwaitOutput waits briefly until the last output of a command that has just ended has been read.

@@ -97,6 +97,16 @@ func (t *tail) traceback(count int, now time.Time) (at time.Time, lines string) 
 	return at, excerpt(important, found.last, count)
 }
 
+// abort is like traceback, but passes over the tracebacks of Python.
+func (t *tail) abort(count int, now time.Time) (at time.Time, lines string) {
+	t.mutex.Lock()
+	defer t.mutex.Unlock()
+	if found := t.tracebacks.firstAbort(now); found != nil {
+		return found.at, excerpt(found.important(), found.last, count)
+	}
+	return time.Time{}, ""
+}
+
 // lines returns the last lines, and before them the exception that they follow.
 func (t *tail) lines(count int) string {
 	t.mutex.Lock()

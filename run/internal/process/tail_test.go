@@ -194,11 +194,11 @@ func TestRootCauseOfTorchrunsSummaryIsTheErrorWhenTheOtherRanksEndSlowly(t *test
 	}
 }
 
-func TestErrorLinesNameAnUncaughtExceptionOfCppWhichIsNoTraceback(t *testing.T) {
+func TestErrorLinesNameAnUncaughtExceptionOfCpp(t *testing.T) {
 	const head = "terminate called after throwing an instance of 'c10::Error'\n  what():  timeout\n"
 	read := tailOf(head+strings.Repeat("frame\n", 50), 100)
 
-	if at, _ := read.traceback(3, someTime); !at.IsZero() || read.lines(3) != head+"[...]\nframe" {
+	if at, lines := read.traceback(3, someTime); at != someTime || lines != read.lines(3) || lines != head+"[...]\nframe" {
 		t.Error(at, read.lines(3))
 	}
 }

@@ -19,6 +19,9 @@ const (
 	// workers 30 s to end, and then prints its summary.
 	exceptionMaxAge = 45 * time.Second
 
+	// uncaughtHeader begins the last words of a program in C++, as from the watchdog of NCCL.
+	uncaughtHeader = "terminate called after throwing"
+
 	maxTracebacks     = 32
 	maxTracebackLines = 64
 )
@@ -27,7 +30,7 @@ var (
 	tracebackHeader = []byte("Traceback (most recent call last)")
 	// crashHeaders name the error of a program in C++, Java or Go, or of the Python interpreter, before its stack.
 	crashHeaders = [][]byte{
-		[]byte("terminate called after throwing"), []byte(`Exception in thread "`), []byte("panic: "),
+		[]byte(uncaughtHeader), []byte(`Exception in thread "`), []byte("panic: "),
 		[]byte("Fatal Python error: "), []byte("Aborting process on rank "), []byte("Terminating process because"),
 	}
 
@@ -194,11 +197,14 @@ func (all tracebacks) rootCause(launchers *traceback) *traceback {
 	return nil
 }
 
-// firstRecent returns when the first recent Python traceback began, and the last traceback of its chain, or nil.
+// firstRecent returns when the first recent abort or Python traceback began, and the last traceback of its chain, or nil.
 // The root cause of a recent summary counts as recent.
 func (all tracebacks) firstRecent(now time.Time) (began time.Time, found *traceback) {
+	abort := all.firstAbort(now)
 	for _, next := range all {
 		switch {
+		case found == nil && next == abort:
+			return next.at, next
 		case next.crash || now.Sub(next.at) > tracebackMaxAge:
 		case found == nil:
 			began, found = next.at, next
@@ -211,6 +217,17 @@ func (all tracebacks) firstRecent(now time.Time) (began time.Time, found *traceb
 		}
 	}
 	return began, found
+}
+
+// firstAbort returns the first recent crash that gives its reason, or nil.
+func (all tracebacks) firstAbort(now time.Time) *traceback {
+	for _, next := range all {
+		hasReason := next.decisive.row != 0 || strings.Contains(next.exception.text, uncaughtHeader)
+		if next.crash && hasReason && now.Sub(next.at) <= tracebackMaxAge {
+			return next
+		}
+	}
+	return nil
 }
 
 // explaining returns the lines of the latest exception that may explain the output of that time, the most important

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"syscall"
+	"time"
 
 	"fusebox.dev/run/internal/agent"
 	"fusebox.dev/run/internal/rankwatch"
@@ -12,6 +14,8 @@ import (
 
 // maxErrorBytes is the agent's limit for error lines.
 const maxErrorBytes = 1024
+
+const abortCode = 128 + int(syscall.SIGABRT)
 
 // Inspector looks at the processes behind a Command. process.Host describes its other methods.
 type Inspector interface {
@@ -22,6 +26,7 @@ type Inspector interface {
 	// LogStacks logs where the watched ranks are. The command must be about to end.
 	LogStacks()
 	Excerpt(traceback string) string
+	Abort() (at time.Time, lines string)
 	RunsLauncher() bool
 	Unwarned() int
 }
@@ -60,6 +65,9 @@ func (x *execution) diagnoseRanks(seen output) (found diagnosis) {
 		own := seen
 		if failure.Error != "" {
 			own = output{lastLines: x.Command.Excerpt(failure.Error)}
+		} else if at, lines := x.Command.Abort(); lines != "" && (failure.Code == 0 || failure.Code == abortCode) {
+			// A traceback beside an abort is a sibling's, or was caught.
+			own = output{tracebackAt: at, traceback: lines}
 		}
 		next := diagnose(cmp.Or(failure.Code, 1), failure.At, own)
 		if failure.Code == 0 && (next.symptom != agent.LostPeer || firstException(next.lines) != "") {

@@ -33,6 +33,15 @@ func TestFirstDecisiveRowAndThePeersAddressSurviveALongError(t *testing.T) {
 		"a loss during a clean-up":   {in("train.py", "step()") + "KeyError: 3" + during + store, "KeyError", false},
 		"a sibling's row":            {in("train.py", "step()") + "KeyError: 3\nConnection closed by peer", "KeyError", false},
 		"the program's own socket":   {in("train.py", "peer.sendall(a)") + "BrokenPipeError: [Errno 32] Broken pipe", "", true},
+		"a key of a file store":      {in("train.py", "meet()") + "RuntimeError: Timeout waiting for key: k after 1000 ms", "key", true},
+		"a wait in a file store":     {in("train.py", "meet()") + "RuntimeError: Wait timeout", "Wait", true},
+		"a key inside a backend":     {in("train.py", "meet()") + "DistBackendError: wait timeout after 600000ms, keys: /0", "keys", true},
+		"a refusal in NCCL":          {nccl + "socketPollConnect: connect returned Connection refused" + stack, "refused", true},
+		"a refusal by the store":     {in("train.py", "meet()") + "DistNetworkError: Connection refused", "refused", true},
+		"a refusal by a peer":        {in("train.py", "peer.connect(a)") + "ConnectionRefusedError: [Errno 111] Connection refused", "", true},
+		"a refusal by a server":      {in("site-packages/log.py", "s.connect(a)") + "ConnectionRefusedError: [Errno 111] Connection refused", "", false},
+		"a refusal by a database":    {in("train.py", "read()") + "OperationalError: Connection refused", "", false},
+		"an ECC error in NCCL":       {nccl + "uncorrectable ECC error encountered\nConnection closed by peer", "ECC", false},
 		"a logger's socket":          {in("site-packages/log.py", "s.send(a)") + "BrokenPipeError: [Errno 32] Broken pipe", "", false},
 	} {
 		found := diagnose(1, time.Now(), output{lastLines: (&process.Host{KeptErrorLines: 10}).Excerpt(c.text)})

@@ -390,6 +390,8 @@ func (p *stage) OutOfMemory() string { return "" }
 
 func (p *stage) Excerpt(text string) string { return text }
 
+func (p *stage) Abort() (time.Time, string) { return time.Time{}, "" }
+
 func (p *stage) RunsLauncher() bool { return false }
 
 func (p *stage) Unwarned() int { return 0 }

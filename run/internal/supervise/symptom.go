@@ -32,12 +32,12 @@ var (
 	// wrapped matches the line between an exception and another one that stands for the same error.
 	wrapped = regexp.MustCompile(`was the direct cause of|terminated with the following error`)
 	// socketError is Python's own exception for any socket or pipe.
-	socketError = regexp.MustCompile(`\[Errno \d+\]|Connection(Reset|Aborted)Error|BrokenPipeError`)
+	socketError = regexp.MustCompile(`\[Errno \d+\]|Connection(Reset|Aborted|Refused)Error|BrokenPipeError`)
 	// peersFrame matches a frame of a library that connects ranks, libraryFrame one of any library, and socketCall a
 	// line that uses a socket.
 	peersFrame   = regexp.MustCompile(`torch/distributed|deepspeed/comm|horovod|mpi4py`)
 	libraryFrame = regexp.MustCompile(`(site|dist)-packages/|python3[\d.]*/(http|urllib|multiprocessing|ssl|subprocess)`)
-	socketCall   = regexp.MustCompile(`\.(send|sendall|recv\w*)\(|/socket\.py`)
+	socketCall   = regexp.MustCompile(`\.(connect|send|sendall|recv\w*)\(|/socket\.py`)
 	// workerEnded matches what torchrun prints from the end of a worker until its own exit.
 	workerEnded = regexp.MustCompile(`Sending process \d+ closing signal|failed \(exitcode: |exitcode +: `)
 	// workerExitCode is negative for a signal. The last one in torchrun's summary is that of the root cause.
