@@ -185,7 +185,7 @@ func superviseCommand(
 		reporter.WaitsForRanks = cmd.probes.Waits
 		ctx, cancel := context.WithCancel(context.Background())
 		defer cancel()
-		go cmd.probes.Forward(ctx, cmd.vitals().Read, local.Client.ReportRanks)
+		go cmd.probes.Forward(ctx, o.Server, cmd.vitals().Read, local.Client.ReportRanks)
 	}
 	supervisor := &supervise.Supervisor{
 		Group:       group,

@@ -8,7 +8,8 @@
 //	            The first is this member. A count of 0 keeps the previous list.
 //	answer:     status u16, count u16, then count connections
 //	connection: id u64, member's index u16, ms since last sent u32, ms since last received u32,
-//	            bytes sent u64, bytes received u64, data segments u32, unread u8, unsent u8
+//	            bytes sent u64, bytes received u64, data segments u32, unread u8, unsent u8,
+//	            local port u16, remote port u16
 package main
 
 import "syscall"

@@ -123,5 +123,7 @@ func (s *sensor) appendConnection(c socket) {
 	a = appendBigEndian(a, c.sentBytes, 8)
 	a = appendBigEndian(a, c.receivedBytes, 8)
 	a = appendBigEndian(a, c.segments, 4)
-	s.answer = append(a, byte(min(c.unreadBytes, 1)), byte(min(c.unsentBytes, 1)))
+	a = append(a, byte(min(c.unreadBytes, 1)), byte(min(c.unsentBytes, 1)))
+	a = appendBigEndian(a, uint64(c.localPort), 2)
+	s.answer = appendBigEndian(a, uint64(c.remotePort), 2)
 }

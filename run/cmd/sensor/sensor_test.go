@@ -20,6 +20,7 @@ type connection struct {
 	SentBytes, ReceivedBytes uint64
 	Segments                 uint32
 	Unread, Unsent           bool
+	LocalPort, RemotePort    uint16
 }
 
 func must[T any](value T, err error) T {
@@ -76,7 +77,7 @@ func TestSensorReportsTheCountersOfAConnectionToAMemberUntilItCloses(t *testing.
 
 	first := read(t, s)
 	if len(first) != 1 || first[0].Member != 7 || first[0].ReceivedBytes != 1000 || first[0].SentBytes != 0 ||
-		first[0].Segments != 1 || !first[0].Unread {
+		first[0].Segments != 1 || !first[0].Unread || first[0].LocalPort != port(server) {
 		t.Fatalf("%+v", first)
 	}
 	must(server.Read(make([]byte, 1)))

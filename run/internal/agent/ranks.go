@@ -3,7 +3,6 @@ package agent
 import (
 	"context"
 	"encoding/json"
-	"time"
 )
 
 // Rank is the state of one PyTorch process. Its times count back from the report.
@@ -30,13 +29,30 @@ type ProcessGroup struct {
 	StillMilliseconds int64  `json:"stillMilliseconds"`
 }
 
-// ReportRanks replaces what the agent knows of this pod's ranks. lifeless is the time since the pod's last sign of life.
-func (c Client) ReportRanks(ctx context.Context, ranks []Rank, lifeless time.Duration) error {
-	ranks = append([]Rank{}, ranks...)
-	for i := range ranks {
-		ranks[i].LifelessMilliseconds = lifeless.Milliseconds()
+// RankReport is the state of a command's PyTorch processes. docs/develop/hang-detection.md lists the values.
+type RankReport struct {
+	Processes []Rank `json:"processes"`
+	// LifelessMilliseconds is the time since the pod's last sign of life, and Sign is its kind.
+	LifelessMilliseconds int64  `json:"lifelessMilliseconds"`
+	Sign                 string `json:"sign,omitempty"`
+	// Sight is what the probes can read.
+	Sight  string  `json:"sight,omitempty"`
+	Serves bool    `json:"serves,omitempty"`
+	Stores []Store `json:"stores,omitempty"`
+}
+
+// Store is a key-value store of PyTorch that the command serves or asks.
+type Store struct {
+	Port int `json:"port"`
+}
+
+// ReportRanks replaces what the agent knows of this pod's ranks.
+func (c Client) ReportRanks(ctx context.Context, report RankReport) error {
+	report.Processes = append([]Rank{}, report.Processes...)
+	for i := range report.Processes {
+		report.Processes[i].LifelessMilliseconds = report.LifelessMilliseconds
 	}
-	body, err := marshalText(map[string]any{"processes": ranks, "lifelessMilliseconds": lifeless.Milliseconds()})
+	body, err := marshalText(report)
 	if err != nil {
 		return err
 	}

@@ -38,6 +38,14 @@ func EndOf(pid int) End {
 	return End{Code: exitCode(syscall.WaitStatus(status))}
 }
 
+// Ancestors returns the pids of a process's parent, of that one's parent, and so on.
+func Ancestors(pid int) (pids []int) {
+	for next, found := readProcess(pid); found && !slices.Contains(pids, next.parent); next, found = readProcess(next.parent) {
+		pids = append(pids, next.parent)
+	}
+	return pids
+}
+
 // IsPython returns whether the command line starts Python, or a launcher that is written in it.
 func IsPython(words []string) bool {
 	name := filepath.Base(words[0])

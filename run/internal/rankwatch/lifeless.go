@@ -21,7 +21,7 @@ const (
 )
 
 // ReadVitals is vitals.Reader.Read.
-type ReadVitals func(ranks map[int]vitals.Rank, withStates bool) vitals.Snapshot
+type ReadVitals func(ranks map[int]vitals.Rank, stores []vitals.Store, withStates bool) vitals.Snapshot
 
 // lifeClock joins the signs of life that the probes see with those that the kernel shows, for the whole pod.
 type lifeClock struct {
@@ -32,23 +32,25 @@ type lifeClock struct {
 	// pausedAt is the first reading of this pause; zero outside one.
 	pausedAt, readAt, aliveAt time.Time
 	missing                   int
+	// sign is the kind of the last sign of life.
+	sign vitals.Sign
 }
 
 // lifeless returns the time since the last sign of life.
-func (c *lifeClock) lifeless(reports []report, now time.Time) time.Duration {
+func (c *lifeClock) lifeless(reports []report, stores []vitals.Store, now time.Time) time.Duration {
 	for _, each := range reports {
-		c.noteLife(each.aliveAt(now))
-		if now.Sub(each.aliveAt(now)) < quietTime {
+		at, sign := each.lastLife(now)
+		if c.noteLife(at, sign); now.Sub(at) < quietTime {
 			c.pausedAt = time.Time{}
 			return 0
 		}
 	}
 	if c.pausedAt.IsZero() || now.Sub(c.readAt) >= blindTime {
 		c.judge, c.pausedAt = vitals.Judge{}, now
-		c.noteLife(now.Add(-quietTime - period))
+		c.noteLife(now.Add(-quietTime-period), c.sign)
 	}
 	if now.Sub(c.readAt) >= min(now.Sub(c.pausedAt)/10, longestPeriod) {
-		c.takeReading(reports, now)
+		c.takeReading(reports, stores, now)
 	}
 	if c.aliveAt.Equal(c.readAt) {
 		return 0
@@ -56,22 +58,23 @@ func (c *lifeClock) lifeless(reports []report, now time.Time) time.Duration {
 	return now.Sub(c.aliveAt)
 }
 
-func (c *lifeClock) noteLife(at time.Time) {
+func (c *lifeClock) noteLife(at time.Time, sign vitals.Sign) {
 	if at.After(c.aliveAt) {
-		c.aliveAt = at
+		c.aliveAt, c.sign = at, sign
 	}
 }
 
-func (c *lifeClock) takeReading(reports []report, now time.Time) {
+func (c *lifeClock) takeReading(reports []report, stores []vitals.Store, now time.Time) {
 	ranks := map[int]vitals.Rank{}
 	for _, each := range reports {
 		if each.State != "joining" {
 			ranks[each.PID] = vitals.Rank{Role: each.role(), ProbeThread: each.Thread}
 		}
 	}
-	snapshot := c.read(ranks, now.Sub(c.aliveAt) >= statesTime)
-	if c.readAt = now; c.judge.ShowsLife(snapshot) {
-		c.aliveAt = now
+	snapshot := c.read(ranks, stores, now.Sub(c.aliveAt) >= statesTime)
+	c.readAt = now
+	if sign := c.judge.SignOfLife(snapshot); sign != "" {
+		c.noteLife(now, sign)
 	}
 	if c.missing++; snapshot.Missing == "" || len(snapshot.Processes) == 0 {
 		c.missing = 0
@@ -81,12 +84,12 @@ func (c *lifeClock) takeReading(reports []report, now time.Time) {
 	}
 }
 
-// aliveAt returns when the probe last saw a sign of life.
-func (r report) aliveAt(now time.Time) time.Time {
-	if r.Excused && r.State != "stopped" {
-		return now
+// lastLife returns the probe's last sign of life. A rank that waits for others inside a save does not write.
+func (r report) lastLife(now time.Time) (time.Time, vitals.Sign) {
+	if r.Excuse != "" && r.State != "stopped" && (r.Excuse != vitals.Save || r.State != "waiting") {
+		return now, r.Excuse
 	}
-	return r.at.Add(-time.Duration(r.QuietMilliseconds) * time.Millisecond)
+	return r.at.Add(-time.Duration(r.QuietMilliseconds) * time.Millisecond), vitals.MainThread
 }
 
 func (r report) role() vitals.Role {

@@ -15,6 +15,7 @@ import (
 
 	"fusebox.dev/run/internal/process"
 	"fusebox.dev/run/internal/pyfolder"
+	"fusebox.dev/run/internal/vitals"
 )
 
 const (
@@ -94,10 +95,12 @@ func accept(listener net.Listener, read func(id int, conn net.Conn)) {
 func (p *Probes) read(id int, conn net.Conn) {
 	defer conn.Close()
 	defer p.remove(id)
+	var ancestors []int
 	for packet := make([]byte, maxReportBytes); ; {
 		var message struct {
 			report
 			Log, Note string
+			Store     *vitals.Store
 		}
 		n, err := conn.Read(packet)
 		if err != nil || json.Unmarshal(packet[:n], &message) != nil {
@@ -107,9 +110,17 @@ func (p *Probes) read(id int, conn net.Conn) {
 			p.logOnce(message.Log)
 			return
 		}
+		if message.Store != nil {
+			p.addStore(*message.Store)
+			return
+		}
 		if message.Note != "" {
 			p.noted.Do(func() { p.log(message.Note) })
 		}
+		if ancestors == nil {
+			ancestors = process.Ancestors(message.PID)
+		}
+		message.ancestors = ancestors
 		p.put(id, message.report, time.Now())
 	}
 }

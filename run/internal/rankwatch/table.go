@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"fusebox.dev/run/internal/agent"
+	"fusebox.dev/run/internal/vitals"
 )
 
 // silenceLimit is how long a probe may send nothing. After that its process is stopped, or native code holds the GIL.
@@ -22,6 +23,7 @@ type table struct {
 
 	mutex    sync.Mutex
 	reports  map[int]report
+	stores   []vitals.Store
 	lastLine string
 }
 
@@ -30,8 +32,10 @@ type report struct {
 	agent.Rank
 	// QuietMilliseconds is the time since the main thread or one of its operations has moved.
 	QuietMilliseconds int64
-	// Excused is whether the main thread saves, or is in a debugger.
-	Excused bool
+	// Excuse is set while the main thread saves, or is in a debugger.
+	Excuse vitals.Sign
+	// Sight is what the probe can read; empty in the rendezvous.
+	Sight string
 	// PollsLock is whether it waits for a lock file.
 	PollsLock bool
 	// HasLeft is whether the rank has destroyed its process groups.
@@ -42,7 +46,8 @@ type report struct {
 	Stack string
 	Dump  dump
 
-	at time.Time
+	at        time.Time
+	ancestors []int
 }
 
 func newTable(stateOf func(int) (bool, bool), log func(string)) *table {

@@ -59,7 +59,7 @@ func TestReportsAndLogLinesInAMinuteDependOnTheProcessesAndTheAgent(t *testing.T
 			}
 			ctx, cancel := context.WithTimeout(t.Context(), time.Minute-time.Millisecond)
 			defer cancel()
-			table.Forward(ctx, new(testingKernel).read, func(context.Context, []agent.Rank, time.Duration) error {
+			table.Forward(ctx, false, new(testingKernel).read, func(context.Context, agent.RankReport) error {
 				reports.Add(1)
 				return c.answer
 			})
@@ -75,11 +75,11 @@ func TestTimesOfAReportIncludeASlowReading(t *testing.T) {
 		table := newTable(func(int) (bool, bool) { return true, false }, nil)
 		table.put(1, report{Rank: rank("waiting", "", 5000)[0], QuietMilliseconds: 5000}, time.Now())
 		ctx, cancel := context.WithCancel(t.Context())
-		table.Forward(ctx, func(map[int]vitals.Rank, bool) vitals.Snapshot {
+		table.Forward(ctx, false, func(map[int]vitals.Rank, []vitals.Store, bool) vitals.Snapshot {
 			time.Sleep(time.Second)
 			return vitals.Snapshot{}
-		}, func(_ context.Context, got []agent.Rank, _ time.Duration) error {
-			if cancel(); !reflect.DeepEqual(got, rank("waiting", "", 6000)) {
+		}, func(_ context.Context, got agent.RankReport) error {
+			if cancel(); !reflect.DeepEqual(got.Processes, rank("waiting", "", 6000)) {
 				t.Errorf("%+v", got)
 			}
 			return nil

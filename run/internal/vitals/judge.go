@@ -1,7 +1,10 @@
 // Package vitals tells from the kernel's counters whether a command's processes do any work.
 package vitals
 
-import "time"
+import (
+	"cmp"
+	"time"
+)
 
 // The rates, per second, above which a counter is a sign of life.
 const (
@@ -13,6 +16,23 @@ const (
 // shortestTurn separates work from polling. On a busy node, a thread that only polls is often in the run queue too, but
 // it gives the processor back at once.
 const shortestTurn = 200 * time.Microsecond
+
+// Sign is a kind of sign of life, by the name that the agent knows.
+type Sign string
+
+// A probe sees the first three signs, and the kernel shows the others. Unknown stands for missing counters.
+const (
+	MainThread Sign = "mainThread"
+	Save       Sign = "save"
+	Debugger   Sign = "debugger"
+	NewProcess Sign = "newProcess"
+	HeldThread Sign = "heldThread"
+	Network    Sign = "network"
+	Files      Sign = "files"
+	Processor  Sign = "processor"
+	Wakes      Sign = "wakes"
+	Unknown    Sign = "unknown"
+)
 
 // Role says which counters of a process show work.
 type Role int
@@ -32,7 +52,7 @@ const (
 type Snapshot struct {
 	At        time.Time
 	Processes map[int]Process
-	// NetworkBytes leaves out the agents' traffic.
+	// NetworkBytes leaves out the traffic of agents and stores.
 	NetworkBytes int64
 	// Missing names a file that the kernel does not show.
 	Missing string
@@ -57,8 +77,8 @@ type Thread struct {
 }
 
 type counter struct {
-	name string
-	id   int
+	sign            Sign
+	process, thread int
 }
 
 // Judge follows one pause. Each counter fills a leaky bucket that drains at the counter's rate, and an overflow is a sign
@@ -74,60 +94,63 @@ type Judge struct {
 // scrape of metrics do not hide a hang.
 const smallestBucket, largestBucket = 1.0, 10.0
 
-// ShowsLife compares a snapshot with the previous one. Missing counters are life.
-func (j *Judge) ShowsLife(next Snapshot) bool {
+// SignOfLife compares a snapshot with the previous one, and returns a sign of life or "".
+func (j *Judge) SignOfLife(next Snapshot) (sign Sign) {
+	if next.Missing != "" {
+		sign = Unknown
+	}
 	last, levels := j.last, j.levels
 	j.last, j.levels = next, map[counter]float64{}
 	if last.At.IsZero() {
 		j.aliveAt = next.At
-		return next.Missing != ""
+		return sign
 	}
-	alive := next.Missing != "" || hasEvent(last, next)
+	sign = cmp.Or(sign, event(last, next))
 	size := min(max(smallestBucket, next.At.Sub(j.aliveAt).Seconds()/4), largestBucket)
 	for key, added := range growth(last, next) {
 		level := max(0, levels[key]+added-next.At.Sub(last.At).Seconds())
 		if level > max(size, levels[key]) {
-			alive, level = true, smallestBucket
+			sign, level = cmp.Or(sign, key.sign), smallestBucket
 		}
 		j.levels[key] = level
 	}
-	if alive {
+	if sign != "" {
 		j.aliveAt = next.At
 	}
-	return alive
+	return sign
 }
 
-// hasEvent returns whether a process was started, or a thread is held up by a disk, a debugger or a lack of processors.
-func hasEvent(last, next Snapshot) bool {
+// event finds a process that was started, or a thread that is held up by a disk, a debugger or a lack of processors.
+func event(last, next Snapshot) Sign {
 	for pid, now := range next.Processes {
 		before, known := last.Processes[pid]
 		if now.Role != Bystander && (!known || now.ChildFaults != before.ChildFaults) {
-			return true
+			return NewProcess
 		}
 		for id, thread := range now.Threads {
 			earlier := before.Threads[id]
 			starves := thread.State == 'R' && thread.Turns == earlier.Turns
 			if thread.State == earlier.State && (thread.State == 'D' || thread.State == 't' || starves) {
-				return true
+				return HeldThread
 			}
 		}
 	}
-	return false
+	return ""
 }
 
 // growth returns what each counter has gained, in seconds of its rate.
 func growth(last, next Snapshot) map[counter]float64 {
-	grown := map[counter]float64{{name: "network"}: float64(next.NetworkBytes-last.NetworkBytes) / byteRate}
+	grown := map[counter]float64{{sign: Network}: float64(next.NetworkBytes-last.NetworkBytes) / byteRate}
 	for pid, now := range next.Processes {
 		before, known := last.Processes[pid]
-		grown[counter{"files", pid}] = float64(now.Bytes-before.Bytes) / byteRate
+		grown[counter{Files, pid, 0}] = float64(now.Bytes-before.Bytes) / byteRate
 		if known && now.Role != before.Role {
 			continue
 		}
-		grown[counter{"wakes", pid}] = float64(now.Wakes-before.Wakes) / wakeRate
-		grown[counter{"process", pid}] = (now.Ran - before.Ran).Seconds() / busyRate
+		grown[counter{Wakes, pid, 0}] = float64(now.Wakes-before.Wakes) / wakeRate
+		grown[counter{Processor, pid, 0}] = (now.Ran - before.Ran).Seconds() / busyRate
 		for id, thread := range now.Threads {
-			grown[counter{"thread", id}] = thread.busySince(before.Threads[id]).Seconds() / busyRate
+			grown[counter{Processor, pid, id}] = thread.busySince(before.Threads[id]).Seconds() / busyRate
 		}
 	}
 	return grown

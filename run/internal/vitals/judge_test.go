@@ -10,7 +10,7 @@ func lifelessSeconds(at func(second int64) Snapshot) (longest int64) {
 	var judge Judge
 	for second, aliveAt := int64(0), int64(0); second <= 120; second++ {
 		snapshot := at(second)
-		if snapshot.At = time.Unix(second, 0); judge.ShowsLife(snapshot) {
+		if snapshot.At = time.Unix(second, 0); judge.SignOfLife(snapshot) != "" {
 			aliveAt = second
 		}
 		longest = max(longest, second-aliveAt)

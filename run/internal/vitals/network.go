@@ -3,6 +3,7 @@ package vitals
 import (
 	"bytes"
 	"encoding/binary"
+	"net"
 	"os"
 	"slices"
 	"strings"
@@ -12,8 +13,8 @@ import (
 
 const (
 	devicesFile = "/proc/net/dev"
-	// headerBytes is the headers of Ethernet, IPv4 and TCP in one packet.
-	headerBytes = 66
+	// The headers of Ethernet, IP and TCP in one packet.
+	ipv4HeaderBytes, ipv6HeaderBytes = 66, 86
 )
 
 // See sock_diag(7), and struct tcp_info in linux/tcp.h.
@@ -22,18 +23,33 @@ const (
 	requestBytes, diagMessageBytes, infoBytes   = 72, 72, 144
 )
 
-// network counts the pod's traffic, because /proc/PID/io misses that of sockets. It subtracts the agents' connections: in
-// a large job, the reports about a hang would otherwise look like work.
+// network counts the pod's traffic, because /proc/PID/io misses that of sockets. It leaves out the connections at some
+// ports: in a large job, the agents' reports about a hang and the polls of the store would otherwise look like work.
 type network struct {
 	// connections has the bytes of each of them, by the kernel's cookie. It is nil while they are not followed.
 	connections map[uint64]int64
-	agentBytes  int64
+	counted     int64
 	// total and readAt are those of the previous reading.
 	total  int64
 	readAt time.Time
 }
 
-func (n *network) bytes(agentPorts []int) (total int64, known bool) {
+func (n *network) bytes(ignoredPorts []int) (counted int64, known bool) {
+	total, known := deviceBytes()
+	added := total - n.total
+	// A list of sockets takes milliseconds, and little traffic is no sign of life anyway.
+	if float64(added) > time.Since(n.readAt).Seconds()*byteRate/2 {
+		added -= n.follow(ignoredPorts)
+		// The list may already have the traffic of those milliseconds, which the next reading must not count.
+		total, _ = deviceBytes()
+	} else {
+		n.connections = nil
+	}
+	n.counted, n.total, n.readAt = n.counted+max(0, added), total, time.Now()
+	return n.counted, known
+}
+
+func deviceBytes() (total int64, known bool) {
 	devices, err := os.ReadFile(devicesFile)
 	for line := range strings.Lines(string(devices)) {
 		name, rest, _ := strings.Cut(line, ":")
@@ -43,34 +59,33 @@ func (n *network) bytes(agentPorts []int) (total int64, known bool) {
 			}
 		}
 	}
-	// A list of sockets takes milliseconds, and little traffic is no sign of life anyway.
-	if float64(total-n.total) > time.Since(n.readAt).Seconds()*byteRate/2 {
-		n.followAgents(agentPorts)
-	} else {
-		n.connections = nil
-	}
-	n.total, n.readAt = total, time.Now()
-	return total - n.agentBytes, err == nil
+	return total, err == nil
 }
 
-func (n *network) followAgents(agentPorts []int) {
+// follow returns the bytes at those ports since its previous call.
+func (n *network) follow(ports []int) (added int64) {
 	current := map[uint64]int64{}
 	for _, family := range []byte{syscall.AF_INET, syscall.AF_INET6} {
 		visitSockets(family, func(socket []byte) {
 			local, remote := binary.BigEndian.Uint16(socket[4:]), binary.BigEndian.Uint16(socket[6:])
 			// A connection within the pod has two sockets here.
 			within := bytes.Equal(socket[8:24], socket[24:40])
-			if slices.Contains(agentPorts, int(local)) || !within && slices.Contains(agentPorts, int(remote)) {
-				current[binary.NativeEndian.Uint64(socket[44:])] = bytesOnWire(socket[diagMessageBytes:])
+			headerBytes := uint64(ipv4HeaderBytes)
+			if family == syscall.AF_INET6 && net.IP(socket[8:24]).To4() == nil {
+				headerBytes = ipv6HeaderBytes
+			}
+			if slices.Contains(ports, int(local)) || !within && slices.Contains(ports, int(remote)) {
+				current[binary.NativeEndian.Uint64(socket[44:])] = bytesOnWire(socket[diagMessageBytes:], headerBytes)
 			}
 		})
 	}
 	for cookie, count := range current {
 		if n.connections != nil {
-			n.agentBytes += count - n.connections[cookie]
+			added += count - n.connections[cookie]
 		}
 	}
 	n.connections = current
+	return added
 }
 
 // visitSockets passes the inet_diag_msg of each established TCP socket; of none where the kernel lacks sock_diag.
@@ -100,7 +115,7 @@ func visitSockets(family byte, visit func([]byte)) {
 	}
 }
 
-func bytesOnWire(attributes []byte) int64 {
+func bytesOnWire(attributes []byte, headerBytes uint64) int64 {
 	for order := binary.NativeEndian; len(attributes) >= 4+infoBytes; {
 		length := max(4, int(order.Uint16(attributes)))
 		if info := attributes[4:]; order.Uint16(attributes[2:]) == inetDiagInfo && length >= 4+infoBytes {

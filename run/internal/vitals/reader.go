@@ -2,6 +2,7 @@ package vitals
 
 import (
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -18,6 +19,14 @@ type Rank struct {
 	ProbeThread int
 }
 
+// Store is a key-value store of PyTorch. All ranks poll it in a hang too, so neither its traffic nor its threads show life.
+type Store struct {
+	Port int
+	// Threads serve it in the process PID. There are none if another pod serves it.
+	PID     int
+	Threads []int
+}
+
 // Reader takes snapshots from /proc. It is not safe for concurrent use.
 type Reader struct {
 	// Processes returns the command's pids, parents first.
@@ -31,9 +40,15 @@ type Reader struct {
 }
 
 // Read takes the ranks by pid. The states of threads double the cost, so they are read only on request.
-func (r *Reader) Read(ranks map[int]Rank, withStates bool) Snapshot {
+func (r *Reader) Read(ranks map[int]Rank, stores []Store, withStates bool) Snapshot {
 	r.missing = ""
 	found := Snapshot{At: time.Now(), Processes: map[int]Process{}}
+	ports, storeThreads := slices.Clone(r.AgentPorts()), map[int][]int{}
+	for _, store := range stores {
+		if ports = append(ports, store.Port); len(store.Threads) > 0 {
+			storeThreads[store.PID] = store.Threads
+		}
+	}
 	for _, pid := range r.Processes() {
 		folder := "/proc/" + strconv.Itoa(pid)
 		stat := afterName(r.text(folder + "/stat"))
@@ -46,7 +61,7 @@ func (r *Reader) Read(ranks map[int]Rank, withStates bool) Snapshot {
 		} else if !isRank {
 			rank.Role = min(found.Processes[int(number(stat[1]))].Role, Helper)
 		}
-		found.Processes[pid] = r.process(folder, stat, rank, withStates)
+		found.Processes[pid] = r.process(folder, stat, rank, storeThreads[pid], withStates)
 	}
 	for pid := range ranks {
 		if _, isListed := found.Processes[pid]; !isListed {
@@ -54,7 +69,7 @@ func (r *Reader) Read(ranks map[int]Rank, withStates bool) Snapshot {
 		}
 	}
 	var known bool
-	if found.NetworkBytes, known = r.network.bytes(r.AgentPorts()); !known {
+	if found.NetworkBytes, known = r.network.bytes(ports); !known {
 		r.missing = devicesFile
 	}
 	if found.Missing = r.missing; len(found.Processes) == 0 {
@@ -63,14 +78,15 @@ func (r *Reader) Read(ranks map[int]Rank, withStates bool) Snapshot {
 	return found
 }
 
-func (r *Reader) process(folder string, stat []string, rank Rank, withStates bool) Process {
+func (r *Reader) process(folder string, stat []string, rank Rank, storeThreads []int, withStates bool) Process {
 	io := r.text(folder + "/io")
 	if io == "" {
 		r.missing = "/proc/PID/io"
 	}
-	// Only read_bytes has the pages of mapped files.
-	bytes := field(io, "rchar:") + field(io, "wchar:") + field(io, "read_bytes:")
-	found := Process{Role: rank.Role, Bytes: bytes, ChildFaults: number(stat[8])}
+	found := Process{Role: rank.Role, Bytes: movedBytes(io), ChildFaults: number(stat[8])}
+	for _, id := range storeThreads {
+		found.Bytes -= movedBytes(r.text(folder + "/task/" + strconv.Itoa(id) + "/io"))
+	}
 	if rank.Role == Waiter {
 		return found
 	}
@@ -81,8 +97,10 @@ func (r *Reader) process(folder string, stat []string, rank Rank, withStates boo
 	if found.Threads = r.threads(folder+"/task/", withStates); len(found.Threads) == 0 {
 		r.missing = "/proc/PID/schedstat"
 	}
-	found.Ran -= found.Threads[rank.ProbeThread].Ran
-	delete(found.Threads, rank.ProbeThread)
+	for _, id := range append([]int{rank.ProbeThread}, storeThreads...) {
+		found.Ran -= found.Threads[id].Ran
+		delete(found.Threads, id)
+	}
 	return found
 }
 
@@ -115,6 +133,11 @@ func (r *Reader) text(path string) string {
 	defer syscall.Close(file)
 	n, _ := syscall.Read(file, r.buffer[:])
 	return string(r.buffer[:max(0, n)])
+}
+
+// movedBytes reads a file "io". Only read_bytes has the pages of mapped files.
+func movedBytes(io string) int64 {
+	return field(io, "rchar:") + field(io, "wchar:") + field(io, "read_bytes:")
 }
 
 func afterName(stat string) []string {

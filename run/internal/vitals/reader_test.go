@@ -5,6 +5,8 @@ import (
 	"net"
 	"os"
 	"os/exec"
+	"runtime"
+	"syscall"
 	"testing"
 )
 
@@ -16,11 +18,11 @@ func TestChildTakesItsRoleFromItsRank(t *testing.T) {
 	defer child.Wait()
 	defer child.Process.Kill()
 	reader := Reader{Processes: func() []int { return []int{self, child.Process.Pid} }, AgentPorts: func() []int { return nil }}
-	if reader.Read(map[int]Rank{-1: {}}, false).Missing == "" {
+	if reader.Read(map[int]Rank{-1: {}}, nil, false).Missing == "" {
 		t.Error("a rank outside the command's processes is not missed")
 	}
 	for role, wanted := range map[Role]Role{Worker: Helper, Waiter: Waiter} {
-		got := reader.Read(map[int]Rank{self: {Role: role}}, true)
+		got := reader.Read(map[int]Rank{self: {Role: role}}, nil, true)
 		rank := got.Processes[self]
 		hasScheduling := rank.Threads[self].Ran > 0 && rank.Threads[self].State != 0
 		if got.Missing != "" || got.Processes[child.Process.Pid].Role != wanted || rank.Bytes == 0 || hasScheduling != (role == Worker) {
@@ -42,15 +44,30 @@ func TestTrafficAtAnAgentsPortIsSubtractedOnce(t *testing.T) {
 	defer receiver.Close()
 	var plain, withAgent network
 	ports := []int{listener.Addr().(*net.TCPAddr).Port}
-	withAgent.followAgents(ports)
+	withAgent.follow(ports)
 	before, _ := plain.bytes(nil)
 	go sender.Write(make([]byte, size))
 	io.CopyN(io.Discard, receiver, size)
 	after, _ := plain.bytes(nil)
-	for range 2 {
-		withAgent.followAgents(ports)
+	ignored := withAgent.follow(ports) + withAgent.follow(ports)
+	if after-before < size || ignored < size || ignored > size*1.25 {
+		t.Errorf("%d bytes in all, and %d of the agent", after-before, ignored)
 	}
-	if after-before < size || withAgent.agentBytes < size || withAgent.agentBytes > size*1.25 {
-		t.Errorf("%d bytes in all, and %d of the agent", after-before, withAgent.agentBytes)
+}
+
+func TestThreadThatServesAStoreIsLeftOut(t *testing.T) {
+	const size = 1 << 20
+	runtime.LockOSThread()
+	defer runtime.UnlockOSThread()
+	self, thread := os.Getpid(), syscall.Gettid()
+	reader := Reader{Processes: func() []int { return []int{self} }, AgentPorts: func() []int { return nil }}
+	stores := []Store{{Port: 1, PID: self, Threads: []int{thread}}}
+	before := reader.Read(nil, stores, false).Processes[self]
+	if err := os.WriteFile(os.DevNull, make([]byte, size), 0); err != nil {
+		t.Fatal(err)
+	}
+	after := reader.Read(nil, stores, false).Processes[self]
+	if _, isListed := after.Threads[thread]; isListed || after.Bytes-before.Bytes > size/2 {
+		t.Errorf("%+v, then %+v", before, after)
 	}
 }

@@ -33,17 +33,17 @@ def test_move_of_an_outer_frame_is_life_except_in_a_rendezvous(state, quiet):
 
 
 @pytest.mark.parametrize(
-    "outer, excused",
+    "outer, excuse",
     [
-        (call("_save_checkpoint"), True),
-        (call("upload_file"), True),
-        (call("trace_dispatch", "/lib/bdb.py"), True),
-        (call("checkpoint"), False),
-        (call("_maybe_log_save_evaluate"), False),
+        (call("_save_checkpoint"), "save"),
+        (call("upload_file"), "save"),
+        (call("trace_dispatch", "/lib/bdb.py"), "debugger"),
+        (call("checkpoint"), ""),
+        (call("_maybe_log_save_evaluate"), ""),
     ],
 )
-def test_save_or_debugger_anywhere_on_the_stack_excuses_a_pause(outer, excused):
-    assert after_a_minute([call("write"), outer, call()])["excused"] == excused
+def test_save_or_debugger_anywhere_on_the_stack_excuses_a_pause(outer, excuse):
+    assert after_a_minute([call("write"), outer, call()])["excuse"] == excuse
 
 
 def test_polling_for_a_lock_file_is_no_move():

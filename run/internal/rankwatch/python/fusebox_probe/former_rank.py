@@ -13,7 +13,7 @@ class FormerRank:
     """Calls nothing of PyTorch."""
 
     def __init__(self, rank: int, world_size: int, left_at: float, main_thread: MainThread) -> None:
-        self._identity = {"rank": rank, "worldSize": world_size, "hasLeft": True}
+        self._identity = {"rank": rank, "worldSize": world_size, "hasLeft": True, "sight": "operations"}
         self._left_at = self._position_since = left_at
         self._main_thread, self._position = main_thread, main_thread.position()
 

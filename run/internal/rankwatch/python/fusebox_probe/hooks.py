@@ -1,4 +1,4 @@
-"""Starts and stops the reporter. Only this module, `dump` and `life` run in the program's own threads."""
+"""Starts and stops the reporter. This module, `dump`, `life`, `lightning` and `stores` use the program's threads."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import os
 import sys
 import time
 
+from . import lightning, stores
 from .dump import Dump
 from .former_rank import FormerRank
 from .life import Life
@@ -50,6 +51,8 @@ def install(folder: str) -> None:
         "torch.distributed.distributed_c10d": patch_torch,
         "jax._src.distributed": patch_jax,
     }
+    patches |= dict.fromkeys(lightning.LAUNCHER_MODULES, lambda module: lightning.patch_launcher(module, folder))
+    lightning.set_own_rank()
     if watches:
         patches["torch.cuda.graphs"] = hooks.patch_graphs
     sys.meta_path.insert(0, _Finder(patches))
@@ -128,6 +131,8 @@ class _Hooks:
         self._has_started = self._has_failed = self._has_left = False
 
     def patch_process_groups(self, c10d: Any) -> None:
+        if store_class := getattr(sys.modules.get("torch._C._distributed_c10d"), "TCPStore", None):
+            stores.watch(store_class, self._address)
         original = getattr(c10d, "_update_default_pg", None)
         if original is None:
             self._report_during(c10d, "init_process_group", _unsupported)

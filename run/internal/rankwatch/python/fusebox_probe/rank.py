@@ -69,6 +69,7 @@ class Rank:
         return {
             "rank": self._recorder.rank,
             "worldSize": self._recorder.world_size,
+            "sight": self._recorder.sight,
             "groups": [
                 {"name": name, "stillMilliseconds": int(1000 * (now - self._moved_at[name]))}
                 for name in groups[:_MAX_GROUPS]

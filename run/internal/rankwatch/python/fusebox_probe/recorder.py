@@ -22,7 +22,7 @@ _SIZE_VARIABLES = ("TORCH_FR_BUFFER_SIZE", "TORCH_NCCL_TRACE_BUFFER_SIZE")
 _LONGEST_READING_SECONDS = 5
 _AFTER_CAPTURE = (
     "--watch-ranks reads no operations of NCCL any more, because the program captures CUDA graphs; "
-    "a rank that hangs in its own code is no longer named"
+    "a rank that hangs in its own code is no longer named, and hangs in a wait for the GPU will not be restarted"
 )
 
 
@@ -80,6 +80,13 @@ class Recorder:
     def is_complete(self) -> bool:
         """Whether the entries of every backend in use are read."""
         return self._has_all_backends and not self.note
+
+    @property
+    def sight(self) -> str:
+        """What the probe can read, by the name that the agent knows."""
+        if self.note:
+            return "cudaGraph"
+        return "operations" if self.is_complete else "unknown"
 
     @property
     def omits_sends(self) -> bool:

@@ -59,12 +59,14 @@ class Signs:
         polled_at = calls[in_lock[-1] + 1 :] if in_lock else []
         if polled_at != self._polled_at:
             self._polled_at, self._polled_since = polled_at, now
-        self._facts = {"excused": any(map(_excuses, calls)), "pollsLock": bool(polled_at), "stack": _text(calls)}
+        self._facts = {"excuse": _excuse(calls), "pollsLock": bool(polled_at), "stack": _text(calls)}
 
 
-def _excuses(call: Call) -> bool:
-    """Returns whether the call may stand still for any time."""
-    return call[0].co_name.lstrip("_").startswith(_SAVING_NAMES) or call[0].co_filename.endswith(_DEBUGGERS)
+def _excuse(calls: list[Call]) -> str:
+    """Returns why the thread may stand still for any time, or nothing."""
+    if any(code.co_filename.endswith(_DEBUGGERS) for code, _, _ in calls):
+        return "debugger"
+    return "save" if any(code.co_name.lstrip("_").startswith(_SAVING_NAMES) for code, _, _ in calls) else ""
 
 
 def _text(calls: list[Call]) -> str:

@@ -109,7 +109,9 @@ def _distance_from_program(file: str) -> int:
         return 2
     if "-packages/" in file:
         return 1
-    return 3 if file.startswith((_STANDARD_LIBRARY, "<frozen")) else 0
+    # All hangs of a console script would share its one line.
+    is_console_script = os.path.dirname(file).endswith("/bin") and not file.endswith(".py")
+    return 3 if is_console_script or file.startswith((_STANDARD_LIBRARY, "<frozen")) else 0
 
 
 def _names_on_line(code: CodeType, offset: int) -> set[str]:

@@ -145,7 +145,7 @@ public final class ApplicationHealth implements NoticeListener {
 
     /** Returns the latest report about the ranks, however old. Marks count in it as signs of life. */
     public RankSample ranks() {
-        return ranks.withLife(marks.unmarkedMillis(environment.nowNanos()));
+        return ranks.withMark(marks.unmarkedMillis(environment.nowNanos()));
     }
 
     /** Marks silent work for that long from now on. A length of 0 ends the mark with this id. */

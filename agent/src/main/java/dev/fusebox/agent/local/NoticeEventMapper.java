@@ -64,6 +64,7 @@ final class NoticeEventMapper {
                 hang(n.hang().members().isEmpty() ? "job-waits" : "hang-detected", n, n.hang(), names);
             case Notice.HangEnded n ->
                 hang(n.hang().members().isEmpty() ? "job-wait-ended" : "hang-ended", n, n.hang(), names);
+            case Notice.RestartHindered n -> Optional.empty();
             case Notice.MemberJoined n -> Optional.empty();
             case Notice.MemberMissing n -> Optional.empty();
             case Notice.RosterAcknowledged n -> Optional.empty();

@@ -3,8 +3,10 @@ package dev.fusebox.agent.local;
 import com.google.common.base.Ascii;
 import dev.fusebox.agent.http.Json;
 import dev.fusebox.agent.wire.PrintableText;
+import dev.fusebox.core.hang.LifeSign;
 import dev.fusebox.core.hang.RankProcess;
 import dev.fusebox.core.hang.RankSample;
+import dev.fusebox.core.hang.Sight;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -14,12 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Reads the body of {@code POST /v1/ranks}. Ignores unknown fields, so that a later fusebox-run can add some. */
 final class RankReportReader {
     /** About 35 years, or as many operations. */
     private static final long MAX_NUMBER = 1L << 40;
 
+    private static final int MAX_PORT = 65_535;
     private static final String LIFELESS = "lifelessMilliseconds";
 
     private RankReportReader() {}
@@ -44,7 +48,27 @@ final class RankReportReader {
         entries.sort(Comparator.comparingInt(entry -> entry.process().rank()));
         // Processes of several jobs make up no whole one.
         int worldSize = worldSizes.size() == 1 ? worldSizes.iterator().next() : 0;
-        return new RankSample(nowNanos, worldSize, joiningMillis, entries, lifelessMillis(report), timeoutMillis);
+        return new RankSample(
+                nowNanos, worldSize, joiningMillis, entries, lifelessMillis(report), timeoutMillis, command(report));
+    }
+
+    private static RankSample.Command command(Map<?, ?> report) {
+        return new RankSample.Command(
+                choice(report, "sight", Sight.UNKNOWN),
+                Boolean.parseBoolean(name(report, "serves")),
+                choice(report, "sign", LifeSign.UNKNOWN),
+                objects(report, "stores").stream()
+                        .map(store -> (int) number(store, "port", MAX_PORT))
+                        .collect(Collectors.toUnmodifiableSet()));
+    }
+
+    /** Reads a constant such as {@code CUDA_GRAPH} from {@code cudaGraph}. */
+    private static <E extends Enum<E>> E choice(Map<?, ?> fields, String key, E otherwise) {
+        String given = name(fields, key);
+        return Arrays.stream(otherwise.getDeclaringClass().getEnumConstants())
+                .filter(known -> Ascii.equalsIgnoreCase(known.name().replace("_", ""), given))
+                .findFirst()
+                .orElse(otherwise);
     }
 
     /** Returns the shortest time of the command and its processes. A process without one counts as alive. */
@@ -65,14 +89,11 @@ final class RankReportReader {
         for (Map<?, ?> group : objects(fields, "groups")) {
             groups.merge(name(group, "name"), number(group, "stillMilliseconds", MAX_NUMBER), Math::min);
         }
-        RankProcess.State state = Arrays.stream(RankProcess.State.values())
-                .filter(known -> Ascii.equalsIgnoreCase(known.name(), name(fields, "state")))
-                .findFirst()
-                .orElse(RankProcess.State.MOVING);
+
         RankProcess process = new RankProcess(
                 ranks(fields, "rank"),
                 (int) number(fields, "pid", Integer.MAX_VALUE),
-                state,
+                choice(fields, "state", RankProcess.State.MOVING),
                 0,
                 text(fields, "location", RankProcess.MAX_LOCATION),
                 operation(fields, "operation"),

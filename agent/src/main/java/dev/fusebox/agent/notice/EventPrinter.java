@@ -49,6 +49,7 @@ public final class EventPrinter implements NoticeListener {
             case Notice.LinkDegraded n -> Optional.empty();
             case Notice.HangDetected n -> Optional.empty();
             case Notice.HangEnded n -> Optional.empty();
+            case Notice.RestartHindered n -> Optional.empty();
             case Notice.RosterAcknowledged n -> Optional.empty();
             case Notice.RemovedFromGroup n -> Optional.empty();
             case Notice.FuseIntact n -> Optional.empty();

@@ -128,6 +128,7 @@ public final class TransitionLog implements NoticeListener {
             case Notice.RemovedFromGroup n -> logAlone(n);
             case Notice.HangDetected n -> logAlone(n);
             case Notice.HangEnded n -> logAlone(n);
+            case Notice.RestartHindered n -> logAlone(n);
             case Notice.FuseIntact n -> logAlone(n);
             case Notice.FuseBurnt n -> {
                 n.cause()
@@ -179,6 +180,7 @@ public final class TransitionLog implements NoticeListener {
             case Notice.RosterAcknowledged n -> log(Level.INFO, n, "roster revision " + n.revision() + " in force");
             case Notice.HangDetected n ->
                 log(Level.WARNING, n, "hang detected. " + n.hang().text());
+            case Notice.RestartHindered n -> log(Level.WARNING, n, n.hindrance().text());
             case Notice.HangEnded n ->
                 log(Level.INFO, n, "hang ended after " + n.hang().millis() / 1_000 + " s");
             case Notice.RemovedFromGroup n ->

@@ -223,6 +223,7 @@ final class ReportBuilder {
                         .build());
             case Notice.HangDetected n -> Optional.empty();
             case Notice.HangEnded n -> Optional.empty();
+            case Notice.RestartHindered n -> Optional.empty();
             case Notice.RosterAcknowledged n -> Optional.empty();
             case Notice.RemovedFromGroup n -> Optional.empty();
             case Notice.FuseIntact n -> Optional.empty();

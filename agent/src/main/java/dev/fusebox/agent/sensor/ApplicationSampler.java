@@ -12,6 +12,7 @@ import io.netty.util.concurrent.AbstractEventExecutor;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -31,6 +32,7 @@ public final class ApplicationSampler {
     private final Supplier<RankSample> ranks;
     private final RandomGenerator random;
     private volatile List<Roster> rosters = List.of();
+    private volatile Set<Integer> storePorts = Set.of();
     /** Whether a sample waits for the loop. No further one is taken until then. */
     private volatile boolean pending;
 
@@ -69,7 +71,7 @@ public final class ApplicationSampler {
             while (!eventLoop.isShuttingDown()) {
                 Thread.sleep(MIN_PAUSE_MILLIS + random.nextLong(JITTER_MILLIS));
                 if (!pending) {
-                    SensorClient.Reading reading = sensor.read(rosters);
+                    SensorClient.Reading reading = sensor.read(rosters, storePorts);
                     long atNanos = System.nanoTime();
                     pending = true;
                     submit(() -> deliver(reading, atNanos));
@@ -97,8 +99,10 @@ public final class ApplicationSampler {
         pending = false;
         sampled = true;
         rosters = loop.rosters();
+        RankSample reported = ranks.get();
+        storePorts = reported.command().storePorts();
         loop.accept(new Input.ApplicationSampled(
-                new Sample(atNanos, reading.connections(), reading.obstacle(), newStep.get(), ranks.get())));
+                new Sample(atNanos, reading.connections(), reading.obstacle(), newStep.get(), reported)));
     }
 
     private void enforceDeadline() {

@@ -42,7 +42,7 @@ final class ConnectionSensor {
         this.random = random;
     }
 
-    SensorClient.Reading read(List<Roster> current) {
+    SensorClient.Reading read(List<Roster> current, Set<Integer> ignoredPorts) {
         if (!current.equals(rosters)) {
             findEndpoints(current);
         }
@@ -56,7 +56,7 @@ final class ConnectionSensor {
             samplesToSkip--;
         } else if (program.isPresent()) {
             try {
-                return client(program.get()).read(endpoints);
+                return client(program.get()).read(endpoints, ignoredPorts);
             } catch (IOException | IndexOutOfBoundsException failure) {
                 stop();
                 client = Optional.empty();

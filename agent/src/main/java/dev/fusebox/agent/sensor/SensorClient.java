@@ -13,12 +13,13 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Speaks with one sensor process, in the format that {@code run/cmd/sensor/main.go} describes. Blocks; not thread-safe. */
 final class SensorClient {
     private static final int SAME_ADDRESSES = 0;
     private static final int ADDRESS_BYTES = 16;
-    private static final int CONNECTION_BYTES = 40;
+    private static final int CONNECTION_BYTES = 44;
     private static final List<Progress.State> OBSTACLES = List.of(
             Progress.State.SENSOR_UNAVAILABLE, Progress.State.SERVICE_MESH, Progress.State.TOO_MANY_CONNECTIONS);
 
@@ -41,8 +42,8 @@ final class SensorClient {
         this.requests = new DataOutputStream(requests);
     }
 
-    /** Reads the connections between the first endpoint, which is this member, and the others. */
-    Reading read(List<Endpoint> endpoints) throws IOException {
+    /** Reads the connections between the first endpoint, which is this member, and the others, except at those ports. */
+    Reading read(List<Endpoint> endpoints, Set<Integer> ignoredPorts) throws IOException {
         request(endpoints);
         int status = answers.readUnsignedShort();
         byte[] records = new byte[answers.readUnsignedShort() * CONNECTION_BYTES];
@@ -52,7 +53,7 @@ final class SensorClient {
         }
         List<Sample.Connection> connections = new ArrayList<>();
         for (ByteBuffer in = ByteBuffer.wrap(records); in.hasRemaining(); ) {
-            connections.add(new Sample.Connection(
+            Sample.Connection connection = new Sample.Connection(
                     in.getLong(),
                     endpoints.get(in.getChar()).member(),
                     Integer.toUnsignedLong(in.getInt()),
@@ -61,7 +62,12 @@ final class SensorClient {
                     in.getLong(),
                     Integer.toUnsignedLong(in.getInt()),
                     in.get() != 0,
-                    in.get() != 0));
+                    in.get() != 0);
+            int localPort = in.getChar();
+            int remotePort = in.getChar();
+            if (!ignoredPorts.contains(localPort) && !ignoredPorts.contains(remotePort)) {
+                connections.add(connection);
+            }
         }
         return new Reading(connections, Optional.empty());
     }

@@ -2,6 +2,8 @@ package dev.fusebox.agent.wire;
 
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.hang.ClockReading;
+import dev.fusebox.core.hang.Hindrance;
+import dev.fusebox.core.hang.LifeSign;
 import dev.fusebox.core.hang.RankProcess;
 import dev.fusebox.core.hang.Vitals;
 import dev.fusebox.core.roster.HangSettings;
@@ -22,6 +24,10 @@ final class ClockCodec {
         clock.work().ifPresent(work -> wire.setSinceFirstProgressMilliseconds(work.sinceFirstMillis())
                 .setIdleMilliseconds(work.idleMillis()));
         wire.setRanksWatched(clock.ranksWatched())
+                .setRanksRead(clock.ranksRead())
+                .setHindrance(ProgressReport.Hindrance.valueOf(
+                        clock.hindrance().kind().name()))
+                .setHindranceText(PrintableText.of(clock.hindrance().text()))
                 .setLifelessStartMilliseconds(clock.lifelessStartMillis())
                 .setLifelessLimitSeconds(clock.limitSeconds())
                 .setLearntLifelessSeconds(clock.learntSeconds())
@@ -40,14 +46,23 @@ final class ClockCodec {
                 seconds(wire.getLifelessLimitSeconds()),
                 seconds(wire.getLearntLifelessSeconds()),
                 FieldValidator.inRange("lifeless pauses", wire.getLifelessPauses(), 0, MAX_PAUSES),
-                FieldValidator.counter("lifeless pause", wire.getLongestLifelessPauseMilliseconds()));
+                FieldValidator.counter("lifeless pause", wire.getLongestLifelessPauseMilliseconds()),
+                wire.getRanksRead(),
+                wire.getHindrance() == ProgressReport.Hindrance.UNRECOGNIZED
+                        ? Hindrance.NONE
+                        : new Hindrance(
+                                Hindrance.Kind.valueOf(wire.getHindrance().name()),
+                                FieldValidator.text("hindrance", wire.getHindranceText(), Hindrance.MAX_TEXT)));
     }
 
     static Vitals vitals(ActivityReports.Report wire) {
         return new Vitals(
                 FieldValidator.counter("lifeless time", wire.getLifelessMilliseconds()),
                 FieldValidator.counter("raised timeout", wire.getRaisedTimeoutMilliseconds()),
-                FieldValidator.counter("working time", wire.getWorkingMilliseconds()));
+                FieldValidator.counter("working time", wire.getWorkingMilliseconds()),
+                wire.getLifeSign() == ActivityReports.LifeSign.UNRECOGNIZED
+                        ? LifeSign.UNKNOWN
+                        : LifeSign.valueOf(wire.getLifeSign().name()));
     }
 
     static Optional<BurnCause.Lifeless> lifeless(Cause wire) {

@@ -79,6 +79,8 @@ public final class HangCodec {
                     .setLifelessMilliseconds(activity.vitals().lifelessMillis())
                     .setRaisedTimeoutMilliseconds(activity.vitals().raisedTimeoutMillis())
                     .setWorkingMilliseconds(activity.vitals().workingMillis())
+                    .setLifeSign(ActivityReports.LifeSign.valueOf(
+                            activity.vitals().sign().name()))
                     .setBlockingSamples(activity.blockingSamples())
                     .setOwnPauseMilliseconds(activity.pauses().ownMillis())
                     .setUnnamedPauseMilliseconds(activity.pauses().unnamedMillis());

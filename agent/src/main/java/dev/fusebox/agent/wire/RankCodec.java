@@ -4,6 +4,7 @@ import dev.fusebox.core.hang.Hang;
 import dev.fusebox.core.hang.RankActivity;
 import dev.fusebox.core.hang.RankProcess;
 import dev.fusebox.core.hang.RankSample;
+import dev.fusebox.core.hang.Sight;
 import dev.fusebox.proto.v1.HungProcess;
 import dev.fusebox.proto.v1.RankReport;
 import java.util.List;
@@ -25,6 +26,8 @@ final class RankCodec {
         RankReport.Builder wire = RankReport.newBuilder()
                 .setWorldSize(ranks.worldSize())
                 .setCount(ranks.count())
+                .setSight(RankReport.Sight.valueOf(ranks.sight().name()))
+                .setServes(ranks.serves())
                 .setMovingSamples(ranks.movingSamples())
                 .setJoiningMilliseconds(ranks.joiningMillis())
                 .addAllSideGroups(ranks.sideGroups());
@@ -71,7 +74,11 @@ final class RankCodec {
                 FieldValidator.inRange("moving samples", wire.getMovingSamples(), 0, Integer.MAX_VALUE),
                 FieldValidator.counter("joining time", wire.getJoiningMilliseconds()),
                 sideGroups(wire.getSideGroupsList()),
-                wire.getRanksList().stream().map(RankCodec::decode).toList());
+                wire.getRanksList().stream().map(RankCodec::decode).toList(),
+                wire.getSight() == RankReport.Sight.UNRECOGNIZED
+                        ? Sight.UNKNOWN
+                        : Sight.valueOf(wire.getSight().name()),
+                wire.getServes());
     }
 
     private static RankProcess decode(RankReport.Rank wire) {

@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fusebox.core.hang.Diagnosis;
 import dev.fusebox.core.hang.Hang;
+import dev.fusebox.core.hang.LifeSign;
 import dev.fusebox.core.hang.RankProcess;
 import dev.fusebox.core.hang.RankSample;
+import dev.fusebox.core.hang.Sight;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,7 +28,8 @@ class RankJsonTest {
                 {"processes": [{"state": "joining", "mainStillMilliseconds": 70},
                   {"rank": 19, "worldSize": 32, "pid": 412, "state": "waiting", "location": "a\\tb.py:8", "later": [{}],
                    "groups": [{"name": "0", "stillMilliseconds": 2300}], "mainStillMilliseconds": 2200, "usual": null,
-                   "operation": {"name": "all_reduce", "group": "0", "groupSize": 32, "sequence": 812, "shape": "[4]"}}]}
+                   "operation": {"name": "all_reduce", "group": "0", "groupSize": 32, "sequence": 812, "shape": "[4]"}}],
+                 "sight": "operations", "sign": "later"}
                 """, 5);
 
         RankProcess process = new RankProcess(
@@ -104,5 +108,15 @@ class RankJsonTest {
     private static NoticeEventMapper.NamedEvent event(Hang hang) {
         return NoticeEventMapper.event(new Notice.HangDetected(new GroupEpoch("g", 1), hang), List.of())
                 .orElseThrow();
+    }
+
+    @Test
+    void factsAboutTheWholeCommandAreRead() {
+        RankSample sample = RankReportReader.read("""
+                {"sight": "cudaGraph", "serves": true, "sign": "newProcess", "stores": [{"port": 29400}]}
+                """, 5);
+
+        assertThat(sample.command())
+                .isEqualTo(new RankSample.Command(Sight.CUDA_GRAPH, true, LifeSign.NEW_PROCESS, Set.of(29_400)));
     }
 }

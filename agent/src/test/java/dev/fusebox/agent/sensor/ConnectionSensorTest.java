@@ -17,6 +17,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ConnectionSensorTest {
     private static final MemberId SELF = new MemberId("self");
     private static final MemberId PEER = new MemberId("peer");
+    private static final int STORE_PORT = 7;
 
     private static List<Roster> rosters(String peerAddress) {
         return List.of(new Roster(
@@ -46,19 +48,18 @@ class ConnectionSensorTest {
     }
 
     @Test
-    void agentEncodesSensorRequestsAndDecodesRepliesInTheBinaryFormat(@TempDir Path folder) throws IOException {
-        Files.write(
-                folder.resolve("answer"),
-                HexFormat.of()
-                        .parseHex(
-                                "0000 0001 0000000000000009 0001 00000002 00000003 0000000000000004 0000000000000005 00000006 01 00"
-                                        .replace(" ", "")));
+    void agentEncodesSensorRequestsAndDecodesRepliesWithoutTheConnectionsOfAStore(@TempDir Path folder)
+            throws IOException {
+        String connection = "0000000000000009 0001 00000002 00000003 0000000000000004 0000000000000005 00000006 01 00";
+        String answer = String.join(connection, "0000 0003", "0007 0001", "0001 0002", "0001 0007");
+        Files.write(folder.resolve("answer"), HexFormat.of().parseHex(answer.replace(" ", "")));
         ConnectionSensor sensor =
                 running(folder, "head -c 38 >requests; cat answer; head -c 2 >>requests; printf '\\0\\2\\0\\0'");
 
-        assertThat(sensor.read(rosters("[::1]:3")).connections())
+        assertThat(sensor.read(rosters("[::1]:3"), Set.of(STORE_PORT)).connections())
                 .containsExactly(new Sample.Connection(9, PEER, 2, 3, 4, 5, 6, true, false));
-        assertThat(sensor.read(rosters("[::1]:3")).obstacle()).hasValue(Progress.State.SERVICE_MESH);
+        assertThat(sensor.read(rosters("[::1]:3"), Set.of(STORE_PORT)).obstacle())
+                .hasValue(Progress.State.SERVICE_MESH);
         assertThat(HexFormat.of().formatHex(Files.readAllBytes(folder.resolve("requests"))))
                 .isEqualToIgnoringWhitespace(
                         "0002 00000000000000000000ffff7f000001 0102 00000000000000000000000000000001 0003 0000");
@@ -68,7 +69,8 @@ class ConnectionSensorTest {
     void connectionSensorThatExitsIsRestartedWithBackOff(@TempDir Path folder) throws IOException {
         ConnectionSensor sensor = running(folder, "echo >>starts");
         for (int i = 0; i < 100; i++) {
-            assertThat(sensor.read(rosters("127.0.0.2:1")).obstacle()).hasValue(Progress.State.SENSOR_UNAVAILABLE);
+            assertThat(sensor.read(rosters("127.0.0.2:1"), Set.of(STORE_PORT)).obstacle())
+                    .hasValue(Progress.State.SENSOR_UNAVAILABLE);
         }
 
         assertThat(Files.readAllLines(folder.resolve("starts"))).hasSizeBetween(5, 6);
@@ -76,6 +78,9 @@ class ConnectionSensorTest {
 
     @Test
     void connectionSensorReportsSharedAddressWhenTwoMembersHaveOneIp(@TempDir Path folder) throws IOException {
-        assertThat(running(folder, "").read(rosters("127.0.0.1:1")).obstacle()).hasValue(Progress.State.SHARED_ADDRESS);
+        assertThat(running(folder, "")
+                        .read(rosters("127.0.0.1:1"), Set.of(STORE_PORT))
+                        .obstacle())
+                .hasValue(Progress.State.SHARED_ADDRESS);
     }
 }

@@ -14,6 +14,8 @@ import dev.fusebox.core.hang.Activity;
 import dev.fusebox.core.hang.ClockReading;
 import dev.fusebox.core.hang.Diagnosis;
 import dev.fusebox.core.hang.Hang;
+import dev.fusebox.core.hang.Hindrance;
+import dev.fusebox.core.hang.LifeSign;
 import dev.fusebox.core.hang.PauseHistory;
 import dev.fusebox.core.hang.Progress;
 import dev.fusebox.core.hang.RankActivity;
@@ -120,7 +122,16 @@ class PeerCodecTest {
                                 OptionalLong.empty(),
                                 Optional.of(new Hang(42, List.of(), "All wait.", Diagnosis.NONE)),
                                 Optional.empty(),
-                                new ClockReading(Optional.of(new ClockReading.Work(9, 0)), true, 1, 2, 3, 4, 5)),
+                                new ClockReading(
+                                        Optional.of(new ClockReading.Work(9, 0)),
+                                        true,
+                                        1,
+                                        2,
+                                        3,
+                                        4,
+                                        5,
+                                        true,
+                                        new Hindrance(Hindrance.Kind.BLIND, "No rank reports."))),
                         PauseHistory.Pause.NONE,
                         List.of()),
                 new Message.ActivityReports(
@@ -140,7 +151,7 @@ class PeerCodecTest {
                                 8,
                                 true,
                                 RankActivity.NONE,
-                                new Vitals(130_000, 7_200_000, 900_000)))),
+                                new Vitals(130_000, 7_200_000, 900_000, LifeSign.SAVE)))),
                 new Message.ProbeQuery(A, B, -1, OptionalLong.empty()),
                 new Message.ProbeQuery(A, B, -1, OptionalLong.of(0)),
                 new Message.ProbeReply(-1, 3, PROOF),

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fusebox.core.hang.Activity;
 import dev.fusebox.core.hang.Diagnosis;
+import dev.fusebox.core.hang.LifeSign;
 import dev.fusebox.core.hang.PauseHistory;
 import dev.fusebox.core.hang.RankActivity;
 import dev.fusebox.core.hang.RankProcess;
+import dev.fusebox.core.hang.Sight;
 import dev.fusebox.core.hang.Vitals;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.roster.GroupEpoch;
@@ -30,7 +32,7 @@ class RankCodecTest {
             new RankProcess.Operation(NAME, NAME, 8, 812, NAME),
             new RankProcess.Operation("barrier", NAME, 0, 0, ""));
     private static final RankActivity RANKS =
-            new RankActivity(8_000, 8, 3, 5, List.of(NAME), Collections.nCopies(8, PROCESS));
+            new RankActivity(8_000, 8, 3, 5, List.of(NAME), Collections.nCopies(8, PROCESS), Sight.CUDA_GRAPH, true);
 
     @Test
     void reportsOfAThousandMembersArriveWholeInMessagesThatFitIntoAFrame() {
@@ -51,7 +53,7 @@ class RankCodecTest {
                         0,
                         false,
                         RANKS,
-                        new Vitals(130_000, 7_200_000, 900_000)));
+                        new Vitals(130_000, 7_200_000, 900_000, LifeSign.MARK)));
         List<Activity> received = new ArrayList<>();
         for (Message.ActivityReports message : Message.ActivityReports.split(new GroupEpoch("team/g", 1), reports)) {
             assertThat(HangCodec.encode(message).getSerializedSize()).isLessThan(48 * 1024);

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param learntSeconds the floor of that limit; 0 if nothing has been learnt
  * @param lifelessPauses how many lifeless pauses outlasted the owner's limit, or the usual one, and ended by themselves
  * @param longestLifelessMillis the longest lifeless pause that ended by itself
+ * @param ranksRead whether every rank's probe reads its operations now
  */
 public record ClockReading(
         Optional<Work> work,
@@ -20,9 +21,12 @@ public record ClockReading(
         int limitSeconds,
         int learntSeconds,
         int lifelessPauses,
-        long longestLifelessMillis) {
+        long longestLifelessMillis,
+        boolean ranksRead,
+        Hindrance hindrance) {
     /** Nothing has been seen. */
-    public static final ClockReading NONE = new ClockReading(Optional.empty(), false, 0, 0, 0, 0, 0);
+    public static final ClockReading NONE =
+            new ClockReading(Optional.empty(), false, 0, 0, 0, 0, 0, false, Hindrance.NONE);
 
     /** The times since the first and the last progress. The second is 0 while the job progresses. */
     public record Work(long sinceFirstMillis, long idleMillis) {}
@@ -36,13 +40,17 @@ public record ClockReading(
                 limitSeconds,
                 learntSeconds,
                 lifelessPauses,
-                longestLifelessMillis);
+                longestLifelessMillis,
+                ranksRead,
+                hindrance);
     }
 
     /** Returns whether the two differ in more than the passing of time. */
     boolean differsFrom(ClockReading other) {
         return work.isPresent() != other.work.isPresent()
                 || ranksWatched != other.ranksWatched
+                || ranksRead != other.ranksRead
+                || !hindrance.equals(other.hindrance)
                 || isStartOverdue() != other.isStartOverdue()
                 || learntSeconds != other.learntSeconds
                 || lifelessPauses != other.lifelessPauses;

@@ -2,7 +2,7 @@ package dev.fusebox.core.hang;
 
 /** What the samples so far say about one connection: whether it carries work, and in which directions. */
 final class ConnectionHistory {
-    /** A sample is busy from this many bytes or segments on. Polling a key-value store stays far below both. */
+    /** A sample is busy from this many bytes or segments on.  */
     private static final long BUSY_BYTES = 1_024;
 
     private static final long BUSY_SEGMENTS = 20;

@@ -144,7 +144,7 @@ record HangComposer(Roster roster) {
         return process.rank() + " (" + name(member) + ", process " + process.pid() + ")";
     }
 
-    private String name(MemberId id) {
+    String name(MemberId id) {
         return roster.member(id)
                 .map(RosterMember::name)
                 .filter(name -> !name.isEmpty())

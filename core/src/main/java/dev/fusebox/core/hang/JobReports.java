@@ -21,6 +21,22 @@ record JobReports(List<TimedActivity> all, Roster roster, long expected, long no
         return count >= 2 && probed.stream().allMatch(m -> m.ranks().worldSize() == count) ? probed : List.of();
     }
 
+    /** Returns whether every rank's probe reads its operations. */
+    boolean areRanksRead() {
+        return allRanks(ranks -> ranks.sight() == Sight.OPERATIONS);
+    }
+
+    /** Returns whether the ranks make up a server, and none waits for another. */
+    boolean isServerWithoutWaits() {
+        return allRanks(RankActivity::serves)
+                && new JobPause(probed()).waiting().isEmpty();
+    }
+
+    private boolean allRanks(Predicate<RankActivity> condition) {
+        List<TimedActivity> probed = probed();
+        return !probed.isEmpty() && probed.stream().map(TimedActivity::ranks).allMatch(condition);
+    }
+
     /** Returns the members with ranks, traffic or steps. */
     List<TimedActivity> active() {
         return where(m -> m.activity().takesPart());

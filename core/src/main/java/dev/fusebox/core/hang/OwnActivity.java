@@ -54,19 +54,19 @@ public final class OwnActivity {
         this.self = self;
     }
 
-    /** Processes a sample. Only connections to members of the roster count, and no side groups. */
-    public void update(Sample sample, Roster roster, List<String> sideGroups) {
+    /**
+     * Processes a sample. Only connections to members of the roster count, and no side groups.
+     *
+     * @param ranksRead whether every rank's probe reads its operations; traffic then counts for nothing
+     */
+    public void update(Sample sample, Roster roster, List<String> sideGroups, boolean ranksRead) {
         sampledNanos = sample.atNanos();
         firstSampleNanos = OptionalLong.of(firstSampleNanos.orElse(sampledNanos));
-        track(sample, roster);
+        track(ranksRead ? List.of() : sample.connections(), roster);
         measureWork();
         findRole();
         ranks.update(sample.ranks(), sideGroups, sampledNanos);
-        if (!sideGroups.isEmpty() && ranks.activity().count() > 0) {
-            // The connections of side groups cannot be told from the others.
-            progressed = false;
-            idleMillis = NEVER_MILLIS;
-        }
+
         if (progressed || ranks.haveJustMoved()) {
             workStart.onProgress(Nanos.toMillis(sampledNanos));
         }
@@ -85,11 +85,9 @@ public final class OwnActivity {
         if (progressed) {
             blocking = (blocking << 1) | (role == Activity.Role.BLOCKS ? 1 : 0);
         }
-        // A probe notices movement late, so the kernel's exact time is kept if both can mean the same event.
+
         ranksWentOn = ranks.idleMillis() + STEP_WINDOW_MILLIS < idleMillis;
-        if (ranksWentOn || ranks.idleMillis() == 0) {
-            idleMillis = ranks.idleMillis();
-        }
+        idleMillis = Math.min(idleMillis, ranks.idleMillis());
     }
 
     private boolean isNew(Sample.Step reported) {
@@ -124,7 +122,8 @@ public final class OwnActivity {
         return new Vitals(
                 progressed ? 0 : Math.min(ranks.lifelessMillis(), Math.min(idleMillis, epochMillis)),
                 ranks.raisedTimeoutMillis(),
-                workStart.workingMillis(Nanos.toMillis(sampledNanos)));
+                workStart.workingMillis(Nanos.toMillis(sampledNanos)),
+                ranks.lifeSign());
     }
 
     /** Returns whether the command's signs of life are watched, which begins before it has ranks. */
@@ -154,9 +153,9 @@ public final class OwnActivity {
         return trafficSamples + stepSamples > 0 ? Activity.Signal.NEW : Activity.Signal.NONE;
     }
 
-    private void track(Sample sample, Roster roster) {
+    private void track(List<Sample.Connection> sampled, Roster roster) {
         Map<Long, ConnectionHistory> open = new HashMap<>();
-        for (Sample.Connection connection : sample.connections()) {
+        for (Sample.Connection connection : sampled) {
             if (roster.contains(connection.peer())) {
                 ConnectionHistory known = connections.get(connection.id());
                 ConnectionHistory history = known == null ? new ConnectionHistory(connection) : known;

@@ -59,7 +59,9 @@ final class OwnRanks {
                         .sorted()
                         .limit(RankActivity.MAX_SIDE_GROUPS)
                         .toList(),
-                moved || !fresh ? List.of() : processes);
+                moved || !fresh ? List.of() : processes,
+                sample.command().sight(),
+                sample.command().serves());
     }
 
     RankActivity activity() {
@@ -84,6 +86,10 @@ final class OwnRanks {
     long lifelessMillis() {
         long millis = ageMillis <= FRESH_MILLIS ? sample.lifelessMillis().orElse(0) : 0;
         return sample.entries().isEmpty() ? millis : Math.min(millis, reportedStillMillis);
+    }
+
+    LifeSign lifeSign() {
+        return ageMillis <= FRESH_MILLIS ? sample.command().sign() : LifeSign.UNKNOWN;
     }
 
     long raisedTimeoutMillis() {

@@ -23,6 +23,8 @@ final class ProgressClock {
 
     private final WorkSpan work;
     private final LifelessLimit limit;
+    private final HindranceFinder hindrances = new HindranceFinder();
+    private Hindrance hindrance = Hindrance.NONE;
     private boolean ranksWatched;
     /** Whether the job has taken some steps, even if too few to show as work. */
     private boolean gotGoing;
@@ -50,6 +52,7 @@ final class ProgressClock {
         gotGoing = gotGoing || work.hasBegun() || job.phaseByRanks() == Phase.TRAINED;
         learn(job, ranks);
         judgement = rendezvous(job).orElseGet(() -> judge(job, ranks));
+        hindrance = hindrances.find(job, limit.seconds(place) * 1_000L);
         return judgement;
     }
 
@@ -58,11 +61,13 @@ final class ProgressClock {
         return new ClockReading(
                 work.read(job),
                 ranksWatched,
-                isGoing(new JobPause(job.probed())) ? 0 : job.lifelessMillis(),
+                isGoing(new JobPause(job.probed())) || job.isServerWithoutWaits() ? 0 : job.lifelessMillis(),
                 job.settings().burnsWhenLifeless() ? limit.seconds(place) : 0,
                 limit.learntSeconds(),
                 limit.pauses(),
-                limit.longestMillis());
+                limit.longestMillis(),
+                job.areRanksRead(),
+                hindrance);
     }
 
     PauseHistory.Pause lastRecord() {
@@ -79,7 +84,7 @@ final class ProgressClock {
         if (!ranks.members().isEmpty()) {
             limit.onProgress(JobPause.min(ranks.members(), TimedActivity::progressMillis));
         }
-        boolean starting = !isGoing(ranks);
+        boolean starting = !isGoing(ranks) && !job.isServerWithoutWaits();
         if (starting || !ranks.waiting().isEmpty()) {
             limit.onLifeless(job.lifelessMillis(), starting, JobPause.min(job.all(), TimedActivity::sampledMillis));
         }
@@ -104,7 +109,7 @@ final class ProgressClock {
         if (ranks.members().isEmpty() && !job.isEnough(job.working())) {
             return withoutPause(Progress.State.NO_TRAFFIC);
         }
-        if (!job.isPaused()) {
+        if (!job.isPaused() || job.isServerWithoutWaits()) {
             lastRecord = judgement.record().millis() > 0 ? judgement.record() : lastRecord;
             return withoutPause(isStarting(job) ? Progress.State.LEARNING : Progress.State.PROGRESSING);
         }

@@ -11,6 +11,7 @@ import java.util.List;
  * @param joiningMillis for how long a process has been in the rendezvous; 0 if none is
  * @param sideGroups process groups that go on moving in a process that waits in another one
  * @param processes empty while the ranks move, which keeps the reports of a healthy job small
+ * @param serves whether the ranks belong to a server, which may be idle
  */
 public record RankActivity(
         int worldSize,
@@ -18,9 +19,11 @@ public record RankActivity(
         int movingSamples,
         long joiningMillis,
         List<String> sideGroups,
-        List<RankProcess> processes) {
+        List<RankProcess> processes,
+        Sight sight,
+        boolean serves) {
     /** No process has a probe. */
-    public static final RankActivity NONE = new RankActivity(0, 0, 0, 0, List.of(), List.of());
+    public static final RankActivity NONE = new RankActivity(0, 0, 0, 0, List.of(), List.of(), Sight.UNKNOWN, false);
 
     public static final int MAX_SIDE_GROUPS = 4;
 

@@ -3,6 +3,7 @@ package dev.fusebox.core.hang;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * The latest report of {@code fusebox-run} about the processes of one member.
@@ -19,7 +20,8 @@ public record RankSample(
         long joiningMillis,
         List<Entry> entries,
         OptionalLong lifelessMillis,
-        long timeoutMillis) {
+        long timeoutMillis,
+        Command command) {
     /** No process has a probe. */
     public static final RankSample NONE = new RankSample(0, 0, 0, List.of());
 
@@ -32,15 +34,40 @@ public record RankSample(
         entries = List.copyOf(entries);
     }
 
+    /** Creates a report of a training job whose probes read all operations. */
+    public RankSample(
+            long atNanos,
+            int worldSize,
+            long joiningMillis,
+            List<Entry> entries,
+            OptionalLong lifelessMillis,
+            long timeoutMillis) {
+        this(
+                atNanos,
+                worldSize,
+                joiningMillis,
+                entries,
+                lifelessMillis,
+                timeoutMillis,
+                new Command(entries.isEmpty() ? Sight.UNKNOWN : Sight.OPERATIONS, false, LifeSign.UNKNOWN, Set.of()));
+    }
+
     /** Creates a report that says nothing about signs of life. */
     public RankSample(long atNanos, int worldSize, long joiningMillis, List<Entry> entries) {
         this(atNanos, worldSize, joiningMillis, entries, OptionalLong.empty(), 0);
     }
 
-    /** Returns this report with a further sign of life, that long ago. */
-    public RankSample withLife(long agoMillis) {
+    /** Returns this report with a mark of silent work, which ended that long ago. */
+    public RankSample withMark(long agoMillis) {
         return agoMillis < lifelessMillis.orElse(0)
-                ? new RankSample(atNanos, worldSize, joiningMillis, entries, OptionalLong.of(agoMillis), timeoutMillis)
+                ? new RankSample(
+                        atNanos,
+                        worldSize,
+                        joiningMillis,
+                        entries,
+                        OptionalLong.of(agoMillis),
+                        timeoutMillis,
+                        new Command(command.sight, command.serves, LifeSign.MARK, command.storePorts))
                 : this;
     }
 
@@ -51,4 +78,13 @@ public record RankSample(
      * @param mainStillMillis for how long its main thread has stood at one instruction
      */
     public record Entry(RankProcess process, Map<String, Long> stillMillisByGroup, long mainStillMillis) {}
+
+    /**
+     * What holds for all processes of the command.
+     *
+     * @param serves whether it is a server that a label has wrapped
+     * @param sign the latest sign of life
+     * @param storePorts the ports of PyTorch's key-value stores, which ranks and launchers poll in a hang too
+     */
+    public record Command(Sight sight, boolean serves, LifeSign sign, Set<Integer> storePorts) {}
 }

@@ -6,8 +6,9 @@ package dev.fusebox.core.hang;
  * @param lifelessMillis time since the last sign of life in any of its processes; 0 if it is alive, or that is unknown
  * @param raisedTimeoutMillis the longest collective timeout that the program has raised above the defaults; otherwise 0
  * @param workingMillis time since its work began in this epoch; 0 if it has not
+ * @param sign the kind of the last sign of life
  */
-public record Vitals(long lifelessMillis, long raisedTimeoutMillis, long workingMillis) {
+public record Vitals(long lifelessMillis, long raisedTimeoutMillis, long workingMillis, LifeSign sign) {
     /** What an agent of an earlier release reports. */
-    public static final Vitals UNKNOWN = new Vitals(0, 0, 0);
+    public static final Vitals UNKNOWN = new Vitals(0, 0, 0, LifeSign.UNKNOWN);
 }

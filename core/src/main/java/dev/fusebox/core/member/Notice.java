@@ -3,6 +3,7 @@ package dev.fusebox.core.member;
 import dev.fusebox.core.cut.Verdict;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.hang.Hang;
+import dev.fusebox.core.hang.Hindrance;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import java.util.List;
@@ -68,6 +69,9 @@ public sealed interface Notice {
 
     /** The hang no longer stands: the job progresses, the epoch is over, or the evidence is gone. */
     record HangEnded(GroupEpoch groupEpoch, Hang hang) implements Notice {}
+
+    /** The limit for a lifeless job restarts nothing, for a new reason. */
+    record RestartHindered(GroupEpoch groupEpoch, Hindrance hindrance) implements Notice {}
 
     /** This member applied and acknowledges a new revision of the roster. */
     record RosterAcknowledged(GroupEpoch groupEpoch, long revision) implements Notice {}

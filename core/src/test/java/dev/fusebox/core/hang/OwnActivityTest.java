@@ -33,7 +33,7 @@ class OwnActivityTest {
     private Optional<Sample.Step> step = Optional.empty();
     private long nowMillis;
     private RankSample ranks = RankSample.NONE;
-    private List<String> sideGroups = List.of();
+    private boolean ranksRead;
 
     private final class Socket {
         MemberId peer = PEER;
@@ -90,7 +90,8 @@ class OwnActivityTest {
             own.update(
                     new Sample(Nanos.ofMillis(nowMillis), connections, Optional.empty(), step, ranks),
                     ROSTER,
-                    sideGroups);
+                    List.of(),
+                    ranksRead);
         }
         return own.report(PauseHistory.NONE, Diagnosis.NONE, Nanos.ofMillis(nowMillis));
     }
@@ -231,13 +232,13 @@ class OwnActivityTest {
     }
 
     @Test
-    void trafficWhileRanksStandIsProgressUnlessTheJobHasASideGroup() {
+    void trafficWhileRanksStandIsProgressUnlessAllProbesReadTheirOperations() {
         Runnable transfer = () -> {
             socket(1).ask(WORK);
             ranksStillFor(nowMillis);
         };
         assertThat(after(30, transfer).isIdle()).isFalse();
-        sideGroups = List.of("side");
+        ranksRead = true;
         assertThat(after(1, transfer).isIdle()).isTrue();
     }
 

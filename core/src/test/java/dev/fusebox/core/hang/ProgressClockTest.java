@@ -65,6 +65,32 @@ class ProgressClockTest {
         assertBurnsAfter(10, HUNG);
     }
 
+    @ParameterizedTest
+    @CsvSource({"OPERATIONS, true", "UNKNOWN, false", "CUDA_GRAPH, false"})
+    void trafficHidesNoHangFromProbesThatReadAllOperations(Sight sight, boolean burns) {
+        job.traffic = true;
+        job.sight = sight;
+        job.train(10);
+        job.pause(10, HUNG);
+
+        assertThat(job.burnt).isEqualTo(burns);
+    }
+
+    @Test
+    void idleServerIsNeitherALifelessStartNorAHangUntilARankWaits() {
+        job.serves = true;
+        job.train(1);
+        job.pause(300, ALL_COMPUTE);
+        assertThat(clock().lifelessStartMillis()).isZero();
+        job.train(10);
+        job.pause(300, ALL_COMPUTE);
+        assertThat(job.progress.state()).isEqualTo(Progress.State.PROGRESSING);
+        assertThat(clock().hindrance()).isEqualTo(Hindrance.NONE);
+
+        job.train(1);
+        assertBurnsAfter(10, HUNG);
+    }
+
     @Test
     void signOfLifeStartsTheTimeAgainButANewNameDoesNot() {
         job.train(10);
@@ -133,8 +159,16 @@ class ProgressClockTest {
 
         assertThat(job.burnt).isFalse();
         assertThat(clock())
-                .isEqualTo(
-                        new ClockReading(Optional.of(new ClockReading.Work(409_000, 0)), true, 0, 0, 260, 2, 130_000));
+                .isEqualTo(new ClockReading(
+                        Optional.of(new ClockReading.Work(409_000, 0)),
+                        true,
+                        0,
+                        0,
+                        260,
+                        2,
+                        130_000,
+                        true,
+                        Hindrance.NONE));
     }
 
     @Test

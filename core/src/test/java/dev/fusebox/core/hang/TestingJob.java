@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Two members with two ranks each, from their samples to the report. */
@@ -42,6 +43,12 @@ final class TestingJob {
 
     long lastLifeMillis;
     long timeoutMillis;
+    Sight sight = Sight.OPERATIONS;
+    LifeSign sign = LifeSign.UNKNOWN;
+    boolean serves;
+    int worldSize = 4;
+    /** Whether the members exchange data over TCP, also in a pause. */
+    boolean traffic;
 
     static MemberId id(int member) {
         return new MemberId("m" + member);
@@ -62,11 +69,12 @@ final class TestingJob {
             for (int m = 0; m < postingMembers; m++) {
                 posted[m] = new RankSample(
                         Nanos.ofMillis(nowMillis),
-                        4,
+                        worldSize,
                         0,
                         entries.subList(2 * m, 2 * m + 2),
                         lifelessMillis(m),
-                        timeoutMillis);
+                        timeoutMillis,
+                        new RankSample.Command(sight, serves, sign, Set.of()));
             }
             sample();
         }
@@ -101,14 +109,22 @@ final class TestingJob {
                     Optional.of(new Sample.Step(steps[m], nanos, 0, 0)).filter(s -> s.number() >= 0);
             members.get(m)
                     .update(
-                            new Sample(nanos, List.of(), Optional.empty(), step, posted[m]),
+                            new Sample(nanos, connections(m), Optional.empty(), step, posted[m]),
                             roster,
-                            detector.sideGroups());
+                            detector.sideGroups(),
+                            progress.clock().ranksRead());
             pauses[m] = pauses[m].with(detector.lastRecord(), id(m));
             detector.record(members.get(m).report(pauses[m], Diagnosis.NONE, nanos), nowMillis);
         }
         progress = detector.evaluate(roster, member -> false, nowMillis);
         burnt |= detector.dueBurn(id(0)).isPresent();
+    }
+
+    private List<Sample.Connection> connections(int member) {
+        long bytes = 5 * nowMillis;
+        return traffic
+                ? List.of(new Sample.Connection(1, id(1 - member), 0, 0, bytes, bytes, 0, false, false))
+                : List.of();
     }
 
     String report() {

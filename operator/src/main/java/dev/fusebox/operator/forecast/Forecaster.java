@@ -161,7 +161,9 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, boolean watchesR
             return "Add a check of the server in a profile's detection.application.";
         }
         if (!watchesRanks) {
-            return "Use fusebox.dev/run: torchrun, or set detection.hang.burnAfterSeconds.";
+            return setUp.options().watchesRanks()
+                    ? "Not all ranks can be watched. The problem HangsNotRestarted says why."
+                    : "Use fusebox.dev/run: torchrun, or set detection.hang.burnAfterSeconds.";
         }
         return setUp.oldAgents()
                 ? "Replace the pods, so that they get the current agent."

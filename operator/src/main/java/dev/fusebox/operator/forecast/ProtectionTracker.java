@@ -12,6 +12,7 @@ import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Rehearsal;
+import dev.fusebox.proto.v1.ProgressReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +29,7 @@ public final class ProtectionTracker {
     private Optional<SetUp> setUp = Optional.empty();
     private boolean hasRested;
     private boolean ranksSeen;
+    private boolean blind;
     private List<String> versions = List.of();
     private Optional<Forecaster> forecaster = Optional.empty();
     private List<Protection.Forecast> forecasts = List.of();
@@ -45,9 +47,10 @@ public final class ProtectionTracker {
             Set<Action.Kind> forbidden,
             List<WorkloadGap> gaps) {}
 
-    /** Records that the group's ranks have probes. The options of a fusebox-run in a script are not known otherwise. */
-    public void ranksWatched() {
-        ranksSeen = true;
+    /** Records whether the group's ranks have probes, which no option can promise. That outlasts the epoch. */
+    public void progressReported(ProgressReport report) {
+        ranksSeen |= report.getRanksWatched();
+        blind = report.getHindrance() == ProgressReport.Hindrance.BLIND || (blind && !report.getRanksWatched());
     }
 
     /** Returns the protection after an evaluation. Linear in the group's pods. */
@@ -92,8 +95,9 @@ public final class ProtectionTracker {
                 around.grants(),
                 around.forbidden(),
                 state.remediation().against().contains(Reason.BUDGET_EXHAUSTED));
-        Forecaster current =
-                new Forecaster(spec, known, rules, ranksSeen || known.options().watchesRanks());
+
+        Forecaster current = new Forecaster(
+                spec, known, rules, !blind && (ranksSeen || known.options().watchesRanks()));
         if (forecaster.filter(current::equals).isEmpty()) {
             forecaster = Optional.of(current);
             forecasts = current.all();

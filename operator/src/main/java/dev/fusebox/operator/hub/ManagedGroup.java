@@ -96,9 +96,7 @@ final class ManagedGroup {
             return false;
         }
         controller.progressReported(report, nowNanos);
-        if (report.getRanksWatched()) {
-            protection.ranksWatched();
-        }
+        protection.progressReported(report);
         return progress.record(podUid, report, nowNanos);
     }
 

@@ -3,6 +3,7 @@ package dev.fusebox.operator.status;
 import dev.fusebox.api.v1alpha1.ProblemStatus;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.ProgressTracker;
+import dev.fusebox.proto.v1.ProgressReport;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * Composes {@code status.problems}, the one list that the plugin and the page show. Present trouble comes first. It
- * repeats the conditions' messages, so it causes no status write of its own. {@link SetUpProblems} follow. Pure.
+ * repeats the conditions' messages, so it seldom causes a status write of its own. {@link SetUpProblems} follow. Pure.
  */
 final class ProblemComposer {
     private static final int MAX_PROBLEMS = 16;
@@ -31,6 +32,7 @@ final class ProblemComposer {
         Stream<Problem> present = Stream.of(
                         when("True", condition.apply(ConditionReason.STALLED), true),
                         progress(state, condition.apply(ConditionReason.APPLICATION_PROGRESSING)),
+                        hindrance(state.progress()),
                         agents(condition.apply(ConditionReason.MEMBERS_INJECTED)),
                         ready(
                                 state,
@@ -58,6 +60,16 @@ final class ProblemComposer {
             case ConditionReason.MEMBER_STRAGGLES -> Optional.of(Problem.of(condition, false, ""));
             default -> Optional.empty();
         };
+    }
+
+    private static Optional<Problem> hindrance(ProgressReport report) {
+        Optional<String> reason =
+                switch (report.getHindrance()) {
+                    case BLIND -> Optional.of(ProblemReason.HANGS_NOT_RESTARTED);
+                    case ALIVE -> Optional.of(ProblemReason.RESTART_HELD_BACK);
+                    case NONE, UNRECOGNIZED -> Optional.empty();
+                };
+        return reason.map(known -> Problem.warning(known, report.getHindranceText(), ""));
     }
 
     private static Optional<Problem> agents(ConditionDraft injected) {

@@ -32,6 +32,7 @@ import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.proto.v1.ApplicationCheck;
 import dev.fusebox.proto.v1.Fate;
+import dev.fusebox.proto.v1.ProgressReport;
 import dev.fusebox.proto.v1.SupervisorReport;
 import dev.fusebox.proto.v1.SupervisorReports;
 import java.util.List;
@@ -111,7 +112,8 @@ class ForecasterTest {
                         .build());
         assertThat(job.unattended().outcomes()).startsWith(RESTART, REPORT);
 
-        job.tracker.ranksWatched();
+        job.tracker.progressReported(
+                ProgressReport.newBuilder().setRanksWatched(true).build());
         assertThat(job.outcome(HANG)).isEqualTo(RESTART);
     }
 
@@ -305,5 +307,19 @@ class ForecasterTest {
 
         job.grants = new Grants(Set.of("shop"), Set.of(), true, true);
         assertThat(job.outcome(BAD_NODE)).isEqualTo(MOVE);
+    }
+
+    @Test
+    void restartForAHangIsNotPromisedFromABlindReportUntilAllRanksAreWatched() {
+        TestingJob watched = new TestingJob().unattended();
+        watched.tracker.progressReported(ProgressReport.newBuilder()
+                .setHindrance(ProgressReport.Hindrance.BLIND)
+                .build());
+        watched.tracker.progressReported(ProgressReport.getDefaultInstance());
+        assertThat(watched.outcome(HANG)).isEqualTo(REPORT);
+
+        watched.tracker.progressReported(
+                ProgressReport.newBuilder().setRanksWatched(true).build());
+        assertThat(watched.outcome(HANG)).isEqualTo(RESTART);
     }
 }

@@ -101,6 +101,18 @@ class ProblemComposerTest {
                 .containsExactly(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"BLIND, Warning HangsNotRestarted", "ALIVE, Warning RestartHeldBack"})
+    void hindranceOfARestartIsAWarningInTheAgentsWords(ProgressReport.Hindrance hindrance, String expected) {
+        GroupState state = HEALTHY.with(ProgressReport.newBuilder()
+                .setHindrance(hindrance)
+                .setHindranceText("Why.")
+                .build());
+
+        assertThat(problems(state)).containsExactly(expected);
+        assertThat(first(state).problems.getFirst().message).isEqualTo("Why.");
+    }
+
     @Test
     void stallAndStormRepeatTheirConditions() {
         GroupState stalled = under(Groups.stalled(RemediationView.Stall.Kind.RIGHTS_MISSING, "Grant it."));

@@ -7,6 +7,7 @@ import dev.fusebox.core.hang.Activity;
 import dev.fusebox.core.hang.ClockReading;
 import dev.fusebox.core.hang.Diagnosis;
 import dev.fusebox.core.hang.HangDetector;
+import dev.fusebox.core.hang.Hindrance;
 import dev.fusebox.core.hang.OwnActivity;
 import dev.fusebox.core.hang.PauseHistory;
 import dev.fusebox.core.hang.Progress;
@@ -124,7 +125,8 @@ final class HangProtocol {
         own.update(
                 sample,
                 fuse.roster(),
-                status.map(Message.ProgressStatus::sideGroups).orElse(List.of()));
+                status.map(Message.ProgressStatus::sideGroups).orElse(List.of()),
+                progress.clock().ranksRead());
         blindState = sample.obstacle().orElse(Progress.State.NO_TRAFFIC);
         boolean eligible = (own.hasEvidence() || own.isLifeWatched()) && !members.hasOwnLeave();
         if (isCoordinator() && !eligible) {
@@ -332,6 +334,11 @@ final class HangProtocol {
                     .hang()
                     .ifPresent(hang -> out.publish(new Notice.HangEnded(fuse.groupEpoch(), hang)));
             newer.hang().ifPresent(hang -> out.publish(new Notice.HangDetected(fuse.groupEpoch(), hang)));
+        }
+        Hindrance hindrance = newer.clock().hindrance();
+        if (hindrance.kind() != Hindrance.Kind.NONE
+                && !hindrance.equals(progress.clock().hindrance())) {
+            out.publish(new Notice.RestartHindered(fuse.groupEpoch(), hindrance));
         }
         progress = newer;
         progressMillis = nowMillis;

@@ -49,7 +49,7 @@ class HangProtocolTest {
             long nowNanos = group.now + Nanos.ofMillis(millis);
             if (millis % 1_000 == 0) {
                 coordinator.onSample(paused(0, size, nowNanos), nowNanos);
-                other.update(paused(1, size, nowNanos), group.members.roster(), List.of());
+                other.update(paused(1, size, nowNanos), group.members.roster(), List.of(), false);
             }
             Activity report = other.report(PauseHistory.NONE, Diagnosis.NONE, nowNanos);
             coordinator.onReports(m(1), List.of(report), nowNanos);

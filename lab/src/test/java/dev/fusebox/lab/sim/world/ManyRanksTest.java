@@ -98,7 +98,8 @@ class ManyRanksTest {
             long nanos = turn * turnNanos;
             OwnActivity member = members.get(turn % MEMBERS);
             RankSample probed = ranks.sample(turn % MEMBERS, 1, nanos, nanos);
-            member.update(new Sample(nanos, List.of(), Optional.empty(), Optional.empty(), probed), ROSTER, sideGroups);
+            member.update(
+                    new Sample(nanos, List.of(), Optional.empty(), Optional.empty(), probed), ROSTER, sideGroups, true);
             detector.record(member.report(PauseHistory.NONE, Diagnosis.NONE, nanos), Nanos.toMillis(nanos));
             if (turn % (MEMBERS / 4) == 0) {
                 detector.evaluate(ROSTER, id -> false, Nanos.toMillis(nanos))

@@ -80,6 +80,7 @@ public final class ProgressTracker {
                 .clearIdleMilliseconds()
                 .clearSinceFirstProgressMilliseconds()
                 .clearRanksWatched()
+                .clearRanksRead()
                 .clearLifelessStartMilliseconds()
                 .clearLifelessLimitSeconds()
                 .clearLearntLifelessSeconds()
@@ -95,6 +96,7 @@ public final class ProgressTracker {
                 report.hasStep()
                         || report.hasIdleMilliseconds()
                         || report.getRanksWatched()
+                        || report.getHindrance() == ProgressReport.Hindrance.BLIND
                         || report.getLifelessStartMilliseconds() > 0;
         };
     }
