@@ -1,10 +1,22 @@
-# Checks on your GPUs whether Fusebox names a hung rank. Two pods with one GPU each train a small model, hang in three
-# ways, and print a table of what was named. That takes about two minutes, and the Job fails if a name is missing or wrong.
+# Checks on your GPUs whether Fusebox names a hung rank, and restarts a hung job. Two pods with one GPU each train a
+# small model behind torchrun with the c10d rendezvous. They hang in three ways for a moment, and then for good.
+# That takes about four minutes. The Job prints a table, and fails if a name or the restart is missing.
 # On GPUs it then captures a CUDA graph with a send, which must run undisturbed.
 # It has run only on CPUs with gloo, and not with the image below. Put your own image there: it needs only PyTorch.
 #   kubectl apply -f deploy/samples/hang-check.yaml
 #   kubectl logs -f job/hang-check --pod-running-timeout=20m
 #   kubectl delete -f deploy/samples/hang-check.yaml
+apiVersion: fusebox.dev/v1alpha1
+kind: FailureGroupProfile
+metadata:
+  name: hang-check
+spec:
+  extends: training
+  detection:
+    hang:
+      # The limit of the profile unattended.
+      burnWhenLifelessAfterSeconds: 120
+---
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -19,23 +31,26 @@ spec:
   template:
     metadata:
       labels:
-        fusebox.dev/group: training
+        fusebox.dev/group: hang-check
     spec:
       restartPolicy: Never
       containers:
       - name: check
         image: pytorch/pytorch:2.9.1-cuda12.8-cudnn9-runtime
         # The label fusebox.dev/run would repeat a failed check three times.
-        command: [/var/run/fusebox/bin/fusebox-run, --torchrun, --watch-ranks, --restarts=0, --wait=20m, --]
+        command: [/var/run/fusebox/bin/fusebox-run, --torchrun, --watch-ranks, --restarts=1, --wait-for-all, --wait=20m, --]
         args: [python3, -u, /program/check.py]
         resources:
           # Without this line, the check runs on CPUs with gloo. Add what your jobs request for InfiniBand.
           limits: {nvidia.com/gpu: 1}
         volumeMounts:
         - {name: program, mountPath: /program}
+        - {name: results, mountPath: /results}
       volumes:
       - name: program
         configMap: {name: hang-check}
+      - name: results
+        emptyDir: {}
       tolerations:
       - {key: nvidia.com/gpu, operator: Exists}
 ---
@@ -46,7 +61,7 @@ metadata:
 data:
   train.py: |
     # Trains, and announces each hang to check.py. SIGCONT ends a hang.
-    import ctypes, json, os, signal, time
+    import ctypes, json, os, signal, sys, time
     import torch
     import torch.distributed as dist
 
@@ -54,6 +69,7 @@ data:
         ("sleeps", 1, lambda: time.sleep(0.5)),
         ("holds the GIL", 0, lambda: ctypes.PyDLL(None).sleep(120)),
         ("is stopped", 1, lambda: os.kill(os.getpid(), signal.SIGSTOP)),
+        ("hangs for good", 1, lambda: time.sleep(3600)),
     ]
     device, backend = ("cuda:0", "nccl") if torch.cuda.is_available() else ("cpu", "gloo")
     dist.init_process_group(backend)
@@ -75,9 +91,9 @@ data:
             time.sleep(0.1)
 
     train()
-    for how, rank, hang in HANGS:
+    for how, rank, hang in [] if "--restarted" in sys.argv else HANGS:
         released.clear()
-        print("next:", json.dumps([how, rank, pids[rank]]))
+        print("next:", json.dumps([how, rank, pids[rank], rank == dist.get_rank()]))
         while rank == dist.get_rank() and not released:
             hang()
         train()
@@ -98,9 +114,10 @@ data:
     dist.destroy_process_group()
   check.py: |
     # Starts train.py, asks this pod's agent who is named in each hang, and then ends that hang.
-    import json, os, signal, subprocess, sys, time, urllib.request
+    import json, os, pathlib, signal, subprocess, sys, time, urllib.request
 
     AGENT = os.environ.get("FUSEBOX_ENDPOINT", "http://127.0.0.1:7117")
+    RESULTS, LIMIT = pathlib.Path("/results/rows.json"), 120
     direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
     def named():
@@ -108,26 +125,47 @@ data:
             hang = json.load(answer)["groups"][0].get("hang", {})
         return [(each["rank"], each["pid"]) for each in hang.get("processes", [])]
 
-    script = os.path.join(os.path.dirname(__file__), "train.py")
-    training = subprocess.Popen([sys.executable, "-u", script], stdout=subprocess.PIPE, text=True)
-    rows = []
+    def note(*row):
+        rows.append(row)
+        RESULTS.write_text(json.dumps(rows))
+
+    def torchrun(*arguments):
+        rank, hosts = int(os.environ["FUSEBOX_RANK"]), os.environ["FUSEBOX_MEMBERS"].split(",")
+        leader = f"[{hosts[0]}]" if ":" in hosts[0] else hosts[0]
+        options = ["--rdzv-backend=c10d", f"--rdzv-endpoint={leader}:29400", f"--rdzv-conf=is_host={rank == 0}"]
+        script = pathlib.Path(__file__).with_name("train.py")
+        command = [sys.executable, "-m", "torch.distributed.run", *options, f"--local-addr={hosts[rank]}", script]
+        return subprocess.Popen([*command, *arguments], stdout=subprocess.PIPE, text=True)
+
+    rows = json.loads(RESULTS.read_text()) if RESULTS.exists() else []
+    if rows and rows[-1][-1] == "waits":
+        waited = time.time() - RESULTS.stat().st_mtime
+        # A restart well before the limit has another cause.
+        note(rows.pop()[0], "a restart", f"{waited:.1f} s", "right" if waited > LIMIT - 10 else "WRONG")
+    training = torchrun("--restarted") if rows else torchrun()
     for line in training.stdout:
         if not line.startswith("next:"):
             print(line, end="")
             continue
-        how, rank, pid = json.loads(line[5:])
+        how, rank, pid, is_here = json.loads(line[5:])
         print(f"rank {rank} (process {pid}) {how}")
+        if how == "hangs for good":
+            note(f"rank {rank} {how}", "", "", "waits")
+            time.sleep(2 * LIMIT)  # Fusebox should end this process meanwhile
+            note(rows.pop()[0], "no restart", f"{2 * LIMIT} s", "MISSED")
+            training.terminate()
+            break
         began = time.monotonic()
         while not (names := named()) and time.monotonic() - began < 60:
             time.sleep(0.2)
         who = "; ".join("rank %d, process %d" % name for name in names) or "no rank"
         result = "right" if names == [(rank, pid)] else "WRONG" if names else "MISSED"
-        rows.append((f"rank {rank} {how}", who, f"{time.monotonic() - began:.1f} s", result))
+        note(f"rank {rank} {how}", who, f"{time.monotonic() - began:.1f} s", result)
         time.sleep(3)  # for the other pod to see the report too
-        if rank == int(os.environ["RANK"]):
-            training.send_signal(signal.SIGCONT)
+        if is_here:
+            os.kill(pid, signal.SIGCONT)
 
-    for row in [("HANG", "NAMED", "AFTER", "RESULT"), *rows]:
+    for row in [("HANG", "SEEN", "AFTER", "RESULT"), *rows]:
         print("%-22s %-22s %-8s %s" % row)
     time.sleep(3)  # for the other pod's table, because a failure here ends that pod
-    sys.exit(training.wait() or any(row[-1] != "right" for row in rows))
+    sys.exit(training.wait() or [row[-1] for row in rows] != ["right"] * 4)

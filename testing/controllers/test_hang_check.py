@@ -6,15 +6,15 @@ from driver.manifests import pod_specs
 
 
 @pytest.mark.long
-def test_hang_check_prints_three_right_names_in_each_pod_and_completes(job, torch_environment, report):
+def test_hang_check_prints_three_right_names_and_a_restart_in_each_pod_and_completes(job, torch_environment, report):
     objects = job.cluster.read("deploy/samples/hang-check.yaml")
     (spec,) = pod_specs(objects)
     use_host_python(spec, torch_environment)
     del spec["containers"][0]["resources"]
     job.apply(objects)
-    conditions = job.until("the Job to end", lambda: job.items("batch/v1", "jobs")[0]["status"].get("conditions"))
+    conditions = job.until("the Job to end", lambda: job.items("batch/v1", "jobs")[0]["status"].get("conditions"), 900)
     rows = [line for line in job.logs.lines() if line.text.endswith((" right", " WRONG", " MISSED"))]
     for row in rows:
         report(f"{row.pod}: {row.text}")
-    assert [row.text.split()[-1] for row in rows] == ["right"] * 6
+    assert [row.text.split()[-1] for row in rows] == ["right"] * 8
     assert "SuccessCriteriaMet" in [condition["type"] for condition in conditions]

@@ -1,4 +1,7 @@
-"""Four watched ranks in two members on loopback, whose agents burn the fuse for a lifeless pause."""
+"""Four watched ranks in two members on loopback, whose agents burn the fuse for a lifeless pause.
+
+As on GPUs, the agents see the connections to the store, and not the gradients.
+"""
 
 import contextlib
 import ctypes
@@ -8,6 +11,7 @@ import subprocess
 import time
 from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
 
 from driver import ROOT, Json, LocalAgents
 from driver.agents import PATIENT
@@ -15,6 +19,13 @@ from driver.host_pods import ONE_THREAD
 from driver.process import Process
 
 LIMIT_SECONDS = 10
+STORE_HOST = "127.0.0.2"
+# The options of torchrun.
+RENDEZVOUS = {
+    "static": "",
+    "c10d": f"--rdzv-backend=c10d --rdzv-endpoint={STORE_HOST}:29400 --local-addr={STORE_HOST}"
+    " --rdzv-conf=is_host=$((FUSEBOX_RANK == 0))",
+}
 _PROGRAMS = Path(__file__).resolve().parent / "job"
 _WAIT_SECONDS = 1000
 _CLONE_NEWNET = 0x40000000
@@ -40,15 +51,24 @@ class LifelessJob:
 
     def __init__(self, local: LocalAgents, fusebox_run: Path, agent_home: Path, torch_environment: Path) -> None:
         self.local, self._fusebox_run, self._agent_home = local, fusebox_run, agent_home
-        self._python = torch_environment / "bin/python3"
+        self._programs = torch_environment / "bin"
         self.supervisors: list[Process] = []
 
-    def start(self, module: str, case: str, limit: int = LIMIT_SECONDS, path: str = "", **variables: object) -> None:
+    def start(self, module: str, case: str, rendezvous: str = "c10d", **settings: Any) -> None:
         """Calls the module's main(case) in each rank."""
+        self.run(f"exec torchrun {RENDEZVOUS[rendezvous]} $PROGRAMS/two_ranks.py {module} '{case}'", **settings)
+
+    def run(self, script: str, limit: int = LIMIT_SECONDS, path: str = "", **variables: object) -> None:
+        """Runs the script in both members."""
         detection = PATIENT | {"hang": {"burnWhenLifelessAfterSeconds": limit}}
         agents = self.local.start([self._agent_home] * 2, "--events", detection=lambda _: detection, fate="Notify")
-        options = ["--torchrun", "--watch-ranks", "--agent-wait=5m", "--grace=1s"]
-        command = [self._fusebox_run, *options, "--", self._python, "-B", _PROGRAMS / "two_ranks.py", module, case]
+        options = ["--torchrun", "--watch-ranks", "--agent-wait=5m", "--grace=1s", "--restarts=3", "--wait-for-all"]
+        command = [self._fusebox_run, *options, "--", "sh", "-c", script]
+        variables |= {
+            "PATH": f"{self._programs}:{os.environ['PATH']}",
+            "PROGRAMS": _PROGRAMS,
+            "PYTHONDONTWRITEBYTECODE": 1,
+        }
         variables |= {"JOB_FOLDER": self.local.folder, "GLOO_SOCKET_IFNAME": "lo", "HF_HUB_OFFLINE": 1, **ONE_THREAD}
         variables["PYTHONPATH"] = f"{ROOT}/client/python/src:{path}"
         self.supervisors = [agent.start(command, f"m{n}", **variables) for n, agent in enumerate(agents)]
@@ -84,6 +104,9 @@ class LifelessJob:
             task for file in self.local.folder.glob("*.rank") for task in Path("/proc", file.stem).glob("task/*")
         )
         return [task for task in threads if "SigBlk:\tfffffff" in (task / "status").read_text()]
+
+    def agent_log(self) -> str:
+        return self.local.processes["m1-agent"].output()
 
     def log(self) -> str:
         return "".join(supervisor.output() for supervisor in self.supervisors)

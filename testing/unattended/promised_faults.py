@@ -12,7 +12,7 @@ import lasting_faults as faults
 from driver import Job
 from driver.host import send
 from printed_page import Page
-from stepless_job import SteplessJob
+from stepless_job import STATIC, SteplessJob
 from testbed import TAINT, Testbed, nodes
 from unattended_job import UnattendedJob, jobset_restarts
 from workloads import Workload
@@ -73,7 +73,8 @@ def hung_rank(bed: Testbed, torch: Path) -> Iterator[None]:
     """The hang begins before the other jobs start, because the profile waits for two minutes."""
     with bed.job("hung-rank") as driver:
         job = SteplessJob(driver, Workload("JobSet", SOUND[:2], torch=torch))
-        job.start()
+        # Beside ten other jobs, no core is free to spin.
+        job.start(command=f"{STATIC} --no-spin")
         pods, began = job.pod_uids(), job.order("block", rank=1)
         yield
         bed.report("a rank hangs", "JobSet", f"trains again after {job.standstill(began):.1f} s")

@@ -43,10 +43,13 @@ def assert_cost_page_and_metrics_agree(job):
     assert wait(agree, seconds=60, poll_seconds=5), readings[-1]
 
 
-def blocked_rank(job, report):
+def blocked_rank(job, report, polling_ranks=0):
     """The JobSet has only the two labels. Returns the seconds until its restart."""
     job.start()
-    pods, began = job.pod_uids(), job.order("block", rank=1)
+    pods = job.pod_uids()
+    if polling_ranks:
+        job.add_polls(polling_ranks)
+    began = job.order("block", rank=1)
     logged = job.standstill(began)
     restarted = job.times("start", began)[0]
     trains = job.times("step", restarted)[0]
@@ -107,7 +110,7 @@ class TestHangs:
     def test_hung_job_restarts_within_ten_seconds_of_its_limit_and_grace(self, bed, torch_environment):
         with bed.job("timed") as driver:
             job = SteplessJob(driver, Workload("JobSet", nodes(2, 3), torch=torch_environment))
-            assert blocked_rank(job, bed.report) <= 130 + GRACE_SECONDS
+            assert blocked_rank(job, bed.report, polling_ranks=4000) <= 130 + GRACE_SECONDS
 
     @pytest.mark.long
     def test_jobs_train_again_and_their_lost_time_matches_their_logs(self, bed, torch_environment, pytestconfig):

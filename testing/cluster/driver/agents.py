@@ -72,8 +72,10 @@ class Agent:
 class LocalAgents(contextlib.ExitStack):
     """The members are m0, m1 and so on. Programs run and log in the folder. Closing ends all that they have started."""
 
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Path, first_host: str = "127.0.0.1") -> None:
+        """If m0 has an address of its own, the agents of a pair see the connections to it."""
         super().__init__()
+        self._hosts = {"m0": first_host}
         self.folder, self.epoch = folder, 0
         self.agents: list[Agent] = []
         self._rosters: list[Json] = []
@@ -87,7 +89,8 @@ class LocalAgents(contextlib.ExitStack):
     ) -> list[Agent]:
         """Starts an agent from each home. `detection` gives the settings for a home, because releases differ."""
         names = [f"m{number}" for number in range(len(homes))]
-        members = [{"id": name, "address": f"127.0.0.1:{host.free_port()}", "node": f"node-{name}"} for name in names]
+        addresses = {name: f"{self._hosts.get(name, '127.0.0.1')}:{host.free_port()}" for name in names}
+        members = [{"id": name, "address": addresses[name], "node": f"node-{name}"} for name in names]
         for name, home in zip(names, homes):
             self.agents.append(Agent(self, f"http://127.0.0.1:{host.free_port()}"))
             self._rosters.append({"group": GROUP, "members": members, "detection": detection(home)} | roster)

@@ -14,6 +14,7 @@ from datetime import timedelta
 from pathlib import Path
 
 import fusebox
+import like_gpus
 import torch
 import torch.distributed as dist
 from torch.utils.file_baton import FileBaton
@@ -112,12 +113,13 @@ def exchange(case: str) -> None:
     elif case == "barrier_timeout":
         dist.monitored_barrier(timeout=timedelta(hours=2))
     else:
-        dist.all_reduce(torch.zeros(1))
+        like_gpus.all_reduce(torch.zeros(1))
 
 
 def main(case: str) -> None:
     """Only a pause that ends leaves a checkpoint."""
     dist.init_process_group("gloo", timeout=timedelta(hours=2) if case.endswith("raised_timeout") else None)
+    like_gpus.start_monitor()
     (FOLDER / f"{os.getpid()}.rank").touch()
     done = 0
     with contextlib.suppress(FileNotFoundError):

@@ -1,21 +1,31 @@
 """A PyTorch job without a sign of life burns its fuse, and one that visibly works does not."""
 
+import re
 import time
 from pathlib import Path
 
 import pytest
 from driver import LocalAgents
 from driver.host import tool
-from lifeless_job import LIMIT_SECONDS, LifelessJob, own_network
+from lifeless_job import LIMIT_SECONDS, RENDEZVOUS, STORE_HOST, LifelessJob, own_network
 
 HANGS = ["lock", "gil", "stopped", "loader", "teardown", "lock_file", "deadlock", "only_sends"]
-WORK = ["save", "polls", "computes", "writes", "sends", "runs_tools"]
-DECLARED = ["marked", "raised_timeout", "only_sends_raised_timeout", "barrier_timeout"]
+# Each has words of the sign of life that the agents name.
+WORK = {
+    "save": "begins with save",
+    "polls": "wakes|main thread",
+    "computes": "computes|processor",
+    "writes": "writes|disk",
+    "sends": "network",
+    "runs_tools": "starts processes",
+    "marked": "as busy",
+}
+DECLARED = ["raised_timeout", "only_sends_raised_timeout", "barrier_timeout"]
 
 
 @pytest.fixture
 def watched(job_folder, fusebox_run, agent_home, request):
-    with own_network() as is_allowed, LocalAgents(job_folder) as local:
+    with own_network() as is_allowed, LocalAgents(job_folder, STORE_HOST) as local:
         if not is_allowed:
             pytest.skip("it needs the right to make a network namespace")
         yield LifelessJob(local, fusebox_run, agent_home, request.getfixturevalue("torch_environment"))
@@ -26,27 +36,52 @@ def frameworks(pytestconfig):
     return tool("tools/frameworks-packages", pytestconfig.getoption("torch"))
 
 
-def test_blocked_rank_burns_the_fuse_and_its_stack_is_logged(watched):
-    watched.start("standstills", "lock", limit=5, STEPS_BETWEEN=20)
+@pytest.mark.parametrize("rendezvous", RENDEZVOUS)
+def test_blocked_rank_burns_the_fuse_and_its_stack_is_logged(watched, rendezvous):
+    watched.start("standstills", "lock", rendezvous, limit=5, STEPS_BETWEEN=20)
     assert watched.await_burn()
     watched.local.until("the stack", lambda: "the stack of rank 1 " in watched.log())
 
 
+def test_agents_give_the_remedy_for_a_script_that_replaces_pythonpath(watched):
+    watched.run("PYTHONPATH=/code exec python3 -c 'import signal; signal.pause()'", limit=2)
+    watched.local.until("the warning", lambda: "Hangs will not be restarted" in watched.agent_log())
+    assert "PYTHONPATH=$PYTHONPATH:/code" in watched.agent_log()
+
+
+@pytest.mark.parametrize("rendezvous", RENDEZVOUS)
 @pytest.mark.parametrize("case", HANGS)
-def test_hang_burns_the_fuse_within_the_bound(watched, case, bounds_time, report):
+def test_hang_burns_the_fuse_within_the_bound(watched, case, rendezvous, bounds_time, report):
     bound = LIMIT_SECONDS + 5 if bounds_time else 300
-    watched.start("standstills", case)
+    watched.start("standstills", case, rendezvous)
     cause = watched.await_burn(2 * bound)
-    report(f"{case}: {watched.outcome(cause)}")
+    report(f"{case}, {rendezvous}: {watched.outcome(cause)}")
     assert cause and watched.paused() <= bound
     watched.local.until("the stacks", lambda: all("the stack of" in each.output() for each in watched.supervisors))
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("case", WORK + DECLARED)
-def test_pause_that_works_or_is_declared_burns_nothing(watched, case):
-    watched.start("standstills", case)
+@pytest.mark.parametrize("rendezvous", RENDEZVOUS)
+@pytest.mark.parametrize("case", [*WORK, *DECLARED])
+def test_pause_that_works_or_is_declared_burns_nothing(watched, case, rendezvous):
+    watched.start("standstills", case, rendezvous)
     assert not watched.await_burn()
+    assert case in DECLARED or re.search(f"holds the restart back.*({WORK[case]})", watched.agent_log())
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("framework, last_rank", [("fsdp", 1), ("deepspeed", 1), ("lightning", 3)])
+def test_labelled_framework_survives_a_crash_and_a_hang(frameworks, watched, framework, last_rank, report):
+    script = f"exec python3 $PROGRAMS/crash_and_hang.py {framework}"
+    watched.run(script, path=frameworks, FUSEBOX_RUN_OPTIONS="--fail-with-rank", DS_ACCELERATOR="cpu")
+    watched.restart()
+    assert (watched.local.folder / "crashed").exists(), watched.log()
+    cause = watched.await_burn(300)
+    report(f"{framework}: {watched.outcome(cause)}")
+    assert re.search(rf"Rank {last_rank} .* is in `crash_and_hang.py", cause["detail"])
+    watched.restart()
+    assert not watched.await_burn()
+    assert [each.wait() for each in watched.supervisors] == [0, 0]
 
 
 @pytest.mark.long

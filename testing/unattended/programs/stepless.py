@@ -6,6 +6,7 @@ While the file `slow-start` is there, the program loads for 20 s after its first
 
 import json
 import os
+import sys
 import tempfile
 import time
 from pathlib import Path
@@ -31,11 +32,16 @@ def is_ordered(fault: str) -> bool:
 def main() -> None:
     log("start")
     # The imports are part of the start that the log shows.
+    import like_gpus
     import torch
     import torch.distributed as dist
     from torch.utils.file_baton import FileBaton
 
     dist.init_process_group("gloo")
+    like_gpus.start_monitor()
+    if RANK == 0:
+        (FOLDER / "store").write_text(f"{os.environ['POD_IP']} {os.environ['MASTER_PORT']}", encoding="utf-8")
+    all_reduce = dist.all_reduce if "--no-spin" in sys.argv else like_gpus.all_reduce
     weights = torch.zeros(1024)
     dist.broadcast(weights, 0)
     lock = FileBaton(f"{tempfile.gettempdir()}/kernel-{RANK}.lock")
@@ -47,7 +53,7 @@ def main() -> None:
     if (FOLDER / "slow-start").exists():
         time.sleep(LOAD_SECONDS)
     while True:
-        dist.all_reduce(weights)
+        all_reduce(weights)
         log("step")
         time.sleep(STEP_SECONDS)
         if is_ordered("crash"):
