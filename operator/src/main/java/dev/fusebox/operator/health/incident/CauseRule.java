@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  *   <li>a process that ended for a reason other than a lost peer;
  *   <li>a pod whose loss was seen just after that failure;
  *   <li>the pod whose connections the victims lost;
- *   <li>any other pod that was lost in the epoch, or a minute later without having told of the burn.
+ *   <li>any other pod that was lost in the epoch, or up to a grace period later without having told of the burn.
  * </ol>
  */
 final class CauseRule {
@@ -44,9 +44,6 @@ final class CauseRule {
 
     /** A process that is dying of an exception has closed its connections after this time. */
     private static final long DYING_NANOS = 2 * SECOND_NANOS;
-
-    /** On a starved node, the loss of a pod that is no longer heard may take this long to show. */
-    private static final long UNHEARD_NANOS = 60 * SECOND_NANOS;
 
     private static final int MAX_CHARGED = 32;
 
@@ -99,7 +96,7 @@ final class CauseRule {
                 .or(() -> rule.lostPod(rule::isNear))
                 .or(() -> rule.lostPeer.map(rule::ofLostPeer))
                 .or(() -> rule.lostPod(loss -> loss.seenNanos() - rule.earliest.beganNanos()
-                        <= (heard.test(loss.uid()) ? LATE_NANOS : UNHEARD_NANOS)))
+                        <= (heard.test(loss.uid()) ? LATE_NANOS : GRACE_NANOS)))
                 .orElseGet(rule::withoutCause);
     }
 
