@@ -90,7 +90,7 @@ func (l *linter) checkLivenessProbe(pod *inject.Preview) {
 	if seconds := int64(cmp.Or(probe.FailureThreshold, 3)) * int64(cmp.Or(probe.PeriodSeconds, 10)); seconds < tolerantProbeSeconds {
 		l.add(pod, Warning, LivenessProbe, fmt.Sprintf("The liveness probe kills container %s if a restart by fusebox-run takes "+
 			"about %d s, because the kubelet does not see that restart.", pod.Supervised.Name, seconds),
-			"Remove the livenessProbe of container "+pod.Supervised.Name+". A profile's detection.application can check the same port.")
+			"Run a server without fusebox-run and the label "+runLabel+", or let the livenessProbe tolerate ten minutes of failures.")
 	}
 }
 

@@ -202,7 +202,7 @@ func superviseCommand(
 		Log:         log,
 	}
 	if o.Server {
-		supervisor.HookRuns = process.HookRuns
+		supervisor.HookRuns, supervisor.Server = process.HookRuns, cmd
 	}
 	code := supervisor.Run()
 	if supervisor.StepsAside {

@@ -92,6 +92,8 @@ type Advice struct {
 	MayShrink bool `json:"mayShrink"`
 	// FailWithRank is whether the group's profile sets --fail-with-rank.
 	FailWithRank bool `json:"failWithRank"`
+	// Serves is whether the group decides about its pods' readiness, so that the command answers requests.
+	Serves bool `json:"serves"`
 }
 
 // Report tells the agent the supervisor's state, and returns its first answer.

@@ -18,6 +18,7 @@ const interruptDelay = 100 * time.Millisecond
 type execution struct {
 	*Supervisor
 	state     machine
+	drain     drain
 	begunAt   time.Time
 	exitCodes <-chan int
 	ranks     *rankwatch.Run
@@ -89,7 +90,7 @@ func (x *execution) finish() error {
 
 func (x *execution) awaitEvent() {
 	var timer <-chan time.Time
-	if at := x.state.wakeAt(); !at.IsZero() {
+	if at := x.drain.limit(x.state.wakeAt()); !at.IsZero() {
 		timer = time.After(time.Until(at))
 	}
 	var event any
@@ -154,8 +155,8 @@ func (x *execution) step(event any) error {
 
 func (x *execution) stepAt(event any, now time.Time) error {
 	next, out := x.state.step(event, now)
-	if out.forward != 0 {
-		x.Command.Signal(out.forward)
+	if forward := x.afterDrain(out.forward, &next); forward != 0 {
+		x.Command.Signal(forward)
 	}
 	if out.kill && !x.state.killed && x.state.terminated && !x.Command.RunsLauncher() {
 		if count := x.Command.Unwarned(); count > 0 {

@@ -61,6 +61,9 @@ type scene struct {
 	// hookRuns makes the command a server.
 	hookRuns    func() bool
 	labelledJob bool
+	// clientsUntil is when a server's last client goes.
+	clientsUntil time.Duration
+	rank         int
 
 	// story is what the supervisor must do, code its exit code, and logs a part of its log.
 	story string
@@ -133,7 +136,7 @@ func play(t *testing.T, c scene) *stage {
 		code = (&Supervisor{
 			Group: p, Lifeline: p, Command: p, Signals: signals, Grace: 5 * s, Wait: cmp.Or(c.wait, 10*time.Minute),
 			WaitForAll: c.waitForAll, Restarts: c.restarts, GiveUpAfter: c.giveUpAfter, SaveWithin: c.saveWithin,
-			HookRuns: c.hookRuns, LabelledJob: c.labelledJob,
+			HookRuns: c.hookRuns, Server: p, LabelledJob: c.labelledJob,
 			Log: func(line string) { p.locked(func() { p.log = append(p.log, line) }) },
 		}).Run()
 	})
@@ -201,7 +204,7 @@ func (p *stage) Meet(ctx context.Context, epoch int64) (rendezvous.Start, error)
 	p.metAt = p.now()
 	first, _ := p.renewal()
 	first.SilenceMilliseconds = 0
-	world := ranks.World{Group: "g", Epoch: max(epoch, p.burntEpoch+1), Hosts: make([]string, 512)}
+	world := ranks.World{Group: "g", Epoch: max(epoch, p.burntEpoch+1), Rank: p.rank, Hosts: make([]string, 512)}
 	return rendezvous.Start{World: world, Renewal: first}, nil
 }
 

@@ -67,7 +67,9 @@ type Supervisor struct {
 	// HookRuns is set for a server, whose exit with 0 is a failure unless its pod asked for it. It returns whether a
 	// hook or probe runs in the container.
 	HookRuns func() bool
-	Log      func(string)
+	// Server is set for a server too. It tells when SIGTERM would abort a request.
+	Server Server
+	Log    func(string)
 
 	// StepsAside is true after Run if the command shall replace this program.
 	StepsAside bool

@@ -15,6 +15,7 @@ import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.pod.RestartOrder;
 import dev.fusebox.agent.readiness.Readiness;
 import dev.fusebox.agent.readiness.ReadinessFile;
+import dev.fusebox.agent.readiness.RestartedServer;
 import dev.fusebox.agent.restart.RestartController;
 import dev.fusebox.agent.restart.RestartStore;
 import dev.fusebox.agent.supervisor.AsideMark;
@@ -95,8 +96,9 @@ public final class PodLifecycle
         this.cases = new CaseProbeRunner(self, host.random(), this);
         this.localPrestop = localPrestop;
         this.supervision = new Supervision(this);
-        this.readiness = new Readiness(host.readinessFile(), loop::rosters, loop::view, host.clock());
         this.application = new ApplicationHealth(this);
+        RestartedServer server = new RestartedServer(application::restartNanos, host.checks(), host.clock());
+        this.readiness = new Readiness(host.readinessFile(), loop::rosters, loop::view, server, host.clock());
         this.checks = new ApplicationChecks(this, host.checks(), application::progress);
     }
 

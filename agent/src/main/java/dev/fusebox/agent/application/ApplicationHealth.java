@@ -9,6 +9,7 @@ import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.time.Nanos;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongFunction;
 
 /**
@@ -30,6 +31,7 @@ public final class ApplicationHealth implements NoticeListener {
 
     private final EpochSteps epochSteps = new EpochSteps();
     private Optional<Leave> latestLeave = Optional.empty();
+    private OptionalLong restartNanos = OptionalLong.empty();
     private long progress;
     private RankSample ranks = RankSample.NONE;
     private boolean checkFailed;
@@ -109,6 +111,11 @@ public final class ApplicationHealth implements NoticeListener {
     /** Returns whether a lifeline has closed, and it is not known yet whether that was planned. */
     public boolean isExitPending() {
         return exit.isPending();
+    }
+
+    /** Returns the time of the latest call of {@link #restarted}. */
+    public OptionalLong restartNanos() {
+        return restartNanos;
     }
 
     /** Returns the number of progress reports. */
@@ -209,6 +216,7 @@ public final class ApplicationHealth implements NoticeListener {
     /** Begins a new life on the supervisor's open lifeline. */
     public void restarted(Caller supervisor) {
         lifelines.restarted(supervisor);
+        restartNanos = OptionalLong.of(environment.nowNanos());
         ranks = RankSample.NONE;
         marks.endAll(environment.nowNanos());
         beginLife(supervisor, true);

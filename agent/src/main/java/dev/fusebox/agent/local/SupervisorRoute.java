@@ -106,6 +106,9 @@ final class SupervisorRoute {
         }
         json.writeBooleanField("mayShrink", advice.getMayShrink());
         json.writeBooleanField("failWithRank", advice.getFailWithRank());
+        if (advice.getServes()) {
+            json.writeBooleanField("serves", true);
+        }
         json.writeEndObject();
     }
 

@@ -4,6 +4,7 @@ import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.GroupView.MemberView;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.proto.v1.ReadinessRule;
+import dev.fusebox.proto.v1.ServerProbe;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ public final class Readiness {
     private final ReadinessFile file;
     private final Supplier<List<Roster>> rosters;
     private final Function<String, Optional<GroupView>> view;
+    private final RestartedServer server;
     private final LongSupplier clock;
     private final long startNanos;
 
@@ -33,6 +35,7 @@ public final class Readiness {
     private final Map<String, Integer> fullSizes;
 
     private final Set<String> namedOnStream = new HashSet<>();
+    private ServerProbe serverProbe = ServerProbe.getDefaultInstance();
     private boolean passesAlways;
 
     /**
@@ -45,10 +48,12 @@ public final class Readiness {
             ReadinessFile file,
             Supplier<List<Roster>> rosters,
             Function<String, Optional<GroupView>> view,
+            RestartedServer server,
             LongSupplier clock) {
         this.file = file;
         this.rosters = rosters;
         this.view = view;
+        this.server = server;
         this.clock = clock;
         this.startNanos = clock.getAsLong();
         this.fullSizes = new TreeMap<>(file.read());
@@ -66,6 +71,9 @@ public final class Readiness {
         if (rule.hasFullSize() && fullSizes.size() < MAX_GROUPS) {
             fullSizes.put(rule.getGroup(), rule.getFullSize());
             namedOnStream.add(rule.getGroup());
+        }
+        if (rule.hasServerProbe()) {
+            serverProbe = rule.getServerProbe();
         }
         file.write(fullSizes);
     }
@@ -104,8 +112,14 @@ public final class Readiness {
         }
         return fullSizes.entrySet().stream()
                 .filter(rule -> rule.getValue() > 0)
-                .flatMap(rule -> whyNotWhole(rule.getKey(), rule.getValue()).stream())
+                .flatMap(rule -> whyNotWhole(rule.getKey(), rule.getValue()).or(this::whyNotServing).stream())
                 .findFirst();
+    }
+
+    private Optional<String> whyNotServing() {
+        return server.isAwaited(serverProbe)
+                ? Optional.of("the server has not answered since its restart")
+                : Optional.empty();
     }
 
     private Optional<String> whyNotWhole(String group, int fullSize) {

@@ -168,6 +168,7 @@ public final class OperatorCodec {
     private static ReadinessSet readiness(ReadinessRule wire) {
         FieldValidator.text("group", wire.getGroup(), GroupEpoch.MAX_NAME_LENGTH);
         FieldValidator.inRange("full_size", wire.getFullSize(), 0, Roster.MAX_MEMBERS);
+        FieldValidator.inRange("stale_seconds", wire.getServerProbe().getStaleSeconds(), 0, 3_600);
         return new ReadinessSet(wire);
     }
 

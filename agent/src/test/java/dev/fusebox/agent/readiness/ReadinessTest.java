@@ -13,12 +13,16 @@ import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.RosterMember;
 import dev.fusebox.proto.v1.ReadinessRule;
+import dev.fusebox.proto.v1.ServerProbe;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +37,8 @@ class ReadinessTest {
     private final Path folder;
     private Optional<GroupView> view = Optional.empty();
     private long nowNanos;
+    private OptionalLong restartNanos = OptionalLong.empty();
+    private final List<Consumer<Boolean>> attempts = new ArrayList<>();
 
     ReadinessTest(@TempDir Path folder) {
         this.folder = folder;
@@ -43,6 +49,8 @@ class ReadinessTest {
                 new ReadinessFile(Optional.of(folder)),
                 () -> view.isPresent() ? List.of(ROSTER) : List.of(),
                 group -> view.filter(known -> known.groupEpoch().group().equals(group)),
+                new RestartedServer(
+                        () -> restartNanos, (kind, timeout, answer) -> attempts.add(answer), () -> nowNanos),
                 () -> nowNanos);
     }
 
@@ -146,5 +154,55 @@ class ReadinessTest {
         Files.writeString(folder.resolve("readiness"), "garbage");
         pair(FuseState.BURNT, MemberState.FAILED, 1);
         assertThat(start().whyNotReady(ALWAYS)).isEmpty();
+    }
+
+    private Readiness restartedServer(int fullSize, int port) {
+        Readiness readiness = start();
+        readiness.apply(ReadinessRule.newBuilder()
+                .setGroup(EPOCH.group())
+                .setFullSize(fullSize)
+                .setServerProbe(ServerProbe.newBuilder().setStaleSeconds(40).setPort(port))
+                .build());
+        pair(FuseState.INTACT, MemberState.HEALTHY, 1);
+        assertThat(readiness.whyNotReady(ALWAYS)).isEmpty();
+        restartNanos = OptionalLong.of(nowNanos);
+        return readiness;
+    }
+
+    @Test
+    void restartedServerIsUnreadyUntilItAnswers() {
+        Readiness readiness = restartedServer(2, 8080);
+        assertThat(readiness.whyNotReady(ALWAYS)).hasValue("the server has not answered since its restart");
+        attempts.removeFirst().accept(false);
+        assertThat(readiness.whyNotReady(ALWAYS)).isPresent();
+        assertThat(readiness.whyNotReady(ALWAYS)).isPresent();
+        attempts.removeFirst().accept(true);
+        assertThat(readiness.whyNotReady(ALWAYS)).isEmpty();
+        assertThat(attempts).isEmpty();
+    }
+
+    @Test
+    void answerFromBeforeTheLatestRestartDoesNotCount() {
+        Readiness readiness = restartedServer(2, 8080);
+        assertThat(readiness.whyNotReady(ALWAYS)).isPresent();
+        restartNanos = OptionalLong.of(++nowNanos);
+        attempts.removeFirst().accept(true);
+        assertThat(readiness.whyNotReady(ALWAYS)).isPresent();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8080, 1", "0, 0"})
+    void silentServerIsLeftToTheKubeletOnceItsProbeMustHaveFailed(int port, int asked) {
+        Readiness readiness = restartedServer(2, port);
+        nowNanos += TimeUnit.SECONDS.toNanos(40) - 1;
+        assertThat(readiness.whyNotReady(ALWAYS)).isPresent();
+        nowNanos++;
+        assertThat(readiness.whyNotReady(ALWAYS)).isEmpty();
+        assertThat(attempts).hasSize(asked);
+    }
+
+    @Test
+    void restartChangesNothingInAGroupThatAsksForNoReadiness() {
+        assertThat(restartedServer(0, 8080).whyNotReady(ALWAYS)).isEmpty();
     }
 }

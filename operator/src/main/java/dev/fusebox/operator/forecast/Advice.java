@@ -20,11 +20,13 @@ final class Advice {
     static final String ADD_CONTROLLER = "Run the pods as a Job or StatefulSet.";
     static final String ALLOW_EVICTIONS = "Let the workload ignore evicted pods, or raise its limit on failures.";
     static final String SELECT_POOL = "Select a pool of nodes instead of one node.";
+    static final String PROBE_SERVER = "Keep the server's own timeout or liveness probe, which ends a hang.";
+    static final String UNWRAP_SERVER = "Run the server without fusebox-run, and with a liveness probe.";
 
     private Advice() {}
 
-    /** Returns how to get every command under fusebox-run. */
-    static String wrap(SetUp setUp) {
+    /** Returns how to get every command under fusebox-run. A server with readiness is better left to its own probes. */
+    static String wrap(GroupSpec spec, SetUp setUp) {
         CommandFact command = setUp.weakest().command();
         if (command.rules().watchedOnly()) {
             return "";
@@ -32,8 +34,14 @@ final class Advice {
         if (command.aside()) {
             return "Remove the cause that the event SteppedAside names, and delete all pods.";
         }
-        return setUp.weakest().diagnosis(PodDiagnosis.Kind.NOT_WRAPPED).isPresent()
-                ? "Remove what keeps the label fusebox.dev/run from wrapping the command."
+        if (setUp.weakest().diagnosis(PodDiagnosis.Kind.NOT_WRAPPED).isPresent()) {
+            return "Remove what keeps the label fusebox.dev/run from wrapping the command.";
+        }
+        return setUp.isServer()
+                        && spec.groupReadiness()
+                        && !setUp.isSupervised()
+                        && !spec.remediation().replace()
+                ? ""
                 : "Wrap the command of each pod template with the label fusebox.dev/run.";
     }
 
@@ -54,7 +62,7 @@ final class Advice {
     static String replace(GroupSpec spec, SetUp setUp, Optional<Reason> obstacle) {
         RemediationPolicy policy = spec.remediation();
         if (!setUp.isSupervised()) {
-            return wrap(setUp);
+            return wrap(spec, setUp);
         }
         if (!policy.replace()) {
             return unattended(

@@ -14,6 +14,7 @@ import dev.fusebox.operator.roster.WorkloadGap;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Rehearsal;
 import dev.fusebox.operator.rules.Rehearsal.Scene;
+import dev.fusebox.proto.v1.ApplicationCheck;
 import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.Fate;
 import java.util.Comparator;
@@ -105,7 +106,7 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, boolean watchesR
                 setUp.wrapping() == Wrapping.SOME
                         ? "Only the wrapped programs start again, so the job may stay stuck."
                         : told() + "Fusebox does not restart the job.",
-                Advice.wrap(setUp));
+                Advice.wrap(spec, setUp));
     }
 
     /** The agents restart their own pods, under the conditions that the roster gives them. */
@@ -129,12 +130,10 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, boolean watchesR
                         limits.getHangBurnAfterSeconds(),
                         watchesRanks ? limits.getHangBurnWhenAllWaitAfterSeconds() : 0)
                 .map(limit -> 1_000L * limit);
-        Stream<Long> checks = spec.application().stream()
-                .map(check -> (long) check.getPeriodMilliseconds() * check.getFailureThreshold());
-        return Stream.concat(seconds, checks)
-                .filter(millis -> millis > 0)
+        return seconds.filter(millis -> millis > 0)
                 .min(Comparator.naturalOrder())
                 .map(millis -> burn().of(Fault.HANG, after(millis)))
+                .or(() -> spec.application().map(this::failedCheck))
                 .orElseGet(() -> new Consequence(
                                 Outcome.REPORT,
                                 watchesRanks
@@ -142,6 +141,14 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, boolean watchesR
                                         : "It is reported if traffic or steps show it. Nothing restarts the job.",
                                 againstHangs())
                         .of(Fault.HANG, after(1_000L * reportSeconds(limits))));
+    }
+
+    /** A check counts only after its first success, of which the operator does not learn. */
+    private Forecast failedCheck(ApplicationCheck check) {
+        Consequence follows = burn().outcome() == Outcome.RESTART
+                ? new Consequence(Outcome.RESTART, "All programs start again, but only if the check has passed before.")
+                : burn();
+        return follows.of(Fault.HANG, after((long) check.getPeriodMilliseconds() * check.getFailureThreshold()));
     }
 
     private static int reportSeconds(Detection limits) {
@@ -154,11 +161,11 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, boolean watchesR
         if (!spec.withHangSettings(spec.detection()).equals(spec.detection())) {
             return Advice.RESUME;
         }
-        if (!setUp.isSupervised()) {
-            return Advice.wrap(setUp);
-        }
         if (setUp.isServer() && spec.groupReadiness()) {
-            return "Add a check of the server in a profile's detection.application.";
+            return setUp.isSupervised() ? Advice.UNWRAP_SERVER : Advice.PROBE_SERVER;
+        }
+        if (!setUp.isSupervised()) {
+            return Advice.wrap(spec, setUp);
         }
         if (!watchesRanks) {
             return setUp.options().watchesRanks()
@@ -310,7 +317,7 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, boolean watchesR
         }
         if (setUp.wrapping() != Wrapping.ALL) {
             return new Consequence(
-                    Outcome.NOTIFY, told() + "The rest is up to the pod's controller.", Advice.wrap(setUp));
+                    Outcome.NOTIFY, told() + "The rest is up to the pod's controller.", Advice.wrap(spec, setUp));
         }
         if (!spec.reformsAutomatically() || setUp.has(WorkloadGap.Kind.ENDS_AT_FIRST_REPLACEMENT)) {
             return spec.reformsAutomatically() ? ENDS_THE_JOB : AWAITS_RESUME;

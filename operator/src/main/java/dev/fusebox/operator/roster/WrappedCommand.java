@@ -1,5 +1,7 @@
 package dev.fusebox.operator.roster;
 
+import dev.fusebox.proto.v1.ServerProbe;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -8,5 +10,16 @@ import java.util.OptionalLong;
  * @param needsRanks whether its rank can come only from Fusebox
  * @param restarts false if the user has switched restarts off
  * @param probeSeconds how long after the container's start its own probes can have passed; empty if it is ready
+ * @param readinessProbe that of its container
  */
-public record WrappedCommand(String container, boolean needsRanks, boolean restarts, OptionalLong probeSeconds) {}
+public record WrappedCommand(
+        String container,
+        boolean needsRanks,
+        boolean restarts,
+        OptionalLong probeSeconds,
+        Optional<ServerProbe> readinessProbe) {
+    /** Creates the fact for a container without probes. */
+    public WrappedCommand(String container, boolean needsRanks, boolean restarts) {
+        this(container, needsRanks, restarts, OptionalLong.empty(), Optional.empty());
+    }
+}

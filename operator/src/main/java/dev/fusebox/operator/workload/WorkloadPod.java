@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -76,8 +75,7 @@ public record WorkloadPod(
                         // A change of readiness must not cause a read of the workload.
                         fact.command()
                                 .wrapped()
-                                .map(its -> new WrappedCommand(
-                                        its.container(), its.needsRanks(), its.restarts(), OptionalLong.empty()))))
+                                .map(its -> new WrappedCommand(its.container(), its.needsRanks(), its.restarts()))))
                 .filter(read ->
                         read.mayNeedGroup() || WorkloadKind.of(controller).isKnown());
     }

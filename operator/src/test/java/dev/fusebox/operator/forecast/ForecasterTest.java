@@ -70,10 +70,12 @@ class ForecasterTest {
         assertThat(job.outcomes()).containsExactly(RESTART, REPORT, WAIT, WAIT, UNNOTICED, REPLACE);
         assertThat(job.forecast(LOST_NODE).noticed()).isEqualTo("within 1 s");
         assertThat(job.forecast(LOST_NODE).improve()).contains("replace: true");
-        assertThat(job.forecast(HANG).improve()).contains("detection.application");
+        assertThat(job.forecast(HANG).improve()).isEqualTo(Advice.UNWRAP_SERVER);
 
         job.allPods(pod -> pod.command(CommandFact.PLAIN));
         assertThat(job.forecast(LOST_NODE).follows()).contains("leave their Service");
+        assertThat(job.forecast(LOST_NODE).improve()).isEmpty();
+        assertThat(job.forecast(HANG).improve()).isEqualTo(Advice.PROBE_SERVER);
     }
 
     @Test
@@ -237,6 +239,7 @@ class ForecasterTest {
                 .build()));
         assertThat(job.outcome(HANG)).isEqualTo(RESTART);
         assertThat(job.forecast(HANG).noticed()).isEqualTo("after 3 s");
+        assertThat(job.forecast(HANG).follows()).contains("only if the check has passed");
     }
 
     @Test

@@ -41,7 +41,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
@@ -81,8 +80,7 @@ final class TestingJob {
     }
 
     static CommandFact wrapped(RunOptions options) {
-        WrappedCommand command =
-                new WrappedCommand(options.container(), true, options.restarts(), OptionalLong.empty());
+        WrappedCommand command = new WrappedCommand(options.container(), true, options.restarts());
         return new CommandFact(
                 true, true, false, 30, Optional.empty(), Optional.of(command), RunRules.NONE, false, options);
     }

@@ -31,7 +31,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -58,8 +57,7 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
                 fatalCodes,
                 false,
                 NewPodRules.UNKNOWN);
-        Optional<WrappedCommand> wrapped =
-                Optional.of(new WrappedCommand("app", needsRanks, true, OptionalLong.empty()));
+        Optional<WrappedCommand> wrapped = Optional.of(new WrappedCommand("app", needsRanks, true));
         for (int number : numbers) {
             change(number, pod -> pod.running(true)
                     .command(new CommandFact(true, true, false, 0, Optional.empty(), wrapped, rules, false)));
@@ -119,6 +117,16 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
                 new TestingSpec().minMembers(3).policy(policy.policy()).spec());
         cluster.run(100);
         assertThat(advice(0).getFailWithRank()).isEqualTo(counts);
+    }
+
+    @Test
+    void commandServesOnlyInAGroupThatDecidesAboutReadiness() {
+        labelledTraining();
+        cluster.run(100);
+        assertThat(advice(0).getServes()).isFalse();
+        cluster.controller.spec(new TestingSpec().minMembers(3).groupReadiness().spec());
+        cluster.run(100);
+        assertThat(advice(0).getServes()).isTrue();
     }
 
     @Test

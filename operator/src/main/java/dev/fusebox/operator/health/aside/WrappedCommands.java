@@ -117,6 +117,7 @@ public final class WrappedCommands {
         RunAdvice.Builder built = RunAdvice.newBuilder()
                 .setEndsAlone(rules.endsAlone())
                 .setFailWithRank(epoch.spec().remediation().unattended() == Unattended.ACTIVE)
+                .setServes(epoch.spec().groupReadiness())
                 .setMayShrink(epoch.spec().minMembers() < rules.size());
         recovery.advise(pod, built, now.nowNanos());
         lasting.ifPresent(obstacle -> built.setAction(obstacle.action())

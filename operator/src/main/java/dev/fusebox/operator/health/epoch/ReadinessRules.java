@@ -5,6 +5,7 @@ import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.WrappedCommand;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.ReadinessRule;
 import java.util.ArrayList;
@@ -48,8 +49,10 @@ final class ReadinessRules {
                     && agentStates.isAttached(uid)
                     && agentStates.knowsReadinessAndRanks(uid)) {
                 sent.put(uid, fullSize);
-                due.add(push(
-                        uid, ReadinessRule.newBuilder().setGroup(spec.key()).setFullSize(fullSize)));
+                ReadinessRule.Builder rule =
+                        ReadinessRule.newBuilder().setGroup(spec.key()).setFullSize(fullSize);
+                pod.command().wrapped().flatMap(WrappedCommand::readinessProbe).ifPresent(rule::setServerProbe);
+                due.add(push(uid, rule));
             }
         }
         return due;

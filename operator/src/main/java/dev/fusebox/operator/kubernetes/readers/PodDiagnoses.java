@@ -173,7 +173,8 @@ final class PodDiagnoses {
                         Kind.LIVENESS_PROBE,
                         "the liveness probe of container " + container.getName() + " kills it if a restart by"
                                 + " fusebox-run takes about " + seconds + " s, because the kubelet does not see that"
-                                + " restart; replace the probe with a check in spec.detection.application"));
+                                + " restart; run a server without fusebox-run, or let the probe tolerate ten"
+                                + " minutes of failures"));
     }
 
     private static long toleratedSeconds(Probe probe) {

@@ -64,7 +64,8 @@ final class WrappedCommandReader {
                 container.getName().intern(),
                 needsRanks,
                 !NO_RESTARTS.matcher(options).find(),
-                ready ? OptionalLong.empty() : probeSeconds(container)));
+                ready ? OptionalLong.empty() : probeSeconds(container),
+                ServerProbeReader.read(container)));
     }
 
     /** Returns the options of any container that names {@code fusebox-run}, also one that no label has wrapped. */

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.MatchResult;
@@ -104,7 +103,7 @@ final class Story {
                         false,
                         0,
                         Optional.empty(),
-                        Optional.of(new WrappedCommand("app", needsRanks, true, OptionalLong.empty())),
+                        Optional.of(new WrappedCommand("app", needsRanks, true)),
                         rules,
                         false,
                         RunOptions.NONE))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.proto.v1.ServerProbe;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Optional;
@@ -204,7 +205,27 @@ class PodSetUpTest {
         if (seconds == null) {
             assertThat(warning).isEmpty();
         } else {
-            assertThat(warning.orElseThrow()).contains("container serve", seconds + " s", "spec.detection.application");
+            assertThat(warning.orElseThrow()).contains("container serve", seconds + " s", "without fusebox-run");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            tcpSocket: {port: 8080}                                          | 40   | 8080 | ''
+            httpGet: {port: api, path: health}, periodSeconds: 2             | 8    | 8000 | /health
+            httpGet: {port: unknown}, timeoutSeconds: 20                     | 80   | 0    | /
+            httpGet: {port: 443, scheme: HTTPS}                              | 40   | 0    | ''
+            exec: {command: [ready]}, failureThreshold: 2147483647           | 3600 | 0    | ''
+            """)
+    void readinessProbeOfAWrappedServerIsReadAsFarAsTheAgentCanRepeatIt(
+            String probe, int staleSeconds, int port, String path) {
+        String spec = "containers: [{name: serve, command: [fusebox-run, x], env: [{name: FUSEBOX_RUN_OPTIONS}],"
+                + " ports: [{name: api, containerPort: 8000}], readinessProbe: {" + probe + "}}]" + AGENT;
+        assertThat(pod("", spec, "").command().wrapped().orElseThrow().readinessProbe())
+                .hasValue(ServerProbe.newBuilder()
+                        .setStaleSeconds(staleSeconds)
+                        .setPort(port)
+                        .setPath(path)
+                        .build());
     }
 }
