@@ -10,17 +10,22 @@ from driver import Json
 from driver.cluster import OPERATOR_NODE
 from driver.host import in_node
 from driver.manifests import one
+from driver.waiting import WAIT_SECONDS
 from sample_job import SampleJob
 from samples import PODS
 
-_SERVICE = "serve-leaders"
-
 
 class Serving:
+    name = "serve"
+    start_seconds = WAIT_SECONDS
+
     def __init__(self, job: SampleJob) -> None:
         self.job = job
+        self.timeout_seconds = steady_requests.TIMEOUT_SECONDS
+        self._updates = 0
+        self._service = f"{self.name}-leaders"
         self._requests = job.folder / f"{job.namespace}-requests.log"
-        selector = f"kubernetes.io/service-name={_SERVICE}"
+        selector = f"kubernetes.io/service-name={self._service}"
         self._slices = job.watch("discovery.k8s.io/v1", "endpointslices", selector)
 
     def submit(self, size: int = PODS, **spec: object) -> None:
@@ -30,13 +35,19 @@ class Serving:
         self.job.apply(objects)
 
     def patch(self, **spec: object) -> None:
-        self.job.patch("leaderworkerset/serve", spec=spec)
+        self.job.patch(f"leaderworkerset/{self.name}", spec=spec)
 
     def begin_update(self) -> None:
-        self.patch(leaderWorkerTemplate={"workerTemplate": {"metadata": {"labels": {"updated": "true"}}}})
+        self._updates += 1
+        self.patch(leaderWorkerTemplate={"workerTemplate": {"metadata": {"labels": {"updated": str(self._updates)}}}})
 
     def until_updated(self, replicas: int) -> None:
-        self.job.until("the update", lambda: all("updated" in pod["metadata"]["labels"] for pod in self.job.pods()))
+        def is_updated() -> bool:
+            labels = [pod["metadata"]["labels"] for pod in self.job.pods()]
+            workers = [each for each in labels if each["leaderworkerset.sigs.k8s.io/worker-index"] != "0"]
+            return len(workers) >= replicas and all(each.get("updated") == str(self._updates) for each in workers)
+
+        self.job.until("the update", is_updated, self.start_seconds)
         self.until_ready(replicas)
 
     def endpoints(self, since: float = 0) -> list[tuple[float, set[int]]]:
@@ -57,12 +68,12 @@ class Serving:
             counted = status.get("replicas") == status.get("readyReplicas") == replicas
             return counted and self.endpoints()[-1][1] == set(range(replicas))
 
-        self.job.until(f"{replicas} ready replicas", is_ready)
+        self.job.until(f"{replicas} ready replicas", is_ready, self.start_seconds)
 
     def break_replica(self, replica: int, fault: str) -> float:
         """Makes a fault in one worker, and returns its time. With Fusebox, waits until the replica has left."""
         assert replica in self.endpoints()[-1][1]
-        since = self.job.fault(fault, f"serve-{replica}-1").at
+        since = self.job.fault(fault, f"{self.name}-{replica}-1").at
         if self.job.fusebox:
             self.job.until("the replica to leave the endpoints", lambda: self.left_after(replica, since))
         return since
@@ -70,10 +81,10 @@ class Serving:
     def left_after(self, replica: int, since: float) -> float | None:
         return next((at - since for at, ready in self.endpoints(since) if replica not in ready), None)
 
-    def start_requests(self) -> None:
+    def start_requests(self, program: str = steady_requests.__file__, *options: str) -> None:
         """They come from a node, so kube-proxy chooses the replica."""
-        address = self.job.kubectl("get", "service", _SERVICE, "--output=jsonpath={.spec.clusterIP}")
-        command = [*in_node(OPERATOR_NODE), sys.executable, steady_requests.__file__, address]
+        address = self.job.kubectl("get", "service", self._service, "--output=jsonpath={.spec.clusterIP}")
+        command = [*in_node(OPERATOR_NODE), sys.executable, program, address, *options]
         with self._requests.open("ab") as log:
             client = self.job.cleanup.enter_context(subprocess.Popen(command, stdout=log))
         self.job.cleanup.callback(client.kill)
@@ -86,7 +97,7 @@ class Serving:
 
     def failed_requests(self, since: float, until: float) -> tuple[int, int]:
         """Waits for the requests that began in that time. Returns how many have failed, and how many there were."""
-        ended = until + steady_requests.TIMEOUT_SECONDS
+        ended = until + self.timeout_seconds
         self.job.until("the requests to end", lambda: any(at > ended for at, _ in self._outcomes()))
         outcomes = [answered for at, answered in self._outcomes() if since <= at < until]
         return outcomes.count(False), len(outcomes)
