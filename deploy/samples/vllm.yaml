@@ -2,11 +2,12 @@
 # Fusebox needs only the label on both pod templates. docs/workloads/leaderworkerset.md explains the other settings.
 #   kubectl create namespace jobs
 #   kubectl -n jobs apply -f deploy/samples/vllm.yaml
-#   kubectl -n jobs get endpointslices -l kubernetes.io/service-name=vllm-leaders
+#   kubectl -n jobs get endpointslices -l kubernetes.io/service-name=llm-leaders
 apiVersion: leaderworkerset.x-k8s.io/v1
 kind: LeaderWorkerSet
 metadata:
-  name: vllm
+  # A Service whose name begins with vllm would set variables that vLLM takes for its own.
+  name: llm
 spec:
   replicas: 2
   leaderWorkerTemplate:
@@ -75,10 +76,10 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: vllm-leaders
+  name: llm-leaders
 spec:
   selector:
-    leaderworkerset.sigs.k8s.io/name: vllm
+    leaderworkerset.sigs.k8s.io/name: llm
     leaderworkerset.sigs.k8s.io/worker-index: "0"
   ports:
   - port: 8080

@@ -26,7 +26,7 @@ class Cost(NamedTuple):
 
 
 class ModelServer(Serving):
-    name = "vllm"
+    name = "llm"
     start_seconds = 1200
 
     def __init__(self, job: SampleJob, objects: list[Json], labels: Json, replicas: int) -> None:

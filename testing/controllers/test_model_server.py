@@ -162,7 +162,7 @@ class TestVllm:
 
             assert not job.wait(disturbance, IDLE_SECONDS)
             assert not alerts.fires(promtool, "FuseboxMemberHangs", job, bench.folder)
-            assert json.loads(job.plugin("check", "lws/vllm", "-ojson"))["problems"] == []
+            assert json.loads(job.plugin("check", "lws/llm", "-ojson"))["problems"] == []
             server.signal(signal.SIGSTOP, "vllm")
             assert not job.wait(disturbance, SLOW_SECONDS)
             server.signal(signal.SIGCONT, "vllm")
