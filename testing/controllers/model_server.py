@@ -72,6 +72,14 @@ class ModelServer(Serving):
             self.begin_update()
             aborted = not under_way.result()
             self.until_updated(self.replicas)
+        elif fault == "lasting cut":
+            old = self.job.pod(self.leader)["metadata"]["uid"]
+            since = self.job.fault("cut", f"{self.leader}-1").at
+
+            def is_recreated() -> bool:
+                return all(pod["metadata"]["uid"] != old for pod in self.job.pods())
+
+            self.job.until("the controller to recreate the replica", is_recreated, self.start_seconds, poll_seconds=2)
         else:
             since = self.job.fault(fault, f"{self.leader}-1", f"--for={FAULT_SECONDS}s").at
             ended = since + FAULT_SECONDS

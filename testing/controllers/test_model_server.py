@@ -8,6 +8,7 @@ import signal
 import statistics
 import time
 from collections import defaultdict
+from collections.abc import Iterable, Sequence
 from pathlib import Path
 
 import alerts
@@ -21,6 +22,9 @@ from model_server import FAULTS, LABELS, Cost, ModelServer
 
 PROBE_PERIOD_SECONDS, PROBE_THRESHOLD = 10, 3
 IDLE_SECONDS, SLOW_SECONDS = 300, 6
+# Servers with the names of their labels, and costs by that name and the fault.
+Servers = list[tuple[str, ModelServer]]
+Costs = dict[tuple[str, str], Cost]
 
 
 @pytest.fixture(scope="session")
@@ -39,18 +43,48 @@ def agent_is_ready(server: ModelServer) -> bool:
         return connection.getresponse().status == 200
 
 
-def median_costs(bench: Bench, servers: dict[str, ModelServer], runs: int) -> dict[tuple[str, str], Cost]:
-    """By labels and fault. All servers meet each fault at the same time."""
+def median_costs(bench: Bench, servers: Servers, faults: Sequence[str]) -> Costs:
+    """All servers meet each fault at the same time."""
     costs = defaultdict(list)
-    names = {server.job: name for name, server in servers.items()}
-    for fault in FAULTS * runs:
+    by_job = {server.job: (name, server) for name, server in servers}
+    for fault in faults:
 
         def measure(job, fault=fault):
-            costs[names[job], fault].append(cost := servers[names[job]].cost_of(fault))
-            bench.report(job, f"{names[job]}, {fault}", f"{cost}, load {os.getloadavg()[0]:.0f}")
+            name, server = by_job[job]
+            costs[name, fault].append(cost := server.cost_of(fault))
+            bench.report(job, f"{name}, {fault}", f"{cost}, load {os.getloadavg()[0]:.0f}")
 
-        bench.each(names, measure)
-    return {case: Cost(*map(statistics.median, zip(*each))) for case, each in costs.items()}
+        bench.each(by_job, measure)
+    medians = {case: Cost(*map(statistics.median, zip(*each))) for case, each in costs.items()}
+    for (name, fault), cost in sorted(medians.items()):
+        bench.report(dict(servers)[name].job, f"median: {name}, {fault}", str(cost))
+    return medians
+
+
+def stand_ins(bench: Bench, names: Iterable[str], shared: Path) -> Servers:
+    """Each has two replicas that load for 20 s, and gets ten requests a second."""
+    servers = []
+    for name in names:
+        job = bench.job("lws", bool(LABELS[name]))
+        servers.append((name, ModelServer(job, vllm_sample.with_stand_in(20, shared), LABELS[name], replicas=2)))
+    for _, server in servers:
+        server.until_ready(2)
+        server.start_completions(per_second=10, timeout_seconds=2)
+    return servers
+
+
+def missed_bounds(costs: Costs) -> list[str]:
+    """Compares the first label alone, which the manual recommends, with no label."""
+    missed = []
+    for fault in sorted({fault for _, fault in costs}):
+        labelled, without = costs["first label", fault], costs["no label", fault]
+        # The kubelet looks at its containers once a second, in which a replica gets five requests.
+        most = without.failed_requests + 5 if fault in ("engine", "update") else without.failed_requests / 4
+        if labelled.failed_requests > most:
+            missed.append(f"{fault}: too many failed requests")
+        if labelled.return_seconds > without.return_seconds + PROBE_PERIOD_SECONDS:
+            missed.append(f"{fault}: a late return")
+    return missed
 
 
 def test_wrapped_server_is_unready_while_it_loads_again_and_finishes_its_request_in_an_update(bench, tmp_path):
@@ -83,24 +117,15 @@ def test_wrapped_server_is_unready_while_it_loads_again_and_finishes_its_request
 
 @pytest.mark.measurement
 @pytest.mark.timeout(3600)
-def test_stand_in_with_the_first_label_loses_fewer_requests_and_returns_no_later(bench, tmp_path):
-    servers = {
-        name: ModelServer(bench.job("lws", bool(labels)), vllm_sample.with_stand_in(20, tmp_path), labels, replicas=2)
-        for name, labels in LABELS.items()
-    }
-    for server in servers.values():
-        server.until_ready(2)
-        server.start_completions(per_second=10, timeout_seconds=2)
-    costs = median_costs(bench, servers, runs=3)
-    for (name, fault), cost in sorted(costs.items()):
-        bench.report(servers[name].job, f"median: {name}, {fault}", str(cost))
-    for fault in FAULTS:
-        labelled, without = costs["first label", fault], costs["no label", fault]
-        assert labelled.return_seconds <= without.return_seconds + PROBE_PERIOD_SECONDS, fault
-        # The kubelet looks at its containers once a second, in which a replica gets five requests.
-        most = without.failed_requests / 4 if fault in ("freeze", "cut") else without.failed_requests + 5
-        assert labelled.failed_requests <= most, fault
-    assert costs["both labels", "update"].failed_requests == 0
+class TestStandIn:
+    def test_first_label_loses_fewer_requests_and_returns_no_later_after_short_faults(self, bench, tmp_path):
+        costs = median_costs(bench, stand_ins(bench, LABELS, tmp_path), FAULTS * 3)
+        assert costs["both labels", "update"].failed_requests == 0
+        assert missed_bounds(costs) == []
+
+    def test_first_label_loses_fewer_requests_and_returns_no_later_after_a_lasting_cut(self, bench, tmp_path):
+        servers = stand_ins(bench, ["no label", "first label"] * 3 + ["both labels"], tmp_path)
+        assert missed_bounds(median_costs(bench, servers, ["lasting cut"])) == []
 
 
 @pytest.mark.long
@@ -116,7 +141,7 @@ class TestVllm:
             server.until_ready(2)
         for server in servers.values():
             server.start_completions(per_second=2, timeout_seconds=5)
-        median_costs(bench, servers, runs=1)
+        median_costs(bench, list(servers.items()), FAULTS)
         assert all(server.ask().result() for server in servers.values())
 
     def test_wrapped_server_returns_with_an_open_port_and_finishes_its_request_in_an_update(
