@@ -1,5 +1,6 @@
 # A LeaderWorkerSet (leaderworkerset.x-k8s.io): one leader and two workers that live and die together.
-# Fusebox needs only the two labels on the pod template. docs/workloads/leaderworkerset.md explains the other settings.
+# Its program restarts in place, for which it has both labels. For a real model server, start from vllm.yaml, which has
+# only the first. docs/workloads/leaderworkerset.md explains the choice and the other settings.
 #   kubectl create namespace jobs
 #   kubectl -n jobs apply -f deploy/samples/leaderworkerset.yaml
 #   kubectl -n jobs logs -l leaderworkerset.sigs.k8s.io/name=serve -f --prefix
@@ -32,8 +33,8 @@ spec:
           readinessProbe:
             httpGet: {port: 8080, path: /health}
             periodSeconds: 2
-          # Give this container no liveness probe: the kubelet does not see a restart by fusebox-run, and would kill the
-          # server while it loads again. Check the server with spec.detection.application of a profile instead.
+          # A server with a liveness probe should not have the label fusebox.dev/run. The kubelet does not see a restart
+          # by fusebox-run, and would kill the server while it loads again.
           resources:
             requests: {cpu: 20m, memory: 32Mi}
           volumeMounts:
