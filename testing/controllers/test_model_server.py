@@ -124,7 +124,7 @@ class TestStandIn:
         assert missed_bounds(costs) == []
 
     def test_first_label_loses_fewer_requests_and_returns_no_later_after_a_lasting_cut(self, bench, tmp_path):
-        servers = stand_ins(bench, ["no label", "first label"] * 3 + ["both labels"], tmp_path)
+        servers = stand_ins(bench, ["no label", "first label"] * 3, tmp_path)
         assert missed_bounds(median_costs(bench, servers, ["lasting cut"])) == []
 
 

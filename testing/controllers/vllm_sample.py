@@ -32,6 +32,8 @@ def with_vllm(environment: Path, shared: Path) -> list[Json]:
     for spec in pod_specs(objects):
         program, verb, _model, *options = spec["containers"][0]["command"]
         _run_on_host(spec, host_spec([program, verb, "/model", *options, *_ON_CPUS], folders, environment, _VARIABLES))
+        # With a small request, that of the agent would multiply the pod's share of a busy machine.
+        spec["containers"][0]["resources"] = {"requests": {"cpu": "400m"}}
     return objects
 
 
