@@ -87,10 +87,12 @@ func (l *linter) checkLivenessProbe(pod *inject.Preview) {
 	if probe == nil {
 		return
 	}
-	if seconds := int64(cmp.Or(probe.FailureThreshold, 3)) * int64(cmp.Or(probe.PeriodSeconds, 10)); seconds < tolerantProbeSeconds {
+	period := int64(cmp.Or(probe.PeriodSeconds, 10))
+	if seconds := int64(cmp.Or(probe.FailureThreshold, 3)) * period; seconds < tolerantProbeSeconds {
 		l.add(pod, Warning, LivenessProbe, fmt.Sprintf("The liveness probe kills container %s if a restart by fusebox-run takes "+
 			"about %d s, because the kubelet does not see that restart.", pod.Supervised.Name, seconds),
-			"Run a server without fusebox-run and the label "+runLabel+", or let the livenessProbe tolerate ten minutes of failures.")
+			fmt.Sprintf("Give the livenessProbe of container %s a failureThreshold of %d. For a server, keep the probe as it is, "+
+				"and leave out fusebox-run and its label instead.", pod.Supervised.Name, (tolerantProbeSeconds+period-1)/period))
 	}
 }
 

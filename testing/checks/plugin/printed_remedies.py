@@ -47,8 +47,8 @@ def apply_remedy(workload, finding):
 def change_pod(spec, message, remedy):
     if field := re.fullmatch(r"Set (\w+) to (\w+)\.", remedy):
         spec[field[1]] = field[2]
-    elif probe := re.match(r"Remove the (\w+Probe) of container ([\w-]+)\.", remedy):
-        del named(spec["containers"], probe[2])[probe[1]]
+    elif probe := re.match(r"Give the (\w+Probe) of container ([\w-]+) a (\w+) of (\d+)\.", remedy):
+        named(spec["containers"], probe[2])[probe[1]][probe[3]] = int(probe[4])
     elif init := re.match(r"Remove the init container ([\w-]+)\.", remedy):
         spec["initContainers"].remove(named(spec["initContainers"], init[1]))
     elif line := re.fullmatch(r'Make "(.+)" the first line of the script\.', remedy):
