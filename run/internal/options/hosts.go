@@ -10,14 +10,26 @@ import (
 	"slices"
 	"strings"
 	"unicode"
-
-	"fusebox.dev/run/internal/standalone"
 )
 
 const (
+	// maxHosts is the size of the largest roster that an agent takes.
+	maxHosts         = 1000
 	maxHostfileBytes = 1 << 20
 	byteOrderMark    = "\uFEFF"
 )
+
+// Members are the options for a job outside Kubernetes.
+type Members struct {
+	// Hosts are names or addresses, by rank.
+	Hosts []string
+	// Self may be empty if only one host is this machine.
+	Self string
+	// Port is that of the agents. The first host also listens on the next one.
+	Port int
+	// Agent is the agent's program, or its folder.
+	Agent string
+}
 
 // readHosts returns the hosts that the value of --members names, by rank. A single line with a slash is the path of a
 // hostfile, since no host's name contains a slash. Any other value is the list itself.
@@ -89,8 +101,8 @@ func appendEntry(hosts, words []string) ([]string, error) {
 		if slices.Contains(hosts, host) {
 			return nil, fmt.Errorf("%s is listed twice: list each host once", host)
 		}
-		if hosts = append(hosts, host); len(hosts) > standalone.MaxHosts {
-			return nil, fmt.Errorf("the list has more than %d hosts, which is the largest group", standalone.MaxHosts)
+		if hosts = append(hosts, host); len(hosts) > maxHosts {
+			return nil, fmt.Errorf("the list has more than %d hosts, which is the largest group", maxHosts)
 		}
 	}
 	return hosts, nil

@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"fusebox.dev/run/internal/ranks"
-	"fusebox.dev/run/internal/standalone"
 )
 
 // DefaultErrorLines is also how many lines are read in the pod if none may leave it.
@@ -57,7 +56,7 @@ type Options struct {
 	PreStop bool
 	Version bool
 	// Members.Hosts is nil without --members.
-	Members     standalone.Settings
+	Members     Members
 	Conventions ranks.Conventions
 	Command     []string
 	// CommandFollowsMembers is whether the command directly follows the hosts, and so may be a host of an unquoted

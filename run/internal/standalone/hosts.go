@@ -12,26 +12,11 @@ import (
 	"slices"
 	"time"
 
+	"fusebox.dev/run/internal/options"
 	"fusebox.dev/run/internal/ranks"
 )
 
-const (
-	// MaxHosts is the size of the largest roster that an agent takes.
-	MaxHosts      = 1000
-	lookupTimeout = 10 * time.Second
-)
-
-// Settings come from the command line.
-type Settings struct {
-	// Hosts are names or addresses, by rank.
-	Hosts []string
-	// Self may be empty if only one host is this machine.
-	Self string
-	// Port is that of the agents. The first host also listens on the next one.
-	Port int
-	// Agent is the agent's program, or its folder.
-	Agent string
-}
+const lookupTimeout = 10 * time.Second
 
 // hosts are the job's hosts, resolved. Each is known by its index in the list.
 type hosts struct {
@@ -41,7 +26,7 @@ type hosts struct {
 	port      uint16
 }
 
-func resolve(ctx context.Context, settings Settings) (h hosts, err error) {
+func resolve(ctx context.Context, settings options.Members) (h hosts, err error) {
 	h = hosts{names: settings.Hosts, port: uint16(settings.Port)}
 	for _, name := range h.names {
 		address, err := lookUp(ctx, name)

@@ -14,6 +14,7 @@ import (
 
 	"fusebox.dev/run/internal/agent"
 	"fusebox.dev/run/internal/backoff"
+	"fusebox.dev/run/internal/options"
 	"fusebox.dev/run/internal/rendezvous"
 )
 
@@ -50,7 +51,7 @@ type Job struct {
 
 // Join returns when all hosts have connected and this host's agent runs. Call it from a thread that lives as long as
 // the process.
-func Join(ctx context.Context, settings Settings, group string, timeout time.Duration, log func(string)) (*Job, error) {
+func Join(ctx context.Context, settings options.Members, group string, timeout time.Duration, log func(string)) (*Job, error) {
 	program, err := findAgent(settings.Agent)
 	if err != nil {
 		return nil, err

@@ -9,6 +9,7 @@ import (
 
 	"fusebox.dev/run/internal/agent"
 	"fusebox.dev/run/internal/agenttest"
+	"fusebox.dev/run/internal/options"
 	"fusebox.dev/run/internal/rendezvous"
 	"fusebox.dev/run/internal/testenv"
 )
@@ -21,7 +22,7 @@ func joinAlone(t *testing.T, fake *agenttest.Agent, log func(string)) *Job {
 	if err := os.WriteFile(program, []byte("#!/bin/sh\necho "+fake.Endpoint+"\nexec cat\n"), 0o755); err != nil {
 		t.Fatal(err)
 	}
-	settings := Settings{Hosts: []string{"127.0.0.1"}, Port: testenv.ReservePorts(t, 2), Agent: program}
+	settings := options.Members{Hosts: []string{"127.0.0.1"}, Port: testenv.ReservePorts(t, 2), Agent: program}
 	j, err := Join(testenv.Context(t), settings, "team/trainer", testenv.Timeout, log)
 	if err != nil {
 		t.Fatal(err)
