@@ -43,7 +43,8 @@ public final class EventPrinter implements NoticeListener {
             case Notice.MemberRecovered n -> Optional.of("RECOVERED " + n.subject());
             case Notice.FuseBurnt n ->
                 Optional.of(
-                        "BURN " + about(n.cause()) + " epoch=" + n.groupEpoch().epoch() + " " + describe(n.cause()));
+                        "BURN " + about(n.cause()) + " epoch=" + n.groupEpoch().epoch() + " "
+                                + describe(n.cause(), n.cause().origin().value()));
             case Notice.MembersReported n -> Optional.empty();
             case Notice.MemberMissing n -> Optional.empty();
             case Notice.LinkDegraded n -> Optional.empty();
@@ -60,10 +61,10 @@ public final class EventPrinter implements NoticeListener {
         return cause.subjects().isEmpty() ? cause.origin() : cause.subjects().get(0);
     }
 
-    static String describe(BurnCause cause) {
+    static String describe(BurnCause cause, String origin) {
         return cause.kind()
                 + cause.verdict().map(verdict -> " " + verdict).orElse("")
-                + " origin=" + cause.origin()
+                + " origin=" + origin
                 + (cause.detail().isEmpty() ? "" : " " + cause.detail());
     }
 }

@@ -8,6 +8,7 @@ import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.RosterMember;
 import dev.fusebox.core.time.Nanos;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.logging.Level;
+import java.util.stream.Stream;
 
 /**
  * Logs transitions, with group and epoch. In a small group each has a line. In a large group only those of the fuse do:
@@ -40,8 +42,22 @@ public final class TransitionLog implements NoticeListener {
         /** The members whose failure the line about the burn has named. */
         List<MemberId> namedByBurn = List.of();
 
-        EpochLog(GroupEpoch epoch) {
+        Roster roster;
+
+        /** It still has the name of a member that has just been removed. */
+        Roster previousRoster;
+
+        EpochLog(GroupEpoch epoch, Roster known) {
             this.epoch = epoch;
+            roster = known;
+            previousRoster = known;
+        }
+
+        void remember(Roster current) {
+            if (current.revision() != roster.revision() || !current.groupEpoch().equals(roster.groupEpoch())) {
+                previousRoster = roster;
+                roster = current;
+            }
         }
     }
 
@@ -68,16 +84,17 @@ public final class TransitionLog implements NoticeListener {
         String group = notice.groupEpoch().group();
         Optional<Roster> roster = roster(notice);
         if (roster.isEmpty()) {
-            byGroup.remove(group);
             logAlone(notice);
+            byGroup.remove(group);
             return;
         }
         EpochLog log = byGroup.get(group);
         boolean firstRoster = log == null && notice instanceof Notice.RosterAcknowledged;
         if (log == null || !log.epoch.equals(notice.groupEpoch())) {
-            log = new EpochLog(notice.groupEpoch());
+            log = new EpochLog(notice.groupEpoch(), log == null ? roster.get() : log.roster);
             byGroup.put(group, log);
         }
+        log.remember(roster.get());
         log.intact |= notice instanceof Notice.FuseIntact;
         if (!log.intact
                 && notice instanceof Notice.MemberJoined joined
@@ -149,7 +166,7 @@ public final class TransitionLog implements NoticeListener {
     private void logSummary(EpochLog log) {
         log.summary.remove(log.namedByBurn);
         if (!log.summary.isEmpty()) {
-            lines.accept(log.summary.level(), log.epoch + " " + log.summary.text());
+            lines.accept(log.summary.level(), log.epoch + " " + log.summary.text(this::name));
         }
         log.summary = new TransitionSummary();
     }
@@ -157,26 +174,26 @@ public final class TransitionLog implements NoticeListener {
     private void logAlone(Notice notice) {
         switch (notice) {
             case Notice.MemberSuspected n ->
-                log(Level.INFO, n, n.subject() + " suspected, " + n.votes() + " of " + n.observers() + " votes");
-            case Notice.MemberRefuted n -> log(Level.INFO, n, "suspicion of " + n.subject() + " refuted");
+                log(Level.INFO, n, name(n.subject()) + " suspected, " + n.votes() + " of " + n.observers() + " votes");
+            case Notice.MemberRefuted n -> log(Level.INFO, n, "suspicion of " + name(n.subject()) + " refuted");
             case Notice.MemberFailed n ->
                 log(
                         Level.WARNING,
                         n,
-                        n.verdict().subject() + " failed: " + n.verdict().kind() + " "
+                        name(n.verdict().subject()) + " failed: " + n.verdict().kind() + " "
                                 + n.verdict().detail());
-            case Notice.MembersReported n -> log(Level.INFO, n, "failed together: " + n.subjects());
-            case Notice.MemberLeft n -> log(Level.INFO, n, n.subject() + " left");
-            case Notice.MemberRecovered n -> log(Level.INFO, n, n.subject() + " recovered");
-            case Notice.MemberJoined n -> log(Level.INFO, n, n.subject() + " heard for the first time");
+            case Notice.MembersReported n -> log(Level.INFO, n, "failed together: " + names(n.subjects()));
+            case Notice.MemberLeft n -> log(Level.INFO, n, name(n.subject()) + " left");
+            case Notice.MemberRecovered n -> log(Level.INFO, n, name(n.subject()) + " recovered");
+            case Notice.MemberJoined n -> log(Level.INFO, n, name(n.subject()) + " heard for the first time");
             case Notice.MemberMissing n -> log(Level.WARNING, n, missing(n.subject()));
             case Notice.LinkDegraded n ->
                 log(
                         Level.WARNING,
                         n,
                         n.blindObservers().isEmpty()
-                                ? "links to " + n.subject() + " restored"
-                                : n.subject() + " cannot be reached by " + n.blindObservers());
+                                ? "links to " + name(n.subject()) + " restored"
+                                : name(n.subject()) + " cannot be reached by " + names(n.blindObservers()));
             case Notice.RosterAcknowledged n -> log(Level.INFO, n, "roster revision " + n.revision() + " in force");
             case Notice.HangDetected n ->
                 log(Level.WARNING, n, "hang detected. " + n.hang().text());
@@ -200,16 +217,33 @@ public final class TransitionLog implements NoticeListener {
                 log(
                         Level.WARNING,
                         n,
-                        "fuse burnt: " + EventPrinter.describe(n.cause()) + ", subjects "
-                                + n.cause().subjects() + ", " + Nanos.toMillis(n.detectionNanos())
+                        "fuse burnt: "
+                                + EventPrinter.describe(
+                                        n.cause(), name(n.cause().origin())) + ", subjects "
+                                + names(n.cause().subjects()) + ", " + Nanos.toMillis(n.detectionNanos())
                                 + " ms after the first suspicion");
         }
+    }
+
+    /** Returns the name of the member's pod, or its id if no recent roster has a name for it. */
+    private String name(MemberId id) {
+        return byGroup.values().stream()
+                .flatMap(log -> Stream.of(log.roster, log.previousRoster))
+                .flatMap(roster -> roster.member(id).stream())
+                .map(RosterMember::name)
+                .filter(name -> !name.isEmpty())
+                .findFirst()
+                .orElse(id.value());
+    }
+
+    private List<String> names(Collection<MemberId> ids) {
+        return ids.stream().map(this::name).toList();
     }
 
     private String missing(MemberId id) {
         Optional<RosterMember> member =
                 rosters.get().stream().flatMap(r -> r.member(id).stream()).findFirst();
-        String name = member.map(RosterMember::name).filter(n -> !n.isEmpty()).orElse(id.value());
+        String name = name(id);
         return cannotConnect.test(id)
                 ? "no connection to " + name
                         + member.map(RosterMember::address)

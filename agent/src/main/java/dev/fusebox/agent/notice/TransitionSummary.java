@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.stream.Collectors;
 
@@ -37,14 +38,14 @@ final class TransitionSummary {
                 : Level.INFO;
     }
 
-    String text() {
+    String text(Function<MemberId, String> name) {
         return members.entrySet().stream()
-                .map(entry -> entry.getKey().text() + ": " + names(entry.getValue()))
+                .map(entry -> entry.getKey().text() + ": " + names(entry.getValue(), name))
                 .collect(Collectors.joining("; "));
     }
 
-    private static String names(Set<MemberId> ids) {
-        return ids.stream().limit(MAX_NAMES).map(MemberId::value).collect(Collectors.joining(", "))
+    private static String names(Set<MemberId> ids, Function<MemberId, String> name) {
+        return ids.stream().limit(MAX_NAMES).map(name).collect(Collectors.joining(", "))
                 + (ids.size() > MAX_NAMES ? " and " + (ids.size() - MAX_NAMES) + " more" : "");
     }
 }

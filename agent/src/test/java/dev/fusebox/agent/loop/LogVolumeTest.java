@@ -48,8 +48,8 @@ class LogVolumeTest {
     }
 
     private void push(long epoch, long revision, Fate fate, IntStream numbers) {
-        List<RosterMember> members = numbers.mapToObj(i ->
-                        new RosterMember(new MemberId("m" + i), "", "m" + i + ":1", "n" + i, "", i == size ? 2 : 1))
+        List<RosterMember> members = numbers.mapToObj(i -> new RosterMember(
+                        new MemberId("m" + i), "p" + i, "m" + i + ":1", "n" + i, "", i == size ? 2 : 1))
                 .toList();
         Roster roster = new Roster(
                 new GroupEpoch(VirtualLoops.GROUP, epoch), revision, members, DetectionSettings.DEFAULTS, fate, false);
@@ -83,11 +83,11 @@ class LogVolumeTest {
                     .satisfiesExactly(
                             line -> assertThat(line)
                                     .startsWith("g#1 fuse burnt")
-                                    .contains("[m0]"),
+                                    .contains("[p0]", "origin=p"),
                             line -> assertThat(line)
                                     .startsWith("g#2 fuse intact")
                                     .contains("299 members"),
-                            line -> assertThat(line).isEqualTo("g#2 joined: m300"));
+                            line -> assertThat(line).isEqualTo("g#2 joined: p300"));
         }
         assertThat(linesOf(size)).hasSizeBetween(2, 3);
     }
@@ -97,10 +97,10 @@ class LogVolumeTest {
         replaceAFailedMember(6);
 
         assertThat(linesOf(1))
-                .anyMatch(line -> line.startsWith("g#1 m0 failed: UNREACHABLE"))
+                .anyMatch(line -> line.startsWith("g#1 p0 failed: UNREACHABLE"))
                 .contains("g#2 roster revision 2 in force")
                 .filteredOn(line -> line.contains("heard"))
-                .containsExactly("g#2 m6 heard for the first time");
+                .containsExactly("g#2 p6 heard for the first time");
     }
 
     @Test
@@ -115,6 +115,6 @@ class LogVolumeTest {
         assertThat(linesOf(69))
                 .singleElement()
                 .asString()
-                .contains("failed (UNREACHABLE): m0, m1, m2, m3, m4, m5, m6, m7 and 2 more");
+                .contains("failed (UNREACHABLE): p0, p1, p2, p3, p4, p5, p6, p7 and 2 more");
     }
 }
