@@ -42,7 +42,15 @@ func newWhy(s *session) *cobra.Command {
 		if err != nil {
 			s.note("the events of %s are left out: %s", groups[0].FullName(), describe(err))
 		}
-		return format.print(s.Out, summary.NewWhy(groups[0], events, s.view(scope)).After(groups[1:]))
+		why := summary.NewWhy(groups[0], events, s.view(scope)).After(groups[1:])
+		if err == nil && groups[0].LacksPods() {
+			refusals, err := client.Refusals(cmd.Context(), groups[0].Namespace, &groups[0].Spec.Selector)
+			if err != nil {
+				s.note("it is not known whether a pod of %s was refused: %s", groups[0].FullName(), describe(err))
+			}
+			why = why.Refused(refusals)
+		}
+		return format.print(s.Out, why)
 	}
 	return cmd
 }

@@ -39,7 +39,27 @@ type costRow struct {
 	HungSince        time.Time `json:"hungSince,omitzero"`
 }
 
-// NewCost sums the time lost. The total goodput covers the groups that have one, weighted by their run time.
+// interruption is one that has not ended.
+type interruption struct {
+	Since          time.Time
+	Epoch, Members int64
+}
+
+// addOngoing counts an interruption as the operator would if it ended now. One with a remainder is partly counted.
+func (r *costRow) addOngoing(ongoing, remainder interruption, view View) {
+	if ongoing.Since.IsZero() {
+		return
+	}
+	if remainder.Since.IsZero() || remainder.Epoch != ongoing.Epoch {
+		r.Interruptions, r.LastSeconds = r.Interruptions+1, 0
+	}
+	seconds := int64(view.secondsSince(ongoing.Since))
+	r.LastSeconds += seconds
+	r.Seconds += seconds
+	r.MemberSeconds += seconds * ongoing.Members
+}
+
+// NewCost sums the time lost until now. The total goodput covers the groups that have one, weighted by their run time.
 func NewCost(groups []Group, view View) Cost {
 	cost := Cost{Groups: []costRow{}, view: view}
 	var allRun, allLost float64
@@ -58,13 +78,14 @@ func NewCost(groups []Group, view View) Cost {
 			own.Hangs++
 		}
 		row := costRow{g.Namespace, g.Name, own, timeLost.LastSeconds, timeLost.Ongoing.Since, g.Status.Hang.Since}
+		row.addOngoing(timeLost.Ongoing, timeLost.Remainder, view)
 		cost.Groups = append(cost.Groups, row)
-		cost.Total.Hangs += own.Hangs
-		cost.Total.HungSeconds += own.HungSeconds
-		cost.Total.LowerLimit = cost.Total.LowerLimit || own.LowerLimit
-		cost.Total.Interruptions += own.Interruptions
-		cost.Total.Seconds += own.Seconds
-		cost.Total.MemberSeconds += own.MemberSeconds
+		cost.Total.Hangs += row.Hangs
+		cost.Total.HungSeconds += row.HungSeconds
+		cost.Total.LowerLimit = cost.Total.LowerLimit || row.LowerLimit
+		cost.Total.Interruptions += row.Interruptions
+		cost.Total.Seconds += row.Seconds
+		cost.Total.MemberSeconds += row.MemberSeconds
 	}
 	cost.Total.Goodput = goodput(allRun, allLost)
 	return cost

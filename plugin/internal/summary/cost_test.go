@@ -50,3 +50,18 @@ func TestCostMentionsHangsAndALowerLimitOnlyWhereTheyApply(t *testing.T) {
 		}
 	}
 }
+
+func TestCostCountsAnOngoingInterruptionOnce(t *testing.T) {
+	const open = `{"since": "1970-01-01T00:01:00Z", "epoch": 3, "members": 2}`
+	for more, want := range map[string][4]int64{"": {2, 40, 45, 90}, `, "remainder": ` + open: {1, 45, 45, 90}} {
+		var group Group
+		lost := `{"interruptions": 1, "lastSeconds": 5, "seconds": 5, "memberSeconds": 10, "ongoing": ` + open + more + "}"
+		if err := json.Unmarshal([]byte(lost), &group.Status.TimeLost); err != nil {
+			t.Fatal(err)
+		}
+		cost := NewCost([]Group{group}, View{Now: time.Unix(100, 0)})
+		if got := [4]int64{cost.Total.Interruptions, cost.Groups[0].LastSeconds, cost.Total.Seconds, cost.Total.MemberSeconds}; got != want {
+			t.Errorf("%s: got %v, want %v", lost, got, want)
+		}
+	}
+}

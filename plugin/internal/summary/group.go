@@ -17,6 +17,7 @@ type Group struct {
 	metav1.ObjectMeta `json:"metadata"`
 	Spec              struct {
 		Selector    metav1.LabelSelector
+		MinMembers  int64
 		Remediation struct {
 			Mode          string
 			PauseRequests []string
@@ -31,13 +32,14 @@ type Group struct {
 		// Protection is nil under an operator before 0.4.0.
 		Protection *Protection
 		Incidents  []incident
+		Recovery   struct{ Attempts []attempt }
 		Hang       struct {
 			ErrorLines, Output string
 			Since              time.Time
 		}
 		TimeLost struct {
 			Interruptions, LastSeconds, Seconds, MemberSeconds int64
-			Ongoing                                            struct{ Since time.Time }
+			Ongoing, Remainder                                 interruption
 			MeasuredInterruptions                              int64
 			Hangs                                              struct{ Count, Seconds int64 }
 		}
@@ -76,6 +78,12 @@ func Read(objects []unstructured.Unstructured) ([]Group, error) {
 
 // FullName is NAMESPACE/NAME.
 func (g *Group) FullName() string { return g.Namespace + "/" + g.Name }
+
+// LacksPods says whether fewer pods exist than the group needs.
+func (g *Group) LacksPods() bool {
+	selected, _ := g.Status.Members.Selected.Int64()
+	return selected < g.Spec.MinMembers && !g.HasEnded()
+}
 
 // Condition returns the condition of this type, or an empty one.
 func (g *Group) Condition(name string) Condition {

@@ -10,17 +10,19 @@ import (
 
 type incident struct {
 	At, Message, Cause, How string
-	Members                 []struct{ Name string }
+	Members                 []struct{ Name, Node string }
 	Epoch                   int64
 	LastStep, ResumedStep   *int64
-	Timeline                []struct {
-		Event        string
-		Milliseconds int64
-	}
-	FirstError *struct {
+	Timeline                []point
+	FirstError              *struct {
 		Pod, ErrorLines string
 		ExitCode, Step  int64
 	}
+}
+
+type point struct {
+	Event        string
+	Milliseconds int64
 }
 
 // An event of a newer operator is shown by its name.
@@ -42,11 +44,16 @@ var timelineLabels = map[string]string{
 	"FirstStep":       "first step after the failure",
 }
 
-func (i incident) text(width int) string {
-	text := terminal.Sentence(fmt.Sprintf("%s  epoch %d: %s", i.At, i.Epoch, cmp.Or(i.Message, i.Cause)), width)
-	// The message may name a survivor that burnt the fuse for that member.
-	if i.How == "Left" && len(i.Members) == 1 {
-		text += terminal.Sentence(i.Members[0].Name+" left the group.", width)
+func (i incident) text(attempts []attempt, width int) string {
+	text, lead := "", fmt.Sprintf("%s  epoch %d: ", i.At, i.Epoch)
+	lines := []string{i.headline(), i.response(attempts), cmp.Or(i.Message, i.Cause)}
+	if lines[0] == "" {
+		lines = []string{lines[2], lines[1]}
+	}
+	for _, line := range lines {
+		if lead+line != "" {
+			text, lead = text+terminal.Sentence(lead+line, width), ""
+		}
 	}
 	for _, point := range i.Timeline {
 		text += fmt.Sprintf("%9d ms  %s\n", point.Milliseconds, cmp.Or(timelineLabels[point.Event], terminal.Line(point.Event)))

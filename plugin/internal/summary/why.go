@@ -19,8 +19,10 @@ type Why struct {
 	Status    map[string]any `json:"status"`
 	Events    []event        `json:"events"`
 	Earlier   []earlierRun   `json:"earlierRuns,omitempty"`
-	group     Group
-	view      View
+	// Refusal is the latest event about a pod that could not be created.
+	Refusal *event `json:"refusal,omitempty"`
+	group   Group
+	view    View
 }
 
 type event struct {
@@ -44,13 +46,21 @@ type earlierRun struct {
 
 // NewWhy joins a group's status with its events.
 func NewWhy(group Group, events []corev1.Event, view View) Why {
-	return Why{group.Namespace, group.Name, group.status, inOrder(events), nil, group, view}
+	return Why{group.Namespace, group.Name, group.status, inOrder(events), nil, nil, group, view}
 }
 
 // After adds the groups of the job's earlier runs, newest first.
 func (w Why) After(earlier []Group) Why {
 	for _, g := range earlier {
 		w.Earlier = append(w.Earlier, earlierRun{g.Name, g.CreationTimestamp.UTC(), len(g.Status.Incidents)})
+	}
+	return w
+}
+
+// Refused adds the latest of the events about pods that could not be created.
+func (w Why) Refused(events []corev1.Event) Why {
+	if all := inOrder(events); len(all) > 0 {
+		w.Refusal = &all[len(all)-1]
 	}
 	return w
 }
@@ -74,13 +84,17 @@ func inOrder(events []corev1.Event) []event {
 func (w Why) Text() string {
 	var incidents, events string
 	for _, each := range w.group.Status.Incidents {
-		incidents += each.text(w.view.Width)
+		incidents += each.text(w.group.Status.Recovery.Attempts, w.view.Width)
 	}
 	for _, e := range w.Events {
 		events += e.text(w.view.Width)
 	}
 	past := cmp.Or(incidents, "The fuse of this group has never burnt.")
 	ready := "whether the group is ready:\n" + w.conditions("Ready", "MembersInjected", "Stalled")
+	if refusal := w.Refusal; refusal != nil {
+		ready += terminal.Sentence(refusal.Object+" could not create a pod at "+refusal.At.Format(time.RFC3339)+": "+refusal.Message, w.view.Width) +
+			terminal.Sentence("Quotas and policies also apply to the container fusebox-agent in each pod.", w.view.Width)
+	}
 	sections := append([]string{past, ready}, w.progress()...)
 	if w.group.hasProblemWith("ApplicationProgressing") {
 		sections = append(w.progress(), ready, "earlier incidents:\n"+past)

@@ -1,7 +1,10 @@
 package summary
 
 import (
+	"encoding/json"
+	"os"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -21,5 +24,42 @@ func TestRepeatedEventAlsoAppearsAtItsLastTime(t *testing.T) {
 	}
 	if want := []string{"GroupReformed", "FuseBurnt", "GroupReformed"}; !slices.Equal(reasons, want) {
 		t.Errorf("the events are %v, and not %v", reasons, want)
+	}
+}
+
+func TestIncidentBeginsWithWhatHappenedAndWhatFuseboxDid(t *testing.T) {
+	const (
+		one     = `"members": [{"name": "train-1", "node": "node6"}]`
+		crashed = `"how": "Crashed", ` + one
+	)
+	for _, c := range []struct{ incident, attempt, want string }{
+		{crashed, `"next": "Restart"`, "train-1 crashed on node6.\nSignal\n"},
+		{crashed + `, "timeline": [{"event": "CommandsStarted"}]`, `"next": "Restart"`, "train-1 crashed on node6.\nFusebox started all"},
+		{crashed, `"next": "AnotherNode"`, "train-1 crashed on node6.\nFusebox asked for a pod on another node"},
+		{`"how": "Hung"`, `"next": "HandOver", "end": "Failed", "streak": 5`, "The job hung.\nThe job had failed 5 times"},
+		{`"how": "CutOff", "members": [{"name": "a", "node": "n"}, {"name": "b", "node": "n"}]`, `"streak": 0`, "a and b on n were cut off"},
+		{`"how": "Unclear", ` + one, `"next": "NewPod"`, "Signal\nFusebox asked for a new pod"},
+	} {
+		var group Group
+		status := `{"incidents": [{"epoch": 2, "cause": "Signal", ` + c.incident + `}], "recovery": {"attempts": [{"epoch": 2, ` + c.attempt + "}]}}"
+		if err := json.Unmarshal([]byte(status), &group.Status); err != nil {
+			t.Fatal(err)
+		}
+		if got := NewWhy(group, nil, View{}).Text(); !strings.Contains(got, "epoch 2: "+c.want) {
+			t.Errorf("got %q, want %q", got, c.want)
+		}
+	}
+}
+
+func TestPageHasTheSameWordsForEachKindOfFailure(t *testing.T) {
+	page, err := os.ReadFile("../../page/static/model/failure.js")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for how, predicate := range predicates {
+		_, rest, _ := strings.Cut(string(page), " "+how+": [")
+		if words, _, _ := strings.Cut(rest, "]"); !strings.Contains(words, `"`+predicate+`"`) {
+			t.Errorf("the page does not say %q for %s", predicate, how)
+		}
 	}
 }

@@ -34,7 +34,21 @@ def test_status_names_the_paused_groups_with_their_reasons(program):
 def test_why_names_the_member_that_left_when_a_survivor_burnt_the_fuse(program):
     incident = {"cause": "Signal survivor", "how": "Left", "members": [{"name": "drained"}]}
     program.groups()["a/first"]["status"] = {"incidents": [incident]}
-    assert "drained left the group." in program.output("why", "a/first").splitlines()
+    assert program.output("why", "a/first").splitlines()[0].endswith(": drained left the group.")
+
+
+@pytest.mark.parametrize("selected", [1, 2])
+def test_why_prints_the_refusal_of_its_own_controller_only_while_a_pod_is_missing(program, selected):
+    group = program.groups()["a/first"]
+    group["spec"] |= {"minMembers": 2, "selector": {"matchLabels": {"app": "train"}}}
+    group["status"] = {"members": {"selected": selected}}
+    program.add("pods", "a/train-0", {"app": "train"})
+    program.state["pods"][-1]["metadata"]["ownerReferences"] = [{"kind": "Job", "name": "train", "uid": "train"}]
+    for job in ("train", "other"):
+        event = {"type": "Warning", "reason": "FailedCreate", "message": f"{job}-1 exceeded quota"}
+        program.add("events", f"a/{job}", involvedObject={"kind": "Job", "name": job, "uid": job}, **event)
+    why = program.output("why", "a/first")
+    assert ("train-1 exceeded quota" in why, "other-1" in why) == (selected == 1, False)
 
 
 def test_cost_prints_the_goodput_of_the_groups_that_have_a_run_time(program):

@@ -7,13 +7,18 @@ from plugin_selectors import PODS, SELECTORS
 def test_cost_lists_each_group_and_the_sum_of_all(fake):
     lost = {"interruptions": 3, "measuredInterruptions": 3, "lastSeconds": 7, "seconds": 3725, "memberSeconds": 3725000}
     fake.groups()["a/first"]["status"] = {"timeLost": lost}
-    fake.groups()["b/third"]["status"] = {"timeLost": lost | {"ongoing": {"since": "2026-01-01T00:00:00Z"}}}
+    fake.groups()["b/third"]["status"] = {"timeLost": lost}
     first = "a/first 3 0:00:07 1:02:05 1034:43:20"
     second = "a/second 0 0:00:00 0:00:00 0:00:00"
-    third = "b/third 3 0:00:07 1:02:05 1034:43:20 2026-01-01T00:00:00Z"
+    third = "b/third 3 0:00:07 1:02:05 1034:43:20"
     assert fake.rows("cost") == [first, second, third, "all groups 6 2:04:10 2069:26:40"]
     assert fake.rows("cost", "-n", "b") == [third]
     assert fake.rows("cost", "first", "-n", "a") == [first]
+
+
+def test_cost_says_since_when_a_group_is_interrupted(fake):
+    fake.groups()["b/third"]["status"] = {"timeLost": {"ongoing": {"since": "2026-01-01T00:00:00Z"}}}
+    assert fake.rows("cost", "-n", "b")[0].endswith(" 2026-01-01T00:00:00Z")
 
 
 def test_cost_says_so_when_the_namespace_has_no_group(fake):

@@ -251,7 +251,9 @@ class ControllerManagerTest {
         await(() -> waitsFor("a person"));
         await(() -> stored("observedGeneration").isPresent());
         burnt("u1", "annotations: {fusebox.dev/resume: looked-at-it}", "epoch: 3, fuse: Burnt");
-        await(() -> waitsFor("2 of 2 members: 2 more pods (not created yet)"));
+        await(
+                () -> waitsFor(
+                        "2 of 2 members: 2 more pods (not created yet; if that lasts, look for FailedCreate events, as from a full quota)"));
     }
 
     @Test
@@ -345,7 +347,9 @@ class ControllerManagerTest {
         lead();
         await(() -> waitsFor("a person"));
         burnt("u2", "", "");
-        await(() -> waitsFor("2 of 2 members: 2 more pods (not created yet)"));
+        await(
+                () -> waitsFor(
+                        "2 of 2 members: 2 more pods (not created yet; if that lasts, look for FailedCreate events, as from a full quota)"));
         await(() -> stored("observedGeneration").isPresent());
         assertThat(stored("fuse")).isEmpty();
     }
@@ -362,7 +366,9 @@ class ControllerManagerTest {
             }
         });
         lead();
-        await(() -> waitsFor("2 of 2 members: 2 more pods (not created yet)"));
+        await(
+                () -> waitsFor(
+                        "2 of 2 members: 2 more pods (not created yet; if that lasts, look for FailedCreate events, as from a full quota)"));
         await(() -> stored("observedGeneration").isPresent());
         assertThat(stored("fuse")).isEmpty();
     }

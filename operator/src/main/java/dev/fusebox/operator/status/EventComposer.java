@@ -6,6 +6,7 @@ import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Reason;
+import dev.fusebox.proto.v1.VerdictKind;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,6 +69,10 @@ public final class EventComposer {
     }
 
     private static String verdict(Case failed) {
+        if (failed.is(VerdictKind.ISOLATED)) {
+            return "Member " + failed.name() + " on node " + failed.node() + " hears too few of its peers (Isolated)."
+                    + " Either it or they are cut off; kubectl fusebox why names the pod that failed.";
+        }
         String votes = failed.votes() == 0 ? "" : ", " + failed.votes() + " of " + failed.observers() + " votes";
         return "Member " + failed.name() + " on node " + failed.node() + " was declared failed (" + failed.verdict()
                 + votes + "). Check the pod and its node.";

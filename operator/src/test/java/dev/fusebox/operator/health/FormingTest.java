@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FormingTest {
     private static final int FIVE_MINUTES = 300_000;
     private static final String NEVER_CONNECTED =
-            " (its agent runs, but has never connected to the operator on TCP 7443)";
+            " (its agent runs, but has not yet connected to the operator on TCP 7443)";
 
     private static VirtualCluster cluster(int pods, int minMembers) {
         VirtualCluster cluster = new VirtualCluster().pods(pods);
@@ -88,9 +88,12 @@ class FormingTest {
     @Test
     void formingGroupCountsThePodsThatDoNotExistYet() {
         assertThat(cluster(2, 4).attachAll().run(100).waitingFor())
-                .isEqualTo("2 of 4 members: 2 more pods (not created yet)");
+                .isEqualTo(
+                        "2 of 4 members: 2 more pods (not created yet; if that lasts, look for FailedCreate events, as from a full quota)");
         assertThat(cluster(2, 3).run(100).waitingFor())
-                .isEqualTo("3 of 3 members: cart-0, cart-1" + NEVER_CONNECTED + " and 1 more pod (not created yet)");
+                .isEqualTo(
+                        "3 of 3 members: cart-0, cart-1" + NEVER_CONNECTED
+                                + " and 1 more pod (not created yet; if that lasts, look for FailedCreate events, as from a full quota)");
     }
 
     @Test

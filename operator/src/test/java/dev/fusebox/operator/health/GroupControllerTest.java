@@ -79,7 +79,7 @@ class GroupControllerTest {
         assertThat(cluster.run(60_000).fuse()).isEqualTo(Fuse.NONE);
         assertThat(cluster.state().waitingFor())
                 .isEqualTo("2 of 3 members: cart-1, cart-2"
-                        + " (its agent runs, but has never connected to the operator on TCP 7443)");
+                        + " (its agent runs, but has not yet connected to the operator on TCP 7443)");
     }
 
     @Test

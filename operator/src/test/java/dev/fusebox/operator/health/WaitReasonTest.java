@@ -25,7 +25,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A group needs all three of its pods, and says for each why it waits. */
 class WaitReasonTest {
-    private static final String NEVER_CONNECTED = "its agent runs, but has never connected to the operator on TCP 7443";
+    private static final String NEVER_CONNECTED =
+            "its agent runs, but has not yet connected to the operator on TCP 7443";
     private static final String NOT_SCHEDULED = "it is not scheduled to a node";
     private static final int GRACE_MILLISECONDS = 30_000;
 
@@ -135,7 +136,7 @@ class WaitReasonTest {
         VirtualCluster cluster = needingAll(new VirtualCluster(new EpochState(4, Fuse.BURNT)).pods(3));
 
         assertThat(cluster.run(GRACE_MILLISECONDS).waitingFor())
-                .contains("has never connected to the operator's current leader on TCP 7443");
+                .contains("has not yet connected to the operator's current leader on TCP 7443");
     }
 
     @Test

@@ -55,7 +55,7 @@ record PodAbsence(AgentStates agentStates, boolean tookOver) {
         if (agentStates.connection(pod.uid()).isPresent()) {
             return "its agent was connected to the operator, but is not now";
         }
-        return "its agent runs, but has never connected to the operator" + (tookOver ? "'s current leader" : "")
+        return "its agent runs, but has not yet connected to the operator" + (tookOver ? "'s current leader" : "")
                 + " on TCP " + OPERATOR_PORT;
     }
 

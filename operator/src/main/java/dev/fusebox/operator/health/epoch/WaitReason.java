@@ -31,6 +31,9 @@ public final class WaitReason {
     /** Time for the first pod of a workload to become Ready before the group counts as stalled. */
     private static final long HELD_UP_NANOS = 300_000_000_000L;
 
+    private static final String NOT_CREATED =
+            "not created yet; if that lasts, look for FailedCreate events, as from a full quota";
+
     private final PodAbsence absence;
     private String what = "";
     /** The reasons of the members that {@link #what} names. */
@@ -93,7 +96,7 @@ public final class WaitReason {
             names.putAll(byReason(absent, pod -> absence.fromNextEpoch(pod, next.eligibility())));
         }
         if (uncreated > 0) {
-            names.put("not created yet", List.of(uncreated + (uncreated == 1 ? " more pod" : " more pods")));
+            names.put(NOT_CREATED, List.of(uncreated + (uncreated == 1 ? " more pod" : " more pods")));
         }
         if (!atBarrier.isEmpty()) {
             on("", names);

@@ -37,7 +37,7 @@ final class CauseRule {
     private static final long GRACE_NANOS = 30 * SECOND_NANOS;
 
     /** A verdict or a watch may show a loss this long after the errors that it caused. */
-    private static final long LATE_NANOS = 5 * SECOND_NANOS;
+    static final long LATE_NANOS = 5 * SECOND_NANOS;
 
     /** Failures that are closer together have no known order, because errors and reports take time. */
     private static final long LEAD_NANOS = SECOND_NANOS;

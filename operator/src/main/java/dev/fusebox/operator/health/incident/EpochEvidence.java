@@ -182,6 +182,19 @@ final class EpochEvidence {
         return burns.containsKey(uid) || reports.containsKey(uid);
     }
 
+    /** Returns whether the member has reported the burn, and the other has not, or only when it was back. */
+    boolean heardOnly(String member, String other) {
+        ReceivedBurn first = burns.get(member);
+        ReceivedBurn second = burns.get(other);
+        if (first == null || second == null) {
+            return first != null;
+        }
+        long lagNanos = first.notifiedNanos()
+                .flatMap(earlier -> second.notifiedNanos().map(later -> later - earlier))
+                .orElse(0L);
+        return !first.inHello() && (second.inHello() || lagNanos > CauseRule.LATE_NANOS);
+    }
+
     /** Returns whether the pods of all members with work left were deleted, and none was evicted or has failed. */
     boolean allWereDeleted() {
         return !endedPods.isEmpty()

@@ -40,7 +40,8 @@ record Explanation(
         Optional<Cause> revised = finding.map(Finding::cause)
                 .filter(found ->
                         unclear || command.isEmpty() || !found.getSubjectsList().equals(burn.getSubjectsList()));
-        revised = revised.or(() -> ofEndedPod(burn, known).filter(any -> finding.isEmpty()));
+        revised = revised.or(() ->
+                ofEndedPod(burn, known).or(() -> ofUnheardPeer(burn, known)).filter(any -> finding.isEmpty()));
         Cause cause = revised.orElse(burn);
         FailureKind how = command.filter(failed -> !unclear)
                 .map(failed -> failed.symptom() == Symptom.KILLED ? FailureKind.KILLED : FailureKind.CRASHED)
@@ -64,7 +65,7 @@ record Explanation(
      * learns only that the epoch is over, and the survivor of a pair finds itself cut off.
      */
     private static Optional<Cause> ofEndedPod(Cause burn, EpochEvidence known) {
-        boolean survivor = burn.getVerdict() == VerdictKind.ISOLATED && known.members.size() == 2;
+        boolean survivor = isIsolationInPair(burn, known);
         if (!survivor && burn.getTrigger() != Cause.Trigger.JOINED && burn.getKind() != Cause.Kind.TOMBSTONE) {
             return Optional.empty();
         }
@@ -80,6 +81,26 @@ record Explanation(
         return known.firstToLeave
                 .filter(uid -> !burn.getSubjectsList().contains(uid))
                 .map(uid -> cause.addSubjects(uid).build());
+    }
+
+    /** Both members of a pair find themselves cut off. The one that could tell the operator so has not failed. */
+    private static Optional<Cause> ofUnheardPeer(Cause burn, EpochEvidence known) {
+        if (!isIsolationInPair(burn, known)) {
+            return Optional.empty();
+        }
+        return burn.getSubjectsList().stream()
+                .flatMap(survivor -> known.members.keySet().stream().filter(peer -> known.heardOnly(survivor, peer)))
+                .findFirst()
+                .map(peer -> burn.toBuilder()
+                        .clearSubjects()
+                        .addSubjects(peer)
+                        .setVerdict(VerdictKind.UNREACHABLE)
+                        .setDetail("neither its only peer nor the operator heard it")
+                        .build());
+    }
+
+    private static boolean isIsolationInPair(Cause burn, EpochEvidence known) {
+        return burn.getVerdict() == VerdictKind.ISOLATED && known.members.size() == 2;
     }
 
     private static Optional<Finding> finding(Cause burn, EpochEvidence known) {
