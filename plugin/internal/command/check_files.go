@@ -89,6 +89,9 @@ func (r fileReport) Text() string {
 			write(4, finding.Message)
 			write(4, "Remedy: "+finding.Remedy)
 		}
+		for _, what := range object.NotChecked {
+			write(2, "Not checked: "+what+".")
+		}
 		text.WriteString("\n")
 	}
 	write(0, fmt.Sprintf("Found %s and %s in %s.",
@@ -97,7 +100,7 @@ func (r fileReport) Text() string {
 		write(0, "No object has a pod template, so there is nothing to protect.")
 		return text.String()
 	}
-	write(0, "Checked: labels, the wrapped container, probes, scripts in the manifest, and retry policies.")
+	write(0, "Not checked: scripts in an image, whether hangs can be seen, disruption budgets, volumes and quotas.")
 	write(0, "Only a cluster can tell whether pods are injected, a profile exists, or unattended is granted.")
 	write(0, "For that, apply the workload and run: kubectl fusebox check KIND/NAME")
 	return text.String()

@@ -32,6 +32,8 @@ type Preview struct {
 	Guessed bool
 	// DeviceHolder names a container that has devices, while the supervised one has none.
 	DeviceHolder string
+	// Wrapper has the words that the label would put in front of the command.
+	Wrapper []string
 }
 
 // Previews returns one Preview for each pod template, and changes nothing. The Namespace object is nil if it is not known.
@@ -45,6 +47,7 @@ func Previews(workload manifest.Object, settings *Settings, namespace manifest.O
 			preview.PodTemplateSpec, preview.Profile = p.PodTemplateSpec, p.profile()
 			p.previewAgent(&preview)
 			p.previewCommand(&preview)
+			preview.Wrapper = p.wrapper()
 		}
 		previews = append(previews, preview)
 	}

@@ -1,6 +1,7 @@
 package lint
 
 import (
+	"slices"
 	"strings"
 
 	"fusebox.dev/plugin/internal/inject"
@@ -39,9 +40,11 @@ const (
 	EndsAtReplacement         Reason = "EndsAtReplacement"
 	GroupNotCreated           Reason = "GroupNotCreated"
 	LivenessProbe             Reason = "LivenessProbe"
+	OptionIgnored             Reason = "OptionIgnored"
 	PartlyWrapped             Reason = "PartlyWrapped"
 	PodsLeftOut               Reason = "PodsLeftOut"
 	PodsNotReplaceable        Reason = "PodsNotReplaceable"
+	QuickTimeouts             Reason = "QuickTimeouts"
 	ReadinessNotApplied       Reason = "ReadinessNotApplied"
 	RestartsWithoutRetry      Reason = "RestartsWithoutRetry"
 	SteppedAside              Reason = "SteppedAside"
@@ -51,6 +54,8 @@ const (
 const (
 	GroupLabelMissing  Reason = "GroupLabelMissing"
 	InitContainerWaits Reason = "InitContainerWaits"
+	InvalidObject      Reason = "InvalidObject"
+	InvalidOption      Reason = "InvalidOption"
 	MisplacedLabel     Reason = "MisplacedLabel"
 	MistypedKey        Reason = "MistypedKey"
 	MistypedValue      Reason = "MistypedValue"
@@ -65,6 +70,13 @@ func (l *linter) add(about *inject.Preview, severity Severity, reason Reason, me
 		finding.Role, finding.Template = about.Role, about.Path
 	}
 	l.findings = append(l.findings, finding)
+}
+
+// skip notes what the manifest cannot show, as words that follow "Not checked:".
+func (l *linter) skip(what string) {
+	if !slices.Contains(l.notChecked, what) {
+		l.notChecked = append(l.notChecked, what)
+	}
 }
 
 // remedyOf returns an obstacle's remedy as a sentence.

@@ -29,7 +29,9 @@ func Object(object manifest.Object, around Surroundings) []Finding {
 }
 
 func run(object manifest.Object, around Surroundings) *linter {
-	l := &linter{object: object, Surroundings: around, pods: inject.Previews(object, around.Settings, around.Namespace)}
+	l := &linter{object: object, Surroundings: around}
+	l.pods = inject.Previews(l.withCommandOfTrainJob(), around.Settings, around.Namespace)
+	l.checkDefinition()
 	l.checkLabels()
 	for i := range l.pods {
 		l.checkPod(&l.pods[i])
@@ -43,9 +45,10 @@ func run(object manifest.Object, around Surroundings) *linter {
 
 type linter struct {
 	Surroundings
-	object   manifest.Object
-	pods     []inject.Preview
-	findings []Finding
+	object     manifest.Object
+	pods       []inject.Preview
+	findings   []Finding
+	notChecked []string
 }
 
 func (l *linter) kind() string { return field[string](l.object, "kind") }
@@ -80,6 +83,16 @@ func field[T any](parent manifest.Object, path ...string) T {
 	value, _, _ := unstructured.NestedFieldNoCopy(parent, path...)
 	typed, _ := value.(T)
 	return typed
+}
+
+// mappings returns the mappings in the list at the path.
+func mappings(parent manifest.Object, path ...string) (found []manifest.Object) {
+	for _, item := range field[[]any](parent, path...) {
+		if mapping, ok := item.(manifest.Object); ok {
+			found = append(found, mapping)
+		}
+	}
+	return found
 }
 
 func has[V any](values map[string]V, key string) bool {

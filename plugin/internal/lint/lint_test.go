@@ -109,10 +109,62 @@ func TestMisspeltLabelGetsTheSpellingThatWasMeant(t *testing.T) {
 	}
 }
 
-func TestProfileAndGroupInTheFilesCount(t *testing.T) {
-	const profile = "{kind: FailureGroupProfile, metadata: {name: training2}, spec: {extends: unattended}}"
-	expect(t, "Warning PodsNotReplaceable", "", job("fusebox.dev/group: training2", app), profile)
-	expect(t, "", "", workload("apps/v1 Deployment", "template: "+template(both, app)), "{kind: FailureGroup}")
+func profile(spec string) string {
+	return with(workload("fusebox.dev/v1alpha1 FailureGroupProfile", spec), "name: train", "name: training2")
+}
+
+func TestProfileInTheFilesCountsAndIsValidated(t *testing.T) {
+	wrapped := job(with(both, "training", "training2"), app)
+	expect(t, "Warning PodsNotReplaceable", "", job("fusebox.dev/group: training2", app), profile("extends: unattended"))
+	expect(t, "Error InvalidObject", "", wrapped, profile("extends: Unattended"))
+	expect(t, "Warning QuickTimeouts", "extends: training", wrapped, profile("detection: {hang: {burnAfterSeconds: 900}}"))
+	expect(t, "", "", wrapped, profile("detection: {suspicionTimeoutMilliseconds: 500}"))
+}
+
+func TestGroupTakesThePlaceOfACreatedOneOnlyIfItMaySelectThePods(t *testing.T) {
+	alone := workload("batch/v1 Job", "template: "+template(both+", app: train", app))
+	for labels, want := range map[string]string{
+		"app: train": "", "job-name: train": "", "batch.kubernetes.io/controller-uid: x": "",
+		"app: store": "Error GroupNotCreated", "team: a": "Error GroupNotCreated", "job-name: train-2": "Error GroupNotCreated",
+	} {
+		expect(t, want, "", alone, workload("fusebox.dev/v1alpha1 FailureGroup", "selector: {matchLabels: {"+labels+"}}"))
+	}
+}
+
+func TestOptionsAreJudgedByTheParserOfTheSupervisor(t *testing.T) {
+	const options = "fusebox.dev/run-options: "
+	byHand := func(words string) string { return job(both, with(app, "work", words)) }
+	expect(t, "", "", annotated(job(both, app), options+"--save-within 90s --on-hang=/bin/dump"))
+	for _, dropped := range []string{"--save-within=90", "--save_within=90s", "'--error-lines=0, --warm'", "--help"} {
+		expect(t, "Error OptionIgnored", "90s", annotated(job(both, app), options+dropped))
+	}
+	expect(t, "Error OptionIgnored", "Move its options", annotated(byHand("fusebox-run, work"), options+"--warm"))
+	expect(t, "Error InvalidOption", "", byHand("fusebox-run, --grace=5, work"))
+}
+
+func TestHostfileThatAManifestNamesIsNotRead(t *testing.T) {
+	sources, settings := parse(t, annotated(job(both, app), "fusebox.dev/run-options: --members=./absent"))
+	if found := Object(sources[0].Object, Surroundings{Settings: settings}); len(found) != 1 || strings.Contains(found[0].Message, "open") {
+		t.Errorf("got %v", found)
+	}
+}
+
+func TestWhatAFileCannotShowIsNotCheckedAndIsNoFinding(t *testing.T) {
+	for text, want := range map[string]string{
+		job(with(both, "training", "patient"), app):                                               "the profile patient",
+		job(both, with(app, "work", "sh, -c, 'exec fusebox-run work'")):                           "the options",
+		job(both, with(app, "work", "fusebox-run, --grace=$(GRACE), work")):                       "the options",
+		with(job(both, app), "parallelism", "backoffLimit: $N, parallelism"):                      "backoffLimit is no number",
+		workload("example.com/v1 Wrapper", "parts: [{template: "+job(both, app)+"}]"):             "whether the pods get a group",
+		workload("batch.volcano.sh/v1alpha1 Job", "tasks: [{template: "+template(both, app)+"}]"): "the retry policy",
+		workload("trainer.kubeflow.org/v1alpha1 TrainingRuntime",
+			"template: "+with(jobSet(role("node", "", both)), app, "containers: [{name: node}]")): "if the TrainJob gives one",
+	} {
+		sources, settings := parse(t, text)
+		if got := Files(sources, settings, "").Objects[0]; len(got.Findings) > 0 || !strings.Contains(fmt.Sprint(got.NotChecked), want) {
+			t.Errorf("%s: got %v, want only %q", text, got, want)
+		}
+	}
 }
 
 func TestLabelIsMisplacedOnlyWhereNoPodTemplateHasIt(t *testing.T) {
@@ -143,10 +195,10 @@ func TestWrappedContainerIsDoubtedUnlessItIsNamedAndHasTheDevices(t *testing.T) 
 	expect(t, "Warning ContainerGuessed", "", job(both, fmt.Sprintf(two, with(gpu, "1", "0"))))
 	expect(t, "Error DeviceContainerNotWrapped", name+"b.", job(both, fmt.Sprintf(two, gpu)))
 	expect(t, "Error DeviceContainerNotWrapped", name+"b.", job(both, fmt.Sprintf(two, "resources: {claims: [{name: c}]}")))
-	expect(t, "Error DeviceContainerNotWrapped", "Move fusebox-run", job(both, with(fmt.Sprintf(two, gpu), "ship", "fusebox-run")))
+	expect(t, "Error DeviceContainerNotWrapped", "Move fusebox-run", job(both, with(fmt.Sprintf(two, gpu), "ship", "fusebox-run, ship")))
 	expect(t, "", "", job(both, with(fmt.Sprintf(two, ""), "[ship]", "[ship], "+gpu)))
 	expect(t, "", "", annotated(job(both, fmt.Sprintf(two, gpu)), name+"b"))
-	expect(t, "", "", job(both, with(fmt.Sprintf(two, ""), "work", "fusebox-run")))
+	expect(t, "", "", job(both, with(fmt.Sprintf(two, ""), "work", "fusebox-run, work")))
 }
 
 func TestPodTemplateThatDefeatsARestartIsFound(t *testing.T) {
@@ -203,7 +255,7 @@ func TestPolicyThatForbidsARestartOrAReplacementIsFound(t *testing.T) {
 		{limited("unattended", "backoffLimit: 0", app), "Error EndsAtReplacement, Warning RestartsWithoutRetry"},
 		{limited("unattended", "backoffLimit: 24", app), "Warning EndsAtReplacement"},
 		{limited("unattended", "backoffLimit: 25", app), ""},
-		{limited("unattended", "podFailurePolicy: {}", app), ""},
+		{limited("unattended", "podFailurePolicy: {}", app), "Warning EndsAtReplacement"},
 		{limited("unattended", "backoffLimit: 25", app+", nodeName: a"), "Error PodsNotReplaceable"},
 		{limited("unattended", "backoffLimit: 25", app+", tolerations: [{operator: Exists}]"), "Warning PodsNotReplaceable"},
 		{with(jobSet(role("a", "", with(both, "training", "unattended"))), "replicatedJobs", "failurePolicy: {maxRestarts: 3}, replicatedJobs"), ""},

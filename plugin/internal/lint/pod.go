@@ -35,6 +35,7 @@ func (l *linter) checkPod(pod *inject.Preview) {
 				"The command is not wrapped, so Fusebox does not restart it: "+pod.NotWrapped.Why+".", remedyOf(pod.NotWrapped))
 		}
 	case pod.Supervised != nil:
+		l.checkOptions(pod)
 		l.checkContainerChoice(pod)
 		l.checkLivenessProbe(pod)
 		l.checkScript(pod)
@@ -98,9 +99,7 @@ func (l *linter) checkLivenessProbe(pod *inject.Preview) {
 
 func (l *linter) checkScript(pod *inject.Preview) {
 	words := slices.Concat(pod.Supervised.Command, pod.Supervised.Args)
-	options := strings.Join(words, " ") + " " + pod.Annotations[runOptions]
-	byProfile := pod.ByLabel && l.builtIn(pod) == "unattended"
-	if (byProfile || strings.Contains(options, "--fail-with-rank")) && !strings.Contains(options, "--fail-with-rank=false") {
+	if options, _ := optionsOf(pod); options.FailsWithRank || options.ProfileDecides && l.builtIn(pod) == "unattended" {
 		return
 	}
 	if flaw := hiddenCrash(words); flaw.Exists() {

@@ -1,7 +1,6 @@
 package lint
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -11,106 +10,103 @@ import (
 	"fusebox.dev/plugin/internal/manifest"
 )
 
-// These rules cover only workloads without rules of their own for failures. The operator evaluates such rules.
+// The operator's adapters have the same rules. The tests of both read the folder testing/manifests.
 
-// A limit that allows so many replaced pods gets no warning, as in the operator.
+// A limit that allows so many replaced pods gets no warning.
 const enoughReplacements = 25
 
-var noRestarts = regexp.MustCompile(`--restarts[=\s]+0(\s|$)`)
-
-// limits are what a workload's own policy allows for the pods of one template.
-type limits struct {
-	// owner is the Job's spec or the replica spec that holds the template, and path leads to it.
-	owner manifest.Object
-	path  string
-	// failures is the number of failed pods that the workload survives, or unknown.
-	failures int64
+// policy is what a workload allows for the pods of one template.
+type policy struct {
+	// retryChange is the setting that would allow a retry, and is empty if the workload allows one.
+	retryChange string
+	// survived counts the replaced pods that the workload survives in the worst case, and remedy lifts that limit.
+	survived int64
+	remedy   string
 }
 
-const unknown = -1
+func (l *linter) checkPolicy(pod *inject.Preview) {
+	if pod.Supervised == nil {
+		return
+	}
+	allowed := l.policyOf(pod)
+	if options, _ := optionsOf(pod); pod.ByLabel && options.Restarts && allowed.retryChange != "" {
+		l.add(pod, Warning, RestartsWithoutRetry, "The workload allows no retry, but "+runLabel+" starts its command again after a failure. "+
+			"A program that does not resume can overwrite its checkpoints.",
+			"If it resumes, set "+allowed.retryChange+". Otherwise annotate the pod template "+runOptions+": --restarts=0.")
+	}
+	switch {
+	case !l.asksForReplacements(pod):
+	case allowed.survived == 0:
+		l.add(pod, Error, EndsAtReplacement, "The workload's own policy ends it the first time that Fusebox replaces a pod.", allowed.remedy)
+	case allowed.survived < enoughReplacements:
+		l.add(pod, Warning, EndsAtReplacement,
+			"The workload's own policy counts each pod that Fusebox replaces, and can end it in a bad night.", allowed.remedy)
+	}
+}
 
-func (l *linter) limitsOf(pod *inject.Preview) limits {
-	found := limits{path: strings.TrimSuffix(pod.Path, ".template"), failures: unknown}
-	var jobSet manifest.Object
+func (l *linter) policyOf(pod *inject.Preview) policy {
+	// The owner is the Job's spec or the replica spec that holds the template.
+	var owner, jobSet manifest.Object
+	ownerPath, unreadable := strings.TrimSuffix(pod.Path, ".template"), ""
 	manifest.Walk(l.object, func(path string, value manifest.Object) bool {
-		if path == found.path {
-			found.owner = value
+		if path == ownerPath {
+			owner = value
 		} else if has(value, "replicatedJobs") {
 			jobSet = value
 		}
-		return path == "" || strings.HasPrefix(found.path, path)
+		for _, key := range []string{"backoffLimit", "backoffLimitPerIndex", "maxFailedIndexes", "maxRestarts"} {
+			if _, isNumber := value[key].(int64); !isNumber && value[key] != nil {
+				unreadable = manifest.Below(path, key)
+			}
+		}
+		return strings.HasPrefix(ownerPath, path)
 	})
 	switch {
+	case unreadable != "":
+		l.skip("the retry policy, because " + unreadable + " is no number")
 	case l.kind() == "PyTorchJob":
-		if found.owner["restartPolicy"] == "Never" {
-			found.failures = 0
+		return pyTorchPolicy(field[manifest.Object](l.object, "spec"), owner, ownerPath)
+	case jobSet != nil || l.object["apiVersion"] == "batch/v1":
+		rules := jobRules{owner, field[manifest.Object](jobSet, "failurePolicy"), pod}
+		if slices.ContainsFunc(mappings(rules.ofJobSet, "rules"), hasPatterns) {
+			l.skip("which failures onJobFailureMessagePatterns matches, so the worst case is assumed")
 		}
-	case jobSet == nil && l.object["apiVersion"] != "batch/v1", len(field[[]any](jobSet, "failurePolicy", "rules")) > 0:
+		return rules.policy(ownerPath)
+	case l.kind() != "StatefulSet" && l.kind() != "LeaderWorkerSet":
+		l.skip("the retry policy, which only the operator reads for this kind")
+	}
+	return policy{survived: enoughReplacements}
+}
+
+func pyTorchPolicy(spec, replica manifest.Object, path string) policy {
+	var change string
+	switch {
+	case replica["restartPolicy"] == "Never":
+		change = path + ".restartPolicy to OnFailure"
+	case field[any](spec, "runPolicy", "backoffLimit") == int64(0):
+		change = "spec.runPolicy.backoffLimit to 100"
 	default:
-		if perJob := backoffLimit(found.owner); perJob != unknown {
-			found.failures = (perJob+1)*(field[int64](jobSet, "failurePolicy", "maxRestarts")+1) - 1
-		}
+		return policy{survived: enoughReplacements}
+	}
+	found := policy{remedy: "Set " + change + "."}
+	if field[int64](spec, "elasticPolicy", "maxRestarts") <= 0 {
+		found.retryChange = change
 	}
 	return found
 }
 
-func backoffLimit(job manifest.Object) int64 {
-	const byDefault = 6
-	for _, key := range []string{"backoffLimitPerIndex", "backoffLimit"} {
-		if limit, isNumber := job[key].(int64); isNumber {
-			return limit
-		} else if job[key] != nil {
-			return unknown
-		}
-	}
-	return byDefault
-}
-
-func (l *linter) checkRetries(pod *inject.Preview) {
-	limits := l.limitsOf(pod)
-	if !pod.ByLabel || limits.failures != 0 || noRestarts.MatchString(pod.Annotations[runOptions]) ||
-		field[int64](l.object, "spec", "elasticPolicy", "maxRestarts") > 0 {
-		return
-	}
-	change := ".backoffLimit to 3"
-	if l.kind() == "PyTorchJob" {
-		change = ".restartPolicy to OnFailure"
-	} else if has(limits.owner, "backoffLimitPerIndex") {
-		change = ".backoffLimitPerIndex to 3"
-	}
-	l.add(pod, Warning, RestartsWithoutRetry, "The workload allows no retry, but "+runLabel+" starts its command again after a failure. "+
-		"A program that does not resume can overwrite its checkpoints.",
-		"If it resumes, set "+limits.path+change+". Otherwise annotate the pod template "+runOptions+": --restarts=0.")
-}
-
-// checkReplacement finds what defeats the replacement of lost pods under unattended.
+// checkReplacement finds what in a pod template defeats the replacement of lost pods.
 func (l *linter) checkReplacement(pod *inject.Preview) {
 	const stuck = "The workload may stay stuck after a lost pod, because "
 	switch {
+	case pod.Spec.NodeName != "" || has(pod.Spec.NodeSelector, corev1.LabelHostname):
+		l.add(pod, Error, PodsNotReplaceable, stuck+"the pod template names its node.", "Select a pool of nodes instead.")
 	case pod.Supervised == nil && !has(pod.Labels, runLabel):
 		l.add(pod, Warning, PodsNotReplaceable, stuck+"Fusebox replaces only pods whose command runs under fusebox-run.",
 			"Label the pod template "+runLabel+": torchrun, or plain. Leave it if a script of the image calls fusebox-run.")
-		return
-	case pod.Spec.NodeName != "" || has(pod.Spec.NodeSelector, corev1.LabelHostname):
-		l.add(pod, Error, PodsNotReplaceable, stuck+"the pod template names its node.", "Select a pool of nodes instead.")
 	case slices.ContainsFunc(pod.Spec.Tolerations, toleratesOwnTaint):
 		l.add(pod, Warning, PodsNotReplaceable, stuck+"a new pod tolerates the taint fusebox.dev/unreachable of the lost node.",
 			"Tolerate only the keys that the pods need.")
-	}
-	limits := l.limitsOf(pod)
-	if limits.failures == unknown || limits.failures >= enoughReplacements || has(limits.owner, "podFailurePolicy") {
-		return
-	}
-	remedy := "Set " + limits.path + ".podFailurePolicy to {rules: [{action: Ignore, onPodConditions: [{type: DisruptionTarget, status: \"True\"}]}]}."
-	if l.kind() == "PyTorchJob" {
-		remedy = "Set " + limits.path + ".restartPolicy to OnFailure."
-	} else if pod.Spec.RestartPolicy != corev1.RestartPolicyNever {
-		remedy += " That needs restartPolicy: Never in the pod template."
-	}
-	if limits.failures == 0 {
-		l.add(pod, Error, EndsAtReplacement, "The workload's own policy ends it the first time that Fusebox replaces a pod.", remedy)
-	} else {
-		l.add(pod, Warning, EndsAtReplacement, "The workload's own policy counts each pod that Fusebox replaces, and can end it in a bad night.", remedy)
 	}
 }
 

@@ -29,6 +29,8 @@ type Checked struct {
 	Name      string     `json:"name"`
 	Templates []Template `json:"templates"`
 	Findings  []Finding  `json:"findings"`
+	// NotChecked says what the files cannot show about this object.
+	NotChecked []string `json:"notChecked,omitempty"`
 }
 
 // Template says what the labels make of a pod template that can be read.
@@ -71,7 +73,7 @@ func (r *Report) add(file string, l *linter) {
 		r.OtherObjects++
 		return
 	}
-	checked := Checked{file, l.kind(), nameOf(l.object), []Template{}, append([]Finding{}, l.findings...)}
+	checked := Checked{file, l.kind(), nameOf(l.object), []Template{}, append([]Finding{}, l.findings...), l.notChecked}
 	for _, pod := range l.pods {
 		template := Template{Role: pod.Role, Path: pod.Path, Agent: pod.HasAgent, Profile: pod.Profile}
 		template.OptedOut = !pod.HasAgent && pod.Labels[injectLabel] == "false"

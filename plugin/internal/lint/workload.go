@@ -19,25 +19,21 @@ func (l *linter) checkWorkload() {
 			members = append(members, &l.pods[i])
 		}
 	}
-	if len(members) == 0 || l.hasOwnGroup() || !l.checkShape(members[0]) {
+	if len(members) == 0 || slices.ContainsFunc(members, l.hasOwnGroup) {
+		return
+	}
+	l.checkProfile(members[0])
+	if !l.checkShape(members[0]) {
 		return
 	}
 	l.checkOtherTemplates(members)
 	l.checkOrder(members)
 	for _, pod := range members {
-		l.checkRetries(pod)
-		if l.builtIn(pod) == "unattended" {
+		l.checkPolicy(pod)
+		if l.asksForReplacements(pod) {
 			l.checkReplacement(pod)
 		}
 	}
-}
-
-// hasOwnGroup says whether a hand-written group may take the place of a created one. Its selector is not matched,
-// because it can name labels that only a controller adds.
-func (l *linter) hasOwnGroup() bool {
-	return slices.ContainsFunc(l.Neighbours, func(each manifest.Object) bool {
-		return each["kind"] == "FailureGroup" && field[string](each, "metadata", "labels", "fusebox.dev/profile") == ""
-	})
 }
 
 // checkShape returns whether the other rules for a group apply. A namespace's label passes over what cannot be a group,
@@ -52,11 +48,16 @@ func (l *linter) checkShape(pod *inject.Preview) bool {
 	switch {
 	case shape == inject.Together:
 		return true
+	case !inject.IsWorkload(l.object):
+		l.skip("whether the pods get a group, because that depends on what the controller of a " + l.kind() + " creates")
 	case !isPlain || !has(pod.Labels, groupLabel):
 	case shape == inject.WatchedOnly:
 		if pod.Supervised != nil && pod.ByLabel {
 			l.add(nil, Error, CommandNotWrapped, "Fusebox only watches the pods of a "+l.kind()+", and restarts no command.",
 				"Remove the label "+runLabel+".")
+		} else if l.asksForReplacements(pod) {
+			l.add(nil, Warning, PodsNotReplaceable, "Fusebox only watches the pods of a "+l.kind()+", and replaces none.",
+				"Set "+groupLabel+" to training.")
 		}
 	case shape == inject.OnePod:
 		l.add(nil, Error, GroupNotCreated, "No group is created, because a group needs two pods or more, and this workload has one.",

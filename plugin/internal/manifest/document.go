@@ -25,7 +25,7 @@ import (
 // Object is a decoded mapping.
 type Object = map[string]any
 
-// Document is one document of a file. The texts of all documents, joined, are the file.
+// Document is one document of a file. The texts of all documents, joined, are the file without byte order marks.
 type Document struct {
 	// Object is nil for a document with only comments. Changes to it show in Text.
 	Object   Object
@@ -33,7 +33,13 @@ type Document struct {
 	text     string
 }
 
-var separator = regexp.MustCompile(`(?m)^---(\s|#|$)`)
+const byteOrderMark = "\uFEFF"
+
+var (
+	separator = regexp.MustCompile(`(?m)^---(\s|#|$)`)
+	// In files that were joined, a byte order mark begins a document too.
+	boundary = regexp.MustCompile(separator.String() + "|^" + byteOrderMark)
+)
 
 // Parse reads YAML or JSON, in UTF-8 or, with a byte order mark, in UTF-16.
 func Parse(data []byte) ([]*Document, error) {
@@ -44,6 +50,7 @@ func Parse(data []byte) ([]*Document, error) {
 	var documents []*Document
 	lines := 0
 	for _, text := range split(string(data)) {
+		text, isJoined := strings.CutPrefix(text, byteOrderMark)
 		value, err := decode(text)
 		if err != nil {
 			// With the lines before it, the error counts from the start of the file.
@@ -54,10 +61,38 @@ func Parse(data []byte) ([]*Document, error) {
 		if kind, _ := object["kind"].(string); value != nil && kind == "" {
 			return nil, fmt.Errorf("the document at line %d has no kind, so it is no Kubernetes object", lines+1)
 		}
-		documents = append(documents, &Document{Object: runtime.DeepCopyJSON(object), original: object, text: text})
+		if !completeItems(object) {
+			return nil, fmt.Errorf("an item of the List at line %d has no kind, so it is no Kubernetes object", lines+1)
+		}
 		lines += strings.Count(text, "\n")
+		if isJoined && len(documents) > 0 && documents[len(documents)-1].Object != nil {
+			text = Separated(text)
+		}
+		documents = append(documents, &Document{Object: runtime.DeepCopyJSON(object), original: object, text: text})
 	}
 	return documents, nil
+}
+
+// completeItems gives the items of a list such as JobList the kind and version that the API server leaves out. It
+// returns whether each item then has a kind.
+func completeItems(list Object) bool {
+	kind, isList := strings.CutSuffix(fmt.Sprint(list["kind"]), "List")
+	items, _ := list["items"].([]any)
+	for _, each := range items {
+		item, _ := each.(Object)
+		if !isList || item == nil {
+			continue
+		}
+		for key, value := range (Object{"kind": kind, "apiVersion": list["apiVersion"]}) {
+			if kind != "" && (item[key] == nil || item[key] == "") {
+				item[key] = value
+			}
+		}
+		if item["kind"] == nil || !completeItems(item) {
+			return false
+		}
+	}
+	return true
 }
 
 const libraryPrefix = "error converting YAML to JSON: yaml: "
@@ -68,7 +103,7 @@ func split(text string) []string {
 	}
 	var parts []string
 	start := 0
-	for _, match := range separator.FindAllStringIndex(text, -1) {
+	for _, match := range boundary.FindAllStringIndex(text, -1) {
 		parts, start = append(parts, text[start:match[0]]), match[0]
 	}
 	return append(parts, text[start:])
@@ -77,15 +112,16 @@ func split(text string) []string {
 // splitJSON returns nil unless the text is a series of JSON values.
 func splitJSON(text string) []string {
 	var parts []string
-	decoder := json.NewDecoder(strings.NewReader(text))
-	for start := 0; ; {
+	for {
+		text = strings.TrimPrefix(text, byteOrderMark)
+		decoder := json.NewDecoder(strings.NewReader(text))
 		if err := decoder.Decode(new(json.RawMessage)); err == io.EOF {
 			return parts
 		} else if err != nil {
 			return nil
 		}
 		end := len(text) - len(strings.TrimLeft(text[decoder.InputOffset():], " \t\r\n"))
-		parts, start = append(parts, text[start:end]), end
+		parts, text = append(parts, text[:end]), text[end:]
 	}
 }
 

@@ -115,6 +115,48 @@ def test_manifest_in_the_manual_gets_no_complaint(plugin, text):
     assert findings_in(plugin, text) == []
 
 
+def test_options_in_the_manual_get_no_complaint(plugin):
+    pages = "\n".join(page.read_text() for page in (ROOT / "docs").rglob("*.md"))
+    printed = re.findall(r"^ *(fusebox.dev/run-options: .*)", pages, re.M)
+    assert printed
+    for line in printed:
+        (job,) = (each for each in yaml.safe_load_all(SOUND) if each["kind"] == "Job")
+        job["spec"]["template"]["metadata"]["annotations"] = yaml.safe_load(line)
+        assert findings_in(plugin, json.dumps(job)) == []
+
+
+def test_shared_manifests_have_the_policy_of_the_guide_to_unattended_jobs():
+    blocks = re.findall(r"```yaml\n(.*?)```", (ROOT / "docs/guides/unattended.md").read_text(), re.S)
+    (policy,) = (yaml.safe_load(block) for block in blocks if re.search("^podFailurePolicy", block, re.M))
+    job, job_set, _ = yaml.safe_load_all((ROOT / "testing/manifests/guide.yaml").read_text())
+    for spec in job["spec"], at(job_set, "spec.replicatedJobs[0].template.spec"):
+        assert policy.items() <= spec.items()
+
+
+def two_jobs():
+    (job,) = (each for each in yaml.safe_load_all(SOUND) if each["kind"] == "Job")
+    items = [{"metadata": {"name": name}, "spec": json.loads(json.dumps(job["spec"]))} for name in "ab"]
+    listed = {"apiVersion": "batch/v1", "kind": "JobList", "items": items}
+    return {
+        "a JobList in YAML": yaml.safe_dump(listed),
+        "a JobList in JSON": json.dumps(listed),
+        "marks after separators": "---\n".join("\ufeff" + yaml.safe_dump(job | each) for each in items),
+        "marks before separators": "".join("\ufeff---\n" + yaml.safe_dump(job | each) for each in items),
+        "marks without separators": "".join("\ufeff# A job.\n" + yaml.safe_dump(job | each) for each in items),
+        "marks in JSON": "".join("\ufeff" + json.dumps(job | each) for each in items),
+    }
+
+
+@pytest.mark.parametrize("form", two_jobs())
+def test_each_job_of_a_typed_list_or_of_joined_files_is_checked_and_injected(plugin, form):
+    text = two_jobs()[form]
+    injected = plugin("inject", "--offline", "-f", "-", stdin=text).stdout
+    assert (injected.count("--agent-wait"), injected.count("\ufeff")) == (2, 0)
+    for report in report_on(plugin, text), report_on(plugin, injected):
+        found = [(each["kind"], each["name"], each["findings"], "notChecked" in each) for each in report["objects"]]
+        assert found == [("Job", name, [], False) for name in "ab"]
+
+
 def test_manual_explains_exactly_the_reasons_of_the_code():
     reasons = re.findall(r'Reason = "(\w+)"', (ROOT / "plugin/internal/lint/finding.go").read_text())
     section = (ROOT / "docs/reference/kubectl.md").read_text().partition("\n## check -f\n")[2].partition("\n## ")[0]
@@ -157,10 +199,11 @@ def test_folder_file_and_standard_input_are_checked_together(plugin, tmp_path):
         (["-f", "absent.yaml"], "", 1, "absent.yaml: no such file"),
         (["-f", "-"], "", 1, "it holds no object"),
         (["-f", "-"], "kind: Job\n\tspec: 1\n", 1, "not valid YAML: line 2"),
+        (["-f", "-"], "{kind: List, items: [{spec: {}}]}", 1, "an item of the List at line 1 has no kind"),
         (["-f", ROOT / "plugin/cmd"], "", 1, "has no file that ends with .yaml"),
         (["-f", "-", "job/train"], SOUND, 2, "-f"),
     ],
-    ids=range(5),
+    ids=range(6),
 )
 def test_bad_input_gets_one_line_and_no_report(plugin, words, text, code, reason):
     done = plugin("check", *words, stdin=text)

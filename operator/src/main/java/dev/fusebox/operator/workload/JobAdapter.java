@@ -88,11 +88,12 @@ record JobAdapter(JsonNode object) implements WorkloadAdapter {
                         == codes.path("operator").asText().equals("In");
     }
 
+    /** A JobSet is stored with an empty status, which its Job defaults to True. */
     private static boolean matchesDisruption(JsonNode rule) {
         return rule.path("onPodConditions")
                 .valueStream()
                 .anyMatch(each -> each.path("type").asText().equals("DisruptionTarget")
-                        && each.path("status").asText("True").equals("True"));
+                        && List.of("", "True").contains(each.path("status").asText()));
     }
 
     @Override

@@ -6,6 +6,7 @@ import static dev.fusebox.operator.workload.WorkloadAdapter.named;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.operator.roster.WorkloadState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -105,23 +106,30 @@ record JobSetAdapter(JsonNode object) implements WorkloadAdapter {
     public boolean allowsRetry(String role) {
         return job(role).allowsRetry(role)
                 || object.at("/spec/failurePolicy/maxRestarts").asInt() > 0
-                || recreatesAllPods(role);
+                || job(role).reasonAtFirstFailure().stream()
+                        .flatMap(reason -> actionsAfter(role, reason).stream())
+                        .anyMatch(JobSetAdapter::isFreeRestart);
     }
 
     @Override
     public Stream<ReplacementLimit> replacementLimits(String role, String container) {
+        return job(role)
+                .failuresByReplacement(container)
+                .flatMap(failure -> failure.reason().isEmpty()
+                        ? Stream.of(failure.limit())
+                        : limitsAfter(actionsAfter(role, failure.reason()), failure.limit()));
+    }
+
+    private Stream<ReplacementLimit> limitsAfter(List<String> actions, ReplacementLimit ofJob) {
         long runs = object.at("/spec/failurePolicy/maxRestarts").asLong() + 1;
-        return job(role).failuresByReplacement(container).flatMap(failure -> {
-            ReplacementLimit ofJob = failure.limit();
-            String action = actionAfter(role, failure.reason());
-            if (failure.reason().isEmpty() || !action.startsWith("Restart")) {
-                return Stream.of(ofJob);
-            }
-            return action.endsWith("IgnoreMaxRestarts")
-                    ? Stream.<ReplacementLimit>empty()
-                    : Stream.of(new ReplacementLimit(
-                            (ofJob.survived() + 1) * runs - 1, ofJob.why() + " Or raise failurePolicy.maxRestarts."));
-        });
+        String doubt = actions.size() > 1 ? " This is the worst case of onJobFailureMessagePatterns." : "";
+        return actions.stream()
+                .filter(action -> !isFreeRestart(action))
+                .map(action -> action.startsWith("Restart")
+                        ? new ReplacementLimit(
+                                (ofJob.survived() + 1) * runs - 1,
+                                ofJob.why() + " Or raise failurePolicy.maxRestarts." + doubt)
+                        : new ReplacementLimit(ofJob.survived(), ofJob.why() + doubt));
     }
 
     @Override
@@ -140,23 +148,32 @@ record JobSetAdapter(JsonNode object) implements WorkloadAdapter {
         return named(jobs(), role);
     }
 
-    private String actionAfter(String role, String reason) {
-        return object.at("/spec/failurePolicy/rules")
-                .valueStream()
-                .filter(rule -> targets(rule, role)
-                        && (rule.path("onJobFailureReasons").isEmpty()
-                                || lists(rule.path("onJobFailureReasons"), reason)))
-                .map(rule -> rule.path("action").asText())
-                .findFirst()
-                .orElse("RestartJobSet");
+    /** Returns what the JobSet may do. A Job's message is not known ahead, so a rule with patterns may not apply. */
+    private List<String> actionsAfter(String role, String reason) {
+        List<String> actions = new ArrayList<>();
+        for (JsonNode rule : object.at("/spec/failurePolicy/rules")) {
+            JsonNode reasons = rule.path("onJobFailureReasons");
+            if (targets(rule, role) && (reasons.isEmpty() || lists(reasons, reason))) {
+                actions.add(rule.path("action").asText());
+                if (rule.path("onJobFailureMessagePatterns").isEmpty()) {
+                    return actions;
+                }
+            }
+        }
+        actions.add("RestartJobSet");
+        return actions;
     }
 
+    private static boolean isFreeRestart(String action) {
+        return action.endsWith("IgnoreMaxRestarts");
+    }
+
+    /** Returns whether all Jobs are sure to restart so many times. The action RestartJob restarts only one. */
     private boolean restartsAfter(String role, String reason, int times) {
-        String action = actionAfter(role, reason);
-        return action.equals("RestartJobSetAndIgnoreMaxRestarts")
-                || (action.equals("RestartJobSet")
-                        && spentRetries() + times
-                                <= object.at("/spec/failurePolicy/maxRestarts").asInt());
+        boolean hasRestarts = spentRetries() + times
+                <= object.at("/spec/failurePolicy/maxRestarts").asInt();
+        return actionsAfter(role, reason).stream()
+                .allMatch(action -> action.startsWith("RestartJobSet") && (hasRestarts || isFreeRestart(action)));
     }
 
     private static boolean targets(JsonNode policy, String role) {

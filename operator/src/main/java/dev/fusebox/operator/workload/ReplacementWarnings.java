@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds what defeats a profile that asks for lost pods to be replaced. Pure. */
-record ReplacementWarnings(Workload workload, List<WorkloadPod> members, JsonNode object, WorkloadAdapter adapter) {
+record ReplacementWarnings(Workload workload, List<WorkloadPod> members, WorkloadAdapter adapter) {
     /** The faults of a bad night. A limit that allows so many gets no warning. */
     private static final int ENOUGH_REPLACEMENTS = 25;
 
@@ -35,7 +35,7 @@ record ReplacementWarnings(Workload workload, List<WorkloadPod> members, JsonNod
 
     /** Returns the same settings for the group's status, whose forecast needs them under every profile. */
     Stream<WorkloadGap> gaps() {
-        boolean pinned = object.path("spec").findParents("containers").stream().anyMatch(ReplacementWarnings::isPinned);
+        boolean pinned = podSpecsOfMembers().stream().anyMatch(ReplacementWarnings::isPinned);
         Optional<WorkloadGap> node = whySameNode()
                 .map(why -> new WorkloadGap(
                         pinned ? WorkloadGap.Kind.PINNED_TO_NODE : WorkloadGap.Kind.TOLERATES_TAINT, why));
@@ -63,7 +63,7 @@ record ReplacementWarnings(Workload workload, List<WorkloadPod> members, JsonNod
     }
 
     private Optional<String> whySameNode() {
-        List<JsonNode> podSpecs = object.path("spec").findParents("containers");
+        List<JsonNode> podSpecs = podSpecsOfMembers();
         if (podSpecs.stream().anyMatch(ReplacementWarnings::isPinned)) {
             return Optional.of("A pod template names its node, so a new pod cannot leave it. Select a pool of nodes.");
         }
@@ -73,6 +73,14 @@ record ReplacementWarnings(Workload workload, List<WorkloadPod> members, JsonNod
                 ? Optional.of(
                         "A pod template tolerates the taint fusebox.dev/unreachable, so a new pod can land on the same node. Tolerate only the keys that the pods need.")
                 : Optional.empty();
+    }
+
+    private List<JsonNode> podSpecsOfMembers() {
+        return members.stream()
+                .map(workload::roleOf)
+                .distinct()
+                .flatMap(role -> adapter.roleSpec(role).findParents("containers").stream())
+                .toList();
     }
 
     static boolean isPinned(JsonNode podSpec) {

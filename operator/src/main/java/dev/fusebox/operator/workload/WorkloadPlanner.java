@@ -120,7 +120,7 @@ public final class WorkloadPlanner {
         return workload.profile()
                 .found()
                 .filter(profile -> hasGroup && (!workload.key().kind().isKnown() || exists()))
-                .map(new ReplacementWarnings(workload, members, object, adapter)::under)
+                .map(new ReplacementWarnings(workload, members, adapter)::under)
                 .orElse(List.of());
     }
 
@@ -137,7 +137,7 @@ public final class WorkloadPlanner {
                 .map(why -> new WorkloadGap(
                         WorkloadGap.Kind.READINESS_NOT_APPLIED,
                         WorkloadEvents.readinessNotApplied(why).message()));
-        return Stream.concat(new ReplacementWarnings(workload, members, object, adapter).gaps(), readiness.stream())
+        return Stream.concat(new ReplacementWarnings(workload, members, adapter).gaps(), readiness.stream())
                 .toList();
     }
 

@@ -1,0 +1,126 @@
+package lint
+
+import (
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"fusebox.dev/plugin/internal/inject"
+	"fusebox.dev/plugin/internal/manifest"
+)
+
+const (
+	defaultBackoffLimit = 6
+	ignoreDisruption    = "{action: Ignore, onPodConditions: [{type: DisruptionTarget, status: \"True\"}]}"
+	// A pod on a dead node has no exit code, and one on a live node has that of a signal.
+	noExitCode, killed, terminated = 0, 137, 143
+)
+
+// jobRules are a Job's spec, and the failurePolicy of its JobSet, which may be nil.
+type jobRules struct {
+	job, ofJobSet manifest.Object
+	pod           *inject.Preview
+}
+
+// jobLimit is a number of failed pods, and the reason with which the Job fails beyond it. That is empty if only one
+// index is given up.
+type jobLimit struct {
+	survived int64
+	reason   string
+}
+
+func (r jobRules) policy(path string) policy {
+	found := policy{survived: enoughReplacements, remedy: "Set " + path + ".podFailurePolicy to {rules: [" + ignoreDisruption + "]}."}
+	if len(mappings(r.job, "podFailurePolicy", "rules")) > 0 {
+		found.remedy = "Begin " + path + ".podFailurePolicy.rules with " + ignoreDisruption + "."
+	} else if r.pod.Spec.RestartPolicy != corev1.RestartPolicyNever {
+		found.remedy += " That needs restartPolicy: Never in the pod template."
+	}
+	for _, limit := range slices.Concat(r.limits(noExitCode), r.limits(killed), r.limits(terminated)) {
+		for _, action := range r.actionsAfter(limit.reason) {
+			if !strings.HasPrefix(action, "Restart") {
+				found.survived = min(found.survived, limit.survived)
+			} else if !isFreeRestart(action) {
+				found.survived = min(found.survived, (limit.survived+1)*(r.maxRestarts()+1)-1)
+			}
+		}
+	}
+	key, reason := "backoffLimit", "BackoffLimitExceeded"
+	if r.job[key] != int64(0) {
+		key, reason = "backoffLimitPerIndex", r.reasonOfFailedIndex()
+	}
+	if r.job[key] == int64(0) && r.maxRestarts() == 0 && !slices.ContainsFunc(r.actionsAfter(reason), isFreeRestart) {
+		found.retryChange = path + "." + key + " to 3"
+	}
+	return found
+}
+
+// limits returns those against which a replaced pod with this exit code counts.
+func (r jobRules) limits(exitCode int64) (found []jobLimit) {
+	rules := mappings(r.job, "podFailurePolicy", "rules")
+	if i := slices.IndexFunc(rules, func(rule manifest.Object) bool { return r.matches(rule, exitCode) }); i >= 0 {
+		switch rules[i]["action"] {
+		case "Ignore":
+			return nil
+		case "FailJob":
+			return []jobLimit{{0, "PodFailurePolicy"}}
+		case "FailIndex":
+			return []jobLimit{{0, r.reasonOfFailedIndex()}}
+		}
+	}
+	if perIndex, isSet := r.job["backoffLimitPerIndex"].(int64); isSet {
+		found = append(found, jobLimit{perIndex, r.reasonOfFailedIndex()})
+	}
+	if total, isSet := r.job["backoffLimit"].(int64); isSet {
+		found = append(found, jobLimit{total, "BackoffLimitExceeded"})
+	} else if found == nil {
+		found = append(found, jobLimit{defaultBackoffLimit, "BackoffLimitExceeded"})
+	}
+	return found
+}
+
+func (r jobRules) matches(rule manifest.Object, exitCode int64) bool {
+	if codes := field[manifest.Object](rule, "onExitCodes"); codes != nil {
+		return exitCode != noExitCode && slices.Contains([]string{"", r.pod.Supervised.Name}, field[string](codes, "containerName")) &&
+			slices.Contains(field[[]any](codes, "values"), any(exitCode)) == (codes["operator"] == "In")
+	}
+	return slices.ContainsFunc(mappings(rule, "onPodConditions"), func(condition manifest.Object) bool {
+		return condition["type"] == "DisruptionTarget" && slices.Contains([]string{"", "True"}, field[string](condition, "status"))
+	})
+}
+
+func (r jobRules) reasonOfFailedIndex() string {
+	if r.job["maxFailedIndexes"] == int64(0) {
+		return "MaxFailedIndexesExceeded"
+	}
+	return ""
+}
+
+// actionsAfter returns what the JobSet may do when its Job fails. A rule with patterns may or may not apply.
+func (r jobRules) actionsAfter(reason string) (actions []string) {
+	if reason == "" {
+		return []string{"None"}
+	}
+	for _, rule := range mappings(r.ofJobSet, "rules") {
+		if admits(rule, "targetReplicatedJobs", r.pod.Role) && admits(rule, "onJobFailureReasons", reason) {
+			if actions = append(actions, field[string](rule, "action")); !hasPatterns(rule) {
+				return actions
+			}
+		}
+	}
+	return append(actions, "RestartJobSet")
+}
+
+func (r jobRules) maxRestarts() int64 { return field[int64](r.ofJobSet, "maxRestarts") }
+
+func isFreeRestart(action string) bool { return strings.HasSuffix(action, "IgnoreMaxRestarts") }
+
+func hasPatterns(rule manifest.Object) bool {
+	return len(field[[]any](rule, "onJobFailureMessagePatterns")) > 0
+}
+
+func admits(rule manifest.Object, key, value string) bool {
+	listed := field[[]any](rule, key)
+	return len(listed) == 0 || slices.Contains(listed, any(value))
+}
