@@ -26,10 +26,14 @@ spec:
     expression: "has(object.metadata.annotations) ? object.metadata.annotations : {}"
   - name: oldAnnotations
     expression: "has(oldObject.metadata.annotations) ? oldObject.metadata.annotations : {}"
+  - name: mark
+    expression: "variables.annotations[?'fusebox.dev/cordoned-by'].orValue('')"
+  - name: oldMark
+    expression: "variables.oldAnnotations[?'fusebox.dev/cordoned-by'].orValue('')"
   validations:
-  - message: the operator may set and remove its own taint only
+  - message: the operator may set and remove its own taint only, with the effect NoSchedule
     expression: >-
-      variables.taints.all(t, t.key == 'fusebox.dev/unreachable' || variables.oldTaints.exists(o, o == t)) &&
+      variables.taints.all(t, t.key == 'fusebox.dev/unreachable' && t.effect == 'NoSchedule' || variables.oldTaints.exists(o, o == t)) &&
       variables.oldTaints.all(o, o.key == 'fusebox.dev/unreachable' || variables.taints.exists(t, t == o))
   - message: the operator may change its own annotations only
     expression: >-
@@ -45,6 +49,13 @@ spec:
   {{- if not .Values.nodeActions.enabled }}
   - message: the operator may cordon a node only with nodeActions.enabled
     expression: "!object.spec.?unschedulable.orValue(false) || oldObject.spec.?unschedulable.orValue(false)"
+  # A cordon may be left from a time with nodeActions.enabled. Its mark, unlike that of a taint, has no suffix.
+  - message: the operator may lift its own cordon only
+    expression: >-
+      object.spec.?unschedulable.orValue(false) || !oldObject.spec.?unschedulable.orValue(false) ||
+      variables.oldMark != '' && !variables.oldMark.endsWith('.taint') && variables.mark == ''
+  - message: the operator may mark a cordon as its own only with nodeActions.enabled
+    expression: "variables.mark == '' || variables.mark == variables.oldMark || variables.mark.endsWith('.taint')"
   {{- end }}
 ---
 apiVersion: admissionregistration.k8s.io/v1

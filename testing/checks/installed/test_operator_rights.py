@@ -68,7 +68,15 @@ class TestRightsForRepairs:
         assert " cordoned" in job.kubectl(AS_OPERATOR, "cordon", NODE)
         assert " uncordoned" in job.kubectl(AS_OPERATOR, "uncordon", NODE)
 
-    @pytest.mark.parametrize(("verb", "value"), [("label", "x=y"), ("annotate", "x=y"), ("taint", "x=y:NoExecute")])
+    @pytest.mark.parametrize(
+        ("verb", "value"),
+        [
+            ("label", "x=y"),
+            ("annotate", "x=y"),
+            ("taint", "x=y:NoExecute"),
+            ("taint", "fusebox.dev/unreachable=true:NoExecute"),
+        ],
+    )
     def test_operator_may_not_change_anything_else_of_a_node(self, job, verb, value):
         assert "denied request: the operator may" in try_as_operator(job, verb, "node", NODE, value).stderr
 

@@ -2,13 +2,16 @@ package dev.fusebox.operator.repair;
 
 import dev.fusebox.operator.health.model.BoundedMap;
 import dev.fusebox.operator.health.model.Moment;
+import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.NodeMark;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.rules.BadNodeMark;
+import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.Lease;
 import dev.fusebox.operator.rules.ReleaseRule;
+import dev.fusebox.operator.rules.TaintLimit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,6 +33,7 @@ final class HeldNodes {
 
     private static final class Held {
         Optional<Long> wellNanos = Optional.empty();
+        Optional<Long> aliveNanos = Optional.empty();
         int relapses;
         Retry retry = new Retry();
 
@@ -58,6 +62,7 @@ final class HeldNodes {
     /** Returns the releases that are due. {@code policies} gives that of a group, or the default. */
     List<Job> review(
             ClusterView cluster,
+            Grants grants,
             Function<String, RemediationPolicy> policies,
             BiFunction<String, BadNodeMark, Optional<String>> acquittals) {
         Moment now = cluster.now();
@@ -71,7 +76,9 @@ final class HeldNodes {
             }
             RemediationPolicy policy = policies.apply(mark.get().group());
             Held held = nodes.computeIfAbsent(node.name(), name -> new Held());
-            boolean well = cluster.lease(node.name()) == Lease.FRESH && ReleaseRule.isWell(node, policy);
+            boolean alive = cluster.lease(node.name()) == Lease.FRESH && node.ready() == ConditionStatus.TRUE;
+            held.aliveNanos = alive ? Optional.of(held.aliveNanos.orElse(now.nanos())) : Optional.empty();
+            boolean well = alive && ReleaseRule.isWell(node, policy);
             held.relapses += held.wellNanos.isPresent() && !well ? 1 : 0;
             held.wellNanos = well ? Optional.of(held.wellNanos.orElse(now.nanos())) : Optional.empty();
             ReleaseRule rule =
@@ -85,7 +92,10 @@ final class HeldNodes {
                     node,
                     rule,
                     drained,
-                    BadNodeMark.of(node).flatMap(bad -> acquittals.apply(node.name(), bad)));
+                    BadNodeMark.of(node).flatMap(bad -> acquittals.apply(node.name(), bad)),
+                    held.aliveNanos
+                            .filter(since -> TaintLimit.isReached(node, grants, now.secondsSince(since), now.wall()))
+                            .isPresent());
             if (release.isDue(policy, now.wall()) && held.retry.isDue(now.nanos())) {
                 due.add(release);
             }
@@ -96,6 +106,7 @@ final class HeldNodes {
     /** Keeps the relapses of a node without a mark for a day. */
     private static @Nullable Held released(Held held, Moment now) {
         held.evictions.clear();
+        held.aliveNanos = Optional.empty();
         held.retry = new Retry();
         return held.wellNanos
                         .filter(at -> now.secondsSince(at) < TimeUnit.DAYS.toSeconds(1))

@@ -27,8 +27,10 @@ public sealed interface Job {
      * Undo what was done to a node for the group {@code namespace/name}. A drained node keeps its cordon.
      *
      * @param acquittal why a node that was taken for bad is given back early
+     * @param expired whether its taint has reached the limit, which ends it whatever the group's spec says
      */
-    record Release(String group, NodeFact node, ReleaseRule rule, boolean drained, Optional<String> acquittal)
+    record Release(
+            String group, NodeFact node, ReleaseRule rule, boolean drained, Optional<String> acquittal, boolean expired)
             implements Job {
         /** Returns whether the rules allow it, for the node as it was planned. */
         public boolean isDue(RemediationPolicy policy, Instant now) {
@@ -37,6 +39,7 @@ public sealed interface Job {
                 return !node.excluded();
             }
             return drained
+                    || expired
                     || (rule.allows(node, policy)
                             && bad.filter(mark -> now.isBefore(mark.until())).isEmpty());
         }

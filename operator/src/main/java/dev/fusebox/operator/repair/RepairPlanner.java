@@ -106,6 +106,7 @@ public final class RepairPlanner {
         }
         List<Job> releases = heldNodes.review(
                 view,
+                grants,
                 key -> group(key).map(g -> g.spec().remediation()).orElse(RemediationPolicy.DEFAULT),
                 (node, mark) -> group(mark.group())
                         .flatMap(g -> Ladder.acquittal(
@@ -235,7 +236,9 @@ public final class RepairPlanner {
 
     private static String whyReleased(Job.Release release) {
         if (BadNodeMark.of(release.node()).isEmpty()) {
-            return "it has been healthy for long enough";
+            return release.expired()
+                    ? "it has been ready for an hour, and unattended.namespaces allows no longer taint"
+                    : "it has been healthy for long enough";
         }
         return release.acquittal()
                 .orElse(release.node().tainted() ? "its time as a bad node is over" : "its taint was removed");

@@ -31,6 +31,11 @@ public record NodeMark(String group, String id, boolean taint, String template) 
                 : Optional.empty();
     }
 
+    /** Returns the namespace of the group. */
+    public String namespace() {
+        return group.substring(0, group.indexOf('/'));
+    }
+
     /** Returns the annotation's value. */
     public String text() {
         return group + "/" + id + (taint ? ".taint" : "") + (template.isEmpty() ? "" : " " + template);

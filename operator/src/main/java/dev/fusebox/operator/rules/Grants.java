@@ -56,6 +56,11 @@ public record Grants(
         return nodeActionNamespaces.isEmpty() || allowsOnLiveNodes(spec, kind);
     }
 
+    /** Returns whether only unattended.namespaces lets, or has let, the namespace keep a taint on a live node. */
+    boolean limitsTaintsOf(String namespace) {
+        return !nodeActions || (unattendedNamespaces.contains(namespace) && !nodeActionNamespaces.contains(namespace));
+    }
+
     /** A tenant can make any live node look bad, so the administrator must have named the namespace. */
     boolean allowsOnLiveNodes(GroupSpec spec, Action.Kind kind) {
         return nodeActionNamespaces.contains(spec.namespace()) || (kind == Action.Kind.TAINT && isUnattended(spec));

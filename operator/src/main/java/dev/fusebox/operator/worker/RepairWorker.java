@@ -232,7 +232,7 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
         Read<NodeFact> read = api.node(job.node().name());
         NodeFact node = found(read);
         Read<GroupNow> group = api.group(job.group());
-        RemediationPolicy policy = group instanceof Read.Absent<GroupNow>
+        RemediationPolicy policy = job.expired() || group instanceof Read.Absent<GroupNow>
                 ? RemediationPolicy.DEFAULT
                 : spec(group).remediation();
         require(node.equals(job.node()) && job.isDue(policy, clock.get().wall()), Reason.READ_NOT_FRESH);

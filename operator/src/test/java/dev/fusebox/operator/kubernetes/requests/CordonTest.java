@@ -71,7 +71,7 @@ class CordonTest {
                         (pod, id, term, why) -> OrderResult.Outcome.OUTCOME_UNSPECIFIED,
                         () -> 1,
                         () -> new Moment(0, Instant.EPOCH, true, 0))
-                .run(new Job.Release("shop/cart", planned, new ReleaseRule(30, 0), false, Optional.empty()));
+                .run(new Job.Release("shop/cart", planned, new ReleaseRule(30, 0), false, Optional.empty(), false));
     }
 
     @ParameterizedTest
