@@ -2922,3 +2922,90 @@ spec:
       resources: [leases]
       namespaces: [fusebox-system]
       verbs: [get, create, update]
+---
+# Warns when a workload is applied whose labels will not do what its author expects. It refuses nothing.
+# It reads workloads, because a warning about a pod would reach only the pod's controller.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: fusebox-operator-fusebox-system-warnings
+  labels:
+    app.kubernetes.io/name: fusebox-operator
+    app.kubernetes.io/instance: fusebox
+    app.kubernetes.io/part-of: fusebox
+    app.kubernetes.io/version: "0.5.0"
+spec:
+  failurePolicy: Ignore
+  matchConstraints:
+    namespaceSelector:
+      matchExpressions:
+      - {key: kubernetes.io/metadata.name, operator: NotIn, values: [kube-system, fusebox-system]}
+    resourceRules:
+    - apiGroups: [apps]
+      apiVersions: ["*"]
+      operations: [CREATE, UPDATE]
+      resources: [statefulsets, deployments, daemonsets]
+    - apiGroups: [batch]
+      apiVersions: ["*"]
+      operations: [CREATE, UPDATE]
+      resources: [jobs, cronjobs]
+    - apiGroups: [batch.volcano.sh]
+      apiVersions: ["*"]
+      operations: [CREATE, UPDATE]
+      resources: [jobs]
+    - apiGroups: [jobset.x-k8s.io]
+      apiVersions: ["*"]
+      operations: [CREATE, UPDATE]
+      resources: [jobsets]
+    - apiGroups: [kubeflow.org]
+      apiVersions: ["*"]
+      operations: [CREATE, UPDATE]
+      resources: [pytorchjobs]
+    - apiGroups: [leaderworkerset.x-k8s.io]
+      apiVersions: ["*"]
+      operations: [CREATE, UPDATE]
+      resources: [leaderworkersets]
+    - apiGroups: [trainer.kubeflow.org]
+      apiVersions: ["*"]
+      operations: [CREATE, UPDATE]
+      resources: [trainingruntimes, clustertrainingruntimes]
+  matchConditions:
+  - name: has-no-owner
+    expression: "!has(object.metadata.ownerReferences)"
+  - name: has-a-new-spec
+    expression: "oldObject == null || dyn(object).spec != dyn(oldObject).spec"
+  variables:
+  - name: spec
+    expression: dyn(object).spec
+  - name: templates
+    expression: >-
+      request.kind.kind == 'CronJob' ? [variables.spec.jobTemplate.spec.template] :
+      request.kind.kind == 'JobSet' ? variables.spec.replicatedJobs.map(job, job.template.spec.template) :
+      request.kind.kind.endsWith('Runtime') ? variables.spec.template.spec.replicatedJobs.map(job, job.template.spec.template) :
+      request.kind.kind == 'LeaderWorkerSet' ? ['leaderTemplate', 'workerTemplate'].filter(key,
+        key in variables.spec.leaderWorkerTemplate).map(key, variables.spec.leaderWorkerTemplate[key]) :
+      request.kind.kind == 'PyTorchJob' ? variables.spec.pytorchReplicaSpecs.map(role, variables.spec.pytorchReplicaSpecs[role].template) :
+      request.kind.group == 'batch.volcano.sh' ? variables.spec.tasks.map(task, task.template) :
+      [variables.spec.template]
+  validations:
+  - expression: >-
+      variables.templates.all(t,
+        !['fusebox.dev/group', 'fusebox.dev/run', 'fusebox.dev/inject'].exists(key, t.?metadata.?labels[?key].orValue('') != '') ||
+        t.metadata.labels[?'fusebox.dev/inject'].orValue('') == 'false' || t.metadata.?annotations[?'fusebox.dev/not-injected'].hasValue() ||
+        t.spec.containers.exists(c, c.name == 'fusebox-agent') || t.spec.?initContainers.orValue([]).exists(c, c.name == 'fusebox-agent'))
+    message: >-
+      a pod template has a label of Fusebox but no agent, and this installation adds none, so its pods get neither
+      protection nor ranks; pass the manifest through kubectl fusebox inject -f FILE, and create the workload again
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: fusebox-operator-fusebox-system-warnings
+  labels:
+    app.kubernetes.io/name: fusebox-operator
+    app.kubernetes.io/instance: fusebox
+    app.kubernetes.io/part-of: fusebox
+    app.kubernetes.io/version: "0.5.0"
+spec:
+  policyName: fusebox-operator-fusebox-system-warnings
+  validationActions: [Warn]

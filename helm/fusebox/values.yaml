@@ -123,7 +123,8 @@ agent:
 openShift: auto
 
 # Whether pods with the label fusebox.dev/inject: "true", or in a namespace with it, get the agent's container when they
-# are created: on, off or auto. auto means from Kubernetes 1.36 on.
+# are created: on, off or auto. auto means from Kubernetes 1.36 on. With 1.34 or 1.35, on needs the feature gate
+# MutatingAdmissionPolicy and its beta API.
 injection: auto
 
 # Names of Secrets with registry credentials, for the operator and for injected pods: [{name: my-registry}]. Each

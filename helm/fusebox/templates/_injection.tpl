@@ -49,7 +49,16 @@ object.spec.?volumes.orValue([]).exists(v, v.name in ['fusebox-state', 'fusebox-
 {{- if or (has $wanted (list "on" "true")) (and $known (eq $wanted "auto")) }}true{{ end }}
 {{- end }}
 
-{{/* The selector of the namespaces in which it does that. */}}
+{{/*
+The API version of the injection policy. "auto" never chooses the beta version, because an API server also serves that
+while its feature gate is off, and then ignores the policy.
+*/}}
+{{- define "fusebox.injectionApi" -}}
+{{- $beta := .Capabilities.APIVersions.Has "admissionregistration.k8s.io/v1beta1/MutatingAdmissionPolicy" -}}
+admissionregistration.k8s.io/{{ ternary "v1beta1" "v1" (and $beta (semverCompare "<1.36.0-0" .Capabilities.KubeVersion.Version)) }}
+{{- end }}
+
+{{/* The selector of the namespaces in which admission adds the agent. */}}
 {{- define "fusebox.injectedNamespaces" -}}
 matchExpressions:
 - {key: kubernetes.io/metadata.name, operator: NotIn, values: [kube-system, {{ .Release.Namespace }}]}

@@ -66,7 +66,7 @@ valueFrom: {fieldRef: {fieldPath: "metadata.annotations['fusebox.dev/run-options
     variables.labels[?'jobset.sigs.k8s.io/replicatedjob-name'].orValue('') in ['dataset-initializer', 'model-initializer']
       ? 'an initializer runs before the other pods, so it cannot wait for them; remove the label fusebox.dev/run' :
     'jobset.sigs.k8s.io/jobset-name' in variables.labels && variables.containers.exists(c,
-      c.?restartPolicyRules.orValue([]).exists(rule, rule.action == 'RestartAllContainers') ||
+      c.name != 'fusebox-agent' && c.?restartPolicyRules.orValue([]).exists(rule, rule.action == 'RestartAllContainers') ||
       c.?env.orValue([]).exists(e, e.name == 'IN_PLACE_RESTART_EXIT_CODE'))
       ? 'the in-place restart of JobSet has its own barrier; remove the label fusebox.dev/run' :
     object.spec.?dnsPolicy.orValue('') in (object.spec.?hostNetwork.orValue(false) ? ['Default', 'ClusterFirst'] : ['Default']) &&
@@ -81,6 +81,11 @@ valueFrom: {fieldRef: {fieldPath: "metadata.annotations['fusebox.dev/run-options
     {{- end }}
 - name: wraps
   expression: "variables.asksForWrap && variables.notWrappedReason == ''"
+# The probe of an agent from inject changes only with the command. Without a probe, that agent may not answer one.
+- name: setsProbe
+  expression: >-
+    variables.profile != '' &&
+    (!variables.hasAgent || variables.wraps && has(object.spec.initContainers[variables.agentIndex].readinessProbe))
 # After a burn, the program has as long to save as when its pod is deleted. The ranks of a job end together, and a long
 # wait for a free node must not fail it.
 - name: wrapper
@@ -99,15 +104,17 @@ for its group, so its pod is not ready without one, unless its profile is known 
   ? [JSONPatch{op: "add", path: "/spec/containers/" + string(variables.applicationIndex) + "/command",
       value: variables.wrapper + variables.application.command}] +
     (has(variables.application.env) ? [] : [JSONPatch{op: "add", path: "/spec/containers/" + string(variables.applicationIndex) + "/env", value: []}]) +
-    [JSONPatch{op: "add", path: "/spec/containers/" + string(variables.applicationIndex) + "/env/-",
-      value: {{ include "fusebox.cel" (fromYaml (include "fusebox.runOptions" .)) }}}]
+    (variables.application.?env.orValue([]).exists(e, e.name == 'FUSEBOX_RUN_OPTIONS') && variables.hasAgent ? [] :
+      [JSONPatch{op: "add", path: "/spec/containers/" + string(variables.applicationIndex) + "/env/-",
+        value: {{ include "fusebox.cel" (fromYaml (include "fusebox.runOptions" .)) }}}]) +
+    ('fusebox.dev/not-wrapped' in variables.annotations ? [JSONPatch{op: "remove", path: "/metadata/annotations/fusebox.dev~1not-wrapped"}] : [])
   : [JSONPatch{op: "add", path: "/metadata/annotations/fusebox.dev~1not-wrapped", value: variables.notWrappedReason}]) +
 {{- if include "fusebox.agentHasReadiness" . }}
-(variables.profile == '' ? [] : [JSONPatch{op: "add", path: variables.agentPath + "/readinessProbe", value: variables.profile == 'serving' &&
+(!variables.setsProbe ? [] : [JSONPatch{op: "add", path: variables.agentPath + "/readinessProbe", value: variables.profile == 'serving' &&
   (variables.wraps || variables.supervised || ['fusebox.dev/group', 'leaderworkerset.sigs.k8s.io/name'].exists(key, key in variables.labels))
   ? {{ include "fusebox.cel" (fromYaml (include "fusebox.readinessProbe" true)) }}
   : {{ include "fusebox.cel" (fromYaml (include "fusebox.readinessProbe" false)) }}}]) +
-(variables.profile in ['', 'training'] || !(variables.wraps || variables.supervised) ? [] :
+(!variables.setsProbe || variables.profile == 'training' || !(variables.wraps || variables.supervised) ? [] :
   [JSONPatch{op: "add", path: variables.agentPath + "/readinessProbe/httpGet/path", value: "/readyz?awaitGroup=always"}]) +
 {{- end }}
 {{- end }}

@@ -15,8 +15,8 @@
 {{- $mount := dict "name" "fusebox-files" "mountPath" "/var/run/fusebox" "readOnly" true }}
 {{- $byGroup := include "fusebox.groupsByLabel" . }}
 # Adds the agent to new pods that have one of the labels, or whose namespace has one, and wraps their command in the same
-# patch. If this fails, the pod starts unchanged.
-apiVersion: admissionregistration.k8s.io/v1
+# patch. A pod whose agent comes from kubectl fusebox inject only gets the wrapper. If this fails, the pod starts unchanged.
+apiVersion: {{ include "fusebox.injectionApi" $ }}
 kind: MutatingAdmissionPolicy
 metadata:
   name: {{ $name }}
@@ -32,8 +32,12 @@ spec:
       operations: [CREATE]
       resources: [pods]
   matchConditions:
-  - name: has-no-agent
-    expression: "!(object.spec.containers + object.spec.?initContainers.orValue([])).exists(c, c.name == 'fusebox-agent')"
+  # Any other agent may lack fusebox-run, or belong to a running job whose other pods are not wrapped.
+  - name: has-no-agent-or-that-of-inject
+    expression: >-
+      !object.spec.containers.exists(c, c.name == 'fusebox-agent') &&
+      (!object.spec.?initContainers.orValue([]).exists(c, c.name == 'fusebox-agent') ||
+        object.metadata.?annotations[?'fusebox.dev/agent-from'].orValue('') == 'inject')
   - name: does-not-refuse
     expression: "!has(object.metadata.labels) || !('fusebox.dev/inject' in object.metadata.labels) || object.metadata.labels['fusebox.dev/inject'] != 'false'"
   variables:
@@ -111,13 +115,13 @@ spec:
     expression: >-
       object.spec.containers.all(c, c.?command[?0].orValue('') == '/var/run/fusebox/bin/fusebox-run' &&
         '--warm' in c.command + c.?args.orValue([]) && !c.?lifecycle.?postStart.hasValue())
+  # The index that the agent has or gets.
+  - name: agentIndex
+    expression: "(object.spec.?initContainers.orValue([]).map(c, string(c.name)) + ['fusebox-agent']).indexOf('fusebox-agent')"
+  - name: hasAgent
+    expression: "variables.agentIndex < size(object.spec.?initContainers.orValue([]))"
   - name: agentPath
-    expression: "'/spec/initContainers/' + string(size(object.spec.?initContainers.orValue([])))"
-  # The rule limits the nodes that a pod fits, and these two profiles restart nothing.
-  - name: restartsInPlace
-    expression: >-
-      variables.labels[?'fusebox.dev/restart-in-place'].or(variables.namespaceLabels[?'fusebox.dev/restart-in-place']).orValue(
-        variables.profile in ['training', 'serving'] && !variables.injectLabel ? 'false' : 'true') != 'false'
+    expression: "'/spec/initContainers/' + string(variables.agentIndex)"
   # The indexes of the containers that get the mount. Nothing can be mounted below a read-only /var/run.
   - name: mounting
     expression: >-
@@ -127,6 +131,13 @@ spec:
   {{- if $byGroup }}
   {{- include "fusebox.wrapVariables" . | nindent 2 }}
   {{- end }}
+  # The rule limits the nodes that a pod fits, and no built-in profile uses it. A FailureGroupProfile with the name
+  # unattended may, so there it stays unless fusebox-run restarts the command.
+  - name: restartsInPlace
+    expression: >-
+      variables.labels[?'fusebox.dev/restart-in-place'].or(variables.namespaceLabels[?'fusebox.dev/restart-in-place']).orValue(
+        (variables.profile in ['training', 'serving']{{ if $byGroup }} || variables.profile == 'unattended' && variables.wraps{{ end }}) &&
+        !variables.injectLabel ? 'false' : 'true') != 'false'
   # Whether the containers start at the same time as the agent. A wrapped command also waits for the agent by itself,
   # but the container's own probes and hook would count that time.
   - name: startsWithAgent
@@ -142,7 +153,8 @@ spec:
       expression: >-
         !variables.injectLabel && variables.profile == '' ? [] :
         (has(object.metadata.annotations) ? [] : [JSONPatch{op: "add", path: "/metadata/annotations", value: {}}]) +
-        (variables.skipReason != '' ? [JSONPatch{op: "add", path: "/metadata/annotations/fusebox.dev~1not-injected", value: variables.skipReason}] :
+        (!variables.hasAgent && variables.skipReason != '' ? [JSONPatch{op: "add", path: "/metadata/annotations/fusebox.dev~1not-injected", value: variables.skipReason}] :
+        (variables.hasAgent ? [] :
         variables.appended.map(a, JSONPatch{
           op: "add",
           path: "/metadata/annotations/" + jsonpatch.escapeKey(a[0]),
@@ -171,10 +183,11 @@ spec:
           [JSONPatch{op: "remove", path: variables.agentPath + "/startupProbe"},
            JSONPatch{op: "add", path: variables.agentPath + "/lifecycle/postStart", value: {{ include "fusebox.cel" $install }}}]) +
         {{- end }}
+        []) +
         {{- if $byGroup }}
         {{- include "fusebox.groupPatches" . | nindent 8 }}
         {{- end }}
-        variables.mounting.map(i,
+        variables.mounting.filter(i, !variables.hasAgent{{ if $byGroup }} || variables.wraps && i == variables.applicationIndex{{ end }}).map(i,
           has(object.spec.containers[i].volumeMounts)
             ? JSONPatch{op: "add", path: "/spec/containers/" + string(i) + "/volumeMounts/-", value: {{ include "fusebox.cel" $mount }}}
             : JSONPatch{op: "add", path: "/spec/containers/" + string(i) + "/volumeMounts", value: [{{ include "fusebox.cel" $mount }}]}))
@@ -185,7 +198,7 @@ spec:
 {{- range $infix, $match := $labels }}
 {{- range $by, $selector := dict "pod" "objectSelector" "namespace" "namespaceSelector" }}
 ---
-apiVersion: admissionregistration.k8s.io/v1
+apiVersion: {{ include "fusebox.injectionApi" $ }}
 kind: MutatingAdmissionPolicyBinding
 metadata:
   name: {{ $name }}-{{ $infix }}-{{ $by }}

@@ -1,7 +1,8 @@
-{{- if and (include "fusebox.injects" .) (include "fusebox.groupsByLabel" .) }}
+{{- $injects := include "fusebox.injects" . }}
+{{- if and (or $injects (include "fusebox.inCluster" .)) (include "fusebox.groupsByLabel" .) }}
 {{- $name := printf "%s-warnings" (include "fusebox.clusterwide" .) }}
-# Warns when a workload is applied whose label fusebox.dev/run will wrap the first of several containers. It refuses
-# nothing. It reads workloads, because a warning about a pod would reach only the pod's controller.
+# Warns when a workload is applied whose labels will not do what its author expects. It refuses nothing.
+# It reads workloads, because a warning about a pod would reach only the pod's controller.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -13,7 +14,7 @@ spec:
     namespaceSelector: {{- include "fusebox.injectedNamespaces" . | nindent 6 }}
     resourceRules:
     {{- range $group, $resources := dict
-      "apps" "statefulsets"
+      "apps" (ternary "statefulsets, deployments, daemonsets" "statefulsets" (empty $injects))
       "batch" "jobs, cronjobs"
       "batch.volcano.sh" "jobs"
       "jobset.x-k8s.io" "jobsets"
@@ -43,6 +44,17 @@ spec:
       request.kind.kind == 'PyTorchJob' ? variables.spec.pytorchReplicaSpecs.map(role, variables.spec.pytorchReplicaSpecs[role].template) :
       request.kind.group == 'batch.volcano.sh' ? variables.spec.tasks.map(task, task.template) :
       [variables.spec.template]
+  {{- if not $injects }}
+  validations:
+  - expression: >-
+      variables.templates.all(t,
+        !['fusebox.dev/group', 'fusebox.dev/run', 'fusebox.dev/inject'].exists(key, t.?metadata.?labels[?key].orValue('') != '') ||
+        t.metadata.labels[?'fusebox.dev/inject'].orValue('') == 'false' || t.metadata.?annotations[?'fusebox.dev/not-injected'].hasValue() ||
+        t.spec.containers.exists(c, c.name == 'fusebox-agent') || t.spec.?initContainers.orValue([]).exists(c, c.name == 'fusebox-agent'))
+    message: >-
+      a pod template has a label of Fusebox but no agent, and this installation adds none, so its pods get neither
+      protection nor ranks; pass the manifest through kubectl fusebox inject -f FILE, and create the workload again
+  {{- else }}
   # The containers of each template in which the first is only a guess.
   - name: guesses
     expression: >-
@@ -71,6 +83,7 @@ spec:
     messageExpression: >-
       'fusebox.dev/run wraps the first container, ' + string(variables.guesses[0][0].name) + ', which is a guess; ' +
       "annotate the pod template kubectl.kubernetes.io/default-container with the name of your program's container"
+  {{- end }}
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

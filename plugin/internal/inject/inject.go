@@ -23,6 +23,8 @@ const (
 	runLabel    = "fusebox.dev/run"
 	notInjected = "fusebox.dev/not-injected"
 	notWrapped  = "fusebox.dev/not-wrapped"
+	// agentFrom with the value inject lets admission wrap a command that reaches the pod later, as that of a TrainJob does.
+	agentFrom = "fusebox.dev/agent-from"
 )
 
 // Injector changes workloads. Group and Run are empty, or the values for the labels of these names.
@@ -68,7 +70,8 @@ func (in *Injector) Inject(workload manifest.Object) ([]string, error) {
 func aboutTrainJob(job object) string {
 	command := field[[]any](job, "spec", "trainer", "command")
 	if len(command) > 0 && command[0] != runProgram {
-		return "unchanged: its command replaces that of its runtime, and with it fusebox-run; move the command to the runtime"
+		return "unchanged: its command replaces that of its runtime, and is wrapped only where labels add the agent; " +
+			"elsewhere, move the command to the runtime"
 	}
 	return "unchanged: its pod template is in its runtime"
 }

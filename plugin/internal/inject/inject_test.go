@@ -145,3 +145,20 @@ func TestAgentOfAnotherVersionGetsNeitherProbeNorWrapper(t *testing.T) {
 		t.Error(target)
 	}
 }
+
+func TestTemplateWithoutACommandLosesTheRestartRuleOnlyIfATrainJobSuppliesOne(t *testing.T) {
+	settings, err := Defaults()
+	if err != nil {
+		t.Fatal(err)
+	}
+	settings.agent[restartRules] = []any{"rule"}
+	unknown := func(string) (object, error) { return nil, nil }
+	const spec = "template: {metadata: {labels: {fusebox.dev/group: unattended}}, spec: {containers: [{name: node}]}}"
+	for kind, hasRule := range map[string]bool{"batch/v1 Job": true, "trainer.kubeflow.org/v1alpha1 TrainingRuntime": false} {
+		target := workload(t, kind, spec)
+		_, err = (&Injector{Settings: settings, Run: "plain", FindNamespace: unknown}).Inject(target)
+		if text := fmt.Sprint(target); err != nil || strings.Contains(text, restartRules) != hasRule || !strings.Contains(text, agentFrom) {
+			t.Error(err, text)
+		}
+	}
+}

@@ -49,18 +49,23 @@ func (p *pod) profile() string {
 	}
 }
 
-// The rule limits the nodes that a pod fits, and training and serving restart nothing.
+// The rule limits the nodes that a pod fits, and no built-in profile uses it. A FailureGroupProfile with the name
+// unattended may, so there it stays unless fusebox-run restarts the command.
 func (p *pod) restartsInPlace() bool {
 	const label = "fusebox.dev/restart-in-place"
 	if choice := cmp.Or(p.Labels[label], p.namespaceLabel(label)); choice != "" {
 		return choice != "false"
 	}
-	return !isReserved(p.profile()) || p.Labels[injectLabel] == "true" || p.namespaceLabel(injectLabel) == "true"
+	unused := isReserved(p.profile()) || p.profile() == "unattended" && p.getsWrapper()
+	return !unused || p.Labels[injectLabel] == "true" || p.namespaceLabel(injectLabel) == "true"
 }
 
 // annotate lets the autoscaler remove the node, and the agent bypass a mesh, whose proxy would answer for dead peers.
 func (p *pod) annotate() {
 	delete(p.annotations(), notInjected)
+	if field[bool](p.settings.chart, "wraps") {
+		p.annotations()[agentFrom] = "inject"
+	}
 	p.appendTo("cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes", stateVolume, filesVolume)
 	peers := fmt.Sprint(p.settings.peerPort())
 	if p.namespaceLabel("istio-injection") == "enabled" || p.namespaceLabel("istio.io/rev") != "" ||

@@ -56,11 +56,16 @@ func Previews(workload manifest.Object, settings *Settings, namespace manifest.O
 
 func (p *pod) hasAgent() bool { return agentOf(field[object](p.value, "spec")) != nil }
 
-func (p *pod) previewAgent(preview *Preview) {
+// meetsAdmission says whether a label brings the pod before the chart's injection policy.
+func (p *pod) meetsAdmission() bool {
 	asks := p.profile() != "" || p.Labels[injectLabel] == "true" || p.namespaceLabel(injectLabel) == "true"
+	return asks && p.Labels[injectLabel] != "false"
+}
+
+func (p *pod) previewAgent(preview *Preview) {
 	if p.hasAgent() {
 		preview.HasAgent = true
-	} else if asks && p.Labels[injectLabel] != "false" {
+	} else if p.meetsAdmission() {
 		preview.NoAgent = p.skipReason()
 		preview.HasAgent = !preview.NoAgent.Exists()
 	}
@@ -77,7 +82,7 @@ func (p *pod) previewCommand(preview *Preview) {
 	case p.notWrappedReason(p.application()).Exists():
 		preview.NotWrapped = p.notWrappedReason(p.application())
 		return
-	case p.hasAgent():
+	case p.hasAgent() && (p.Annotations[agentFrom] != "inject" || !p.meetsAdmission()):
 		preview.NotWrapped = Obstacle{"the template already has an agent, so admission leaves it alone",
 			"remove the container " + agentName}
 		return

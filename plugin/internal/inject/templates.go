@@ -20,11 +20,16 @@ type kind struct {
 	jobSet, mpi, ray bool
 	// replicated is true for a LeaderWorkerSet.
 	replicated bool
+	// forTrainJobs is true for a runtime, whose command a TrainJob can supply.
+	forTrainJobs bool
 	// byOwnLabel is true if the built-in profiles give a group to pods with a label of their own.
 	byOwnLabel bool
 }
 
-var jobSet = kind{owner: "Job", ends: true, jobSet: true}
+var (
+	jobSet          = kind{owner: "Job", ends: true, jobSet: true}
+	trainingRuntime = kind{owner: "Job", ends: true, jobSet: true, forTrainJobs: true}
+)
 
 // Templates in other kinds need a label of Fusebox, because a policy or a patch can look like a template.
 var kinds = map[string]kind{
@@ -39,8 +44,8 @@ var kinds = map[string]kind{
 	"CronJob.batch":         {owner: "Job", ends: true},
 
 	"JobSet.jobset.x-k8s.io":                      jobSet,
-	"TrainingRuntime.trainer.kubeflow.org":        jobSet,
-	"ClusterTrainingRuntime.trainer.kubeflow.org": jobSet,
+	"TrainingRuntime.trainer.kubeflow.org":        trainingRuntime,
+	"ClusterTrainingRuntime.trainer.kubeflow.org": trainingRuntime,
 	"LeaderWorkerSet.leaderworkerset.x-k8s.io":    {owner: "StatefulSet", replicated: true},
 	"PyTorchJob.kubeflow.org":                     {owner: "PyTorchJob", ends: true},
 	"MPIJob.kubeflow.org":                         {mpi: true, byOwnLabel: true},

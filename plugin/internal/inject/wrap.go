@@ -32,6 +32,15 @@ func (p *pod) lacksClusterDNS() bool {
 		p.Spec.DNSConfig == nil && len(p.Spec.HostAliases) == 0 && p.Labels[injectLabel] != "true"
 }
 
+// getsWrapper says whether the label wraps the command, also one that a TrainJob has yet to supply.
+func (p *pod) getsWrapper() bool {
+	application := *p.application()
+	if p.forTrainJobs && len(application.Command) == 0 {
+		application.Command = []string{"any"}
+	}
+	return has(p.Labels, runLabel) && !p.isSupervised() && !p.notWrappedReason(&application).Exists()
+}
+
 // wrap puts fusebox-run in front of the command, if the label asks for it.
 func (p *pod) wrap() {
 	if !has(p.Labels, runLabel) || p.isSupervised() {
@@ -39,6 +48,12 @@ func (p *pod) wrap() {
 	}
 	application := p.application()
 	p.warning = p.guessWarning()
+	if len(application.Command) == 0 && p.getsWrapper() {
+		const reason = "a TrainJob's own command is wrapped only where labels add the agent; elsewhere, move it to the runtime"
+		p.annotations()[notWrapped] = reason
+		p.remarks = append(p.remarks, reason)
+		return
+	}
 	if reason := p.notWrappedReason(application).String(); reason != "" {
 		p.annotations()[notWrapped] = reason
 		p.remarks = append(p.remarks, "its command is not wrapped: "+reason)

@@ -14,7 +14,7 @@ const maxTypos = 2
 
 var (
 	// otherKeys are valid on a pod or a namespace, or are written there by Fusebox.
-	otherKeys = []string{"fusebox.dev/exclude-from-remediation", "fusebox.dev/not-injected", "fusebox.dev/not-wrapped"}
+	otherKeys = []string{"fusebox.dev/exclude-from-remediation", "fusebox.dev/agent-from", "fusebox.dev/not-injected", "fusebox.dev/not-wrapped"}
 	// foreignPrefix matches the beginning of keys such as fusebox.io/group and fusebox-run.
 	foreignPrefix = regexp.MustCompile(`^fusebox([^/]*/|(\.dev)?[._-])`)
 	yesWords      = []string{"true", "yes", "on", "enabled", "enable", "1"}

@@ -114,14 +114,26 @@ def test_injection_policy_is_left_out_before_kubernetes_1_36_or_when_off(render,
     assert render(option).all("MutatingAdmissionPolicy") == []
 
 
-def test_policy_for_warnings_can_refuse_nothing(render):
-    chart = render("--kube-version=1.36.0")
+@pytest.mark.parametrize(
+    ("kubernetes", "value", "versions"),
+    [("1.34.0", "on", {"v1beta1"}), ("1.34.0", "auto", set()), ("1.36.0", "on", {"v1"})],
+)
+def test_injection_uses_a_served_beta_api_only_on_request_and_before_1_36(render, kubernetes, value, versions):
+    beta = "--api-versions=admissionregistration.k8s.io/v1beta1/MutatingAdmissionPolicy"
+    chart = render(beta, f"--kube-version={kubernetes}", f"--set=injection={value}")
+    objects = chart.all("MutatingAdmissionPolicy", "MutatingAdmissionPolicyBinding")
+    assert {each["apiVersion"].partition("/")[2] for each in objects} == versions
+
+
+@pytest.mark.parametrize("kubernetes", ["1.35.0", "1.36.0"])
+def test_policy_for_warnings_can_refuse_nothing(render, kubernetes):
+    chart = render(f"--kube-version={kubernetes}")
     (policy,), (binding,) = chart.all("ValidatingAdmissionPolicy"), chart.all("ValidatingAdmissionPolicyBinding")
     assert (policy["spec"]["failurePolicy"], binding["spec"]["validationActions"]) == ("Ignore", ["Warn"])
 
 
-@pytest.mark.parametrize("values", ["injection=off", "groupsByLabel.enabled=false"])
-def test_policy_for_warnings_is_left_out_where_no_label_wraps_a_command(render, values):
+@pytest.mark.parametrize("values", ["watchNamespaces={a},nodeFacts.enabled=false", "groupsByLabel.enabled=false"])
+def test_policy_for_warnings_is_left_out_without_cluster_wide_rights_or_groups_by_label(render, values):
     assert render("--kube-version=1.36.0", f"--set={values}").all("ValidatingAdmissionPolicy") == []
 
 

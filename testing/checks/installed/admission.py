@@ -14,6 +14,7 @@ NAMESPACES = {"plain": {}, "training": {GROUP: "training"}, "custom": {GROUP: "c
 NAMESPACES["serving"] = {GROUP: "serving"}
 NAMESPACES["meshed"] = INJECT | {"istio-injection": "enabled"}
 PREFIX = "admission-"
+AGENT_FROM = "fusebox.dev/agent-from"
 
 
 @dataclass
@@ -31,18 +32,22 @@ class Admission:
             container.setdefault("image", IMAGE)
         return self.cluster.admit(PREFIX + namespace, pod)
 
+    def inject(self, pod: Json, namespace: str = "plain") -> Json:
+        text = json.dumps(pod | {"apiVersion": "v1", "kind": "Pod"})
+        return dict(json.loads(self.cluster.output(self.plugin, "inject", "-n", PREFIX + namespace, "-f-", stdin=text)))
+
     def compared(self, pod: Json, namespace: str) -> Json:
         # The token's volume has a random name.
         pod["spec"]["automountServiceAccountToken"] = False
         admitted = self.dry_run(pod, namespace)
         if admitted["metadata"].get("annotations") != pod["metadata"].get("annotations"):
-            text = json.dumps(pod | {"apiVersion": "v1", "kind": "Pod"})
-            injected = self.cluster.output(self.plugin, "inject", "-n", PREFIX + namespace, "-f-", stdin=text)
+            injected = self.inject(pod, namespace)
+            mark = {AGENT_FROM: "inject"} if agent(admitted) else {}
             # No policy applies to kube-system, so there the API server only fills in the defaults.
             for place in ("kube-system", PREFIX + namespace):
-                stored = self.cluster.admit(place, json.loads(injected))
+                stored = self.cluster.admit(place, injected)
                 assert stored["spec"] == admitted["spec"]
-                assert stored["metadata"]["annotations"] == admitted["metadata"]["annotations"]
+                assert stored["metadata"]["annotations"] == admitted["metadata"]["annotations"] | mark
         return admitted
 
 

@@ -8,6 +8,7 @@ from admission import APP, Admission, agent
 
 RUN = "/var/run/fusebox/bin/fusebox-run"
 WRAP = "fusebox.dev/group: training, fusebox.dev/run: torchrun"
+UNATTENDED = "fusebox.dev/group: unattended, fusebox.dev/run: plain"
 
 
 def commands(pod) -> list[str]:
@@ -153,6 +154,12 @@ def test_readiness_probe_is_strict_only_where_the_labels_ask_for_it(
     [
         ("fusebox.dev/inject: 'true'", True, False),
         ("fusebox.dev/group: custom", True, True),
+        ("fusebox.dev/group: custom, fusebox.dev/run: plain", True, True),
+        ("fusebox.dev/group: unattended", True, True),
+        (UNATTENDED, False, True),
+        (UNATTENDED + ", ray.io/cluster: r", True, True),
+        (UNATTENDED + ", fusebox.dev/inject: 'true'", True, True),
+        (UNATTENDED + ", fusebox.dev/restart-in-place: 'true'", True, True),
         ("fusebox.dev/group: training", False, True),
         ("fusebox.dev/group: training, fusebox.dev/restart-in-place: 'true'", True, True),
     ],

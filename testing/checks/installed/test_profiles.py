@@ -51,8 +51,9 @@ def test_profile_with_stored_defaults_gets_extends_only_by_replacing_it(job: Job
     assert "mode" not in json.loads(job.kubectl("replace", "-f-", "-ojson", stdin=extended))["spec"]["remediation"]
 
 
-def test_pod_of_the_profile_unattended_is_admitted_as_that_of_a_users_profile(admit: Admission) -> None:
-    assert admit(f"{GROUP}: unattended, {RUN}: plain")["spec"] == admit(f"{GROUP}: custom, {RUN}: plain")["spec"]
+def test_unattended_pod_is_admitted_as_that_of_a_users_profile_without_the_restart_rule(admit: Admission) -> None:
+    custom = admit(f"{GROUP}: custom, {RUN}: plain, fusebox.dev/restart-in-place: 'false'")
+    assert admit(f"{GROUP}: unattended, {RUN}: plain")["spec"] == custom["spec"]
 
 
 @pytest.mark.usefixtures("injection")

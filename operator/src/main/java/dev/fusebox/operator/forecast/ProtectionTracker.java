@@ -120,6 +120,10 @@ public final class ProtectionTracker {
                     case REPLACES_WITHOUT_WRAPPER -> replace && known.wrapping() == SetUp.Wrapping.NONE;
                     case REPLACES_WITHOUT_CONTROLLER ->
                         replace && !known.weakest().owner().present();
+                    case NO_RESTART_RULE ->
+                        known.isSupervised()
+                                && spec.asksForRestartsInPlace()
+                                && !known.weakest().restartsInPlace();
                     case OLD_AGENTS ->
                         known.oldAgents() && (replace || spec.detection().getHangBurnWhenLifelessAfterSeconds() > 0);
                 })

@@ -134,4 +134,10 @@ public record GroupSpec(
         }
         return true;
     }
+
+    /** Returns whether the fate or the repair of a pod needs the restart rule on the agent's container. */
+    public boolean asksForRestartsInPlace() {
+        return remediation.mode() == RemediationPolicy.Mode.ENFORCE
+                && (fate == Fate.RESTART_CONTAINERS || remediation.podAction() == RemediationPolicy.PodAction.RESTART);
+    }
 }

@@ -15,6 +15,7 @@ final class ProblemReason {
     static final String PODS_NOT_REPLACEABLE = "PodsNotReplaceable";
     static final String LIVENESS_PROBE = "LivenessProbe";
     static final String RESTARTS_COUNTED = "RestartsCounted";
+    static final String NO_RESTART_RULE = "NoRestartRule";
     static final String LOWER_QOS_CLASS = "LowerQosClass";
     static final String OLD_AGENTS = "OldAgents";
     static final String HANGS_NOT_RESTARTED = "HangsNotRestarted";

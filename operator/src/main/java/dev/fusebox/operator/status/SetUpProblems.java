@@ -125,6 +125,11 @@ final class SetUpProblems {
                         ProblemReason.PODS_NOT_REPLACEABLE,
                         "The group asks for lost pods to be replaced, but a pod has no controller that would create it again.",
                         "Run the pods as a Job or StatefulSet.");
+            case NO_RESTART_RULE ->
+                Problem.warning(
+                        ProblemReason.NO_RESTART_RULE,
+                        "The group asks for restarts in place, but a pod lacks the rule for them. Its wrapped command still restarts, and podAction Restart falls back to Evict.",
+                        "Label the pod template fusebox.dev/restart-in-place=true, which needs Kubernetes 1.36, or choose another fate or podAction.");
             case OLD_AGENTS ->
                 Problem.warning(
                         ProblemReason.OLD_AGENTS,

@@ -8,9 +8,11 @@ import dev.fusebox.operator.health.model.Protection.Weakness;
 import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RemediationPolicy.PodAction;
 import dev.fusebox.operator.roster.RunOptions;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.operator.roster.WorkloadGap;
+import dev.fusebox.proto.v1.Fate;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -76,6 +78,17 @@ class ProtectionTrackerTest {
         assertThat(job.unattended().protection().weaknesses())
                 .containsOnly(
                         Weakness.REPLACES_WITHOUT_WRAPPER, Weakness.REPLACES_WITHOUT_CONTROLLER, Weakness.OLD_AGENTS);
+    }
+
+    @Test
+    void missingRestartRuleIsAWeaknessOnlyIfTheFateOrTheRepairNeedsIt() {
+        job.repairing(PodAction.RESTART);
+        assertThat(job.protection().weaknesses()).doesNotContain(Weakness.NO_RESTART_RULE);
+        job.lastPod(pod -> pod.restartsInPlace(false));
+        assertThat(job.protection().weaknesses()).contains(Weakness.NO_RESTART_RULE);
+        assertThat(job.unattended().protection().weaknesses()).doesNotContain(Weakness.NO_RESTART_RULE);
+        job.spec.fate(Fate.RESTART_CONTAINERS);
+        assertThat(job.protection().weaknesses()).contains(Weakness.NO_RESTART_RULE);
     }
 
     @Test

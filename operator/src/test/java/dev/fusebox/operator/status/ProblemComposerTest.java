@@ -202,6 +202,7 @@ class ProblemComposerTest {
                         "Warning EndsAtReplacement",
                         "Warning PodsNotReplaceable",
                         "Warning PartlyWrapped",
+                        "Warning NoRestartRule",
                         "Warning OldAgents");
     }
 

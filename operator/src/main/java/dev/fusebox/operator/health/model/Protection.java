@@ -51,6 +51,8 @@ public record Protection(
         REPLACES_WITHOUT_WRAPPER,
         /** The spec asks for replacements, but a pod has no controller. */
         REPLACES_WITHOUT_CONTROLLER,
+        /** The spec asks for restarts in place, but a pod lacks the rule for them. */
+        NO_RESTART_RULE,
         /** The spec has a setting that an agent does not know. */
         OLD_AGENTS
     }

@@ -1,0 +1,31 @@
+"""A TrainJob puts its own command into a template that has passed kubectl fusebox inject. These are dry runs."""
+
+import pytest
+from admission import AGENT_FROM, Admission, agent
+from driver import Json
+from driver.manifests import FUSEBOX_RUN, GROUP, RUN
+
+
+def pod_of(command: list[str]) -> Json:
+    """Its profile gives the agent a restart rule, which must not be taken for that of JobSet."""
+    labels = {GROUP: "custom", RUN: "torchrun", "jobset.sigs.k8s.io/jobset-name": "train"}
+    containers = {"containers": [{"name": "node", "command": command}], "initContainers": [{"name": "fetch"}]}
+    return {"metadata": {"name": "p", "labels": labels}, "spec": containers | {"automountServiceAccountToken": False}}
+
+
+@pytest.mark.parametrize("of_runtime", [[], ["default"]])
+def test_command_that_comes_after_inject_is_wrapped_as_without_inject(admit: Admission, of_runtime: list[str]) -> None:
+    injected = admit.inject(pod_of(of_runtime))
+    injected["spec"]["containers"][0]["command"] = ["work"]
+    pod, expected = admit.dry_run(injected, "plain"), admit.dry_run(pod_of(["work"]), "plain")
+    assert pod["spec"]["containers"][0]["command"][0] == FUSEBOX_RUN
+    assert pod["spec"]["containers"] == expected["spec"]["containers"]
+    assert pod["metadata"]["annotations"] == expected["metadata"]["annotations"] | {AGENT_FROM: "inject"}
+    assert agent(pod)["readinessProbe"] == agent(expected)["readinessProbe"]
+
+
+def test_command_stays_in_a_template_that_an_earlier_release_has_injected(admit: Admission) -> None:
+    injected = admit.inject(pod_of(["default"]))
+    injected["spec"]["containers"][0]["command"] = ["work"]
+    del injected["metadata"]["annotations"][AGENT_FROM]
+    assert admit.dry_run(injected, "plain")["spec"]["containers"][0]["command"] == ["work"]
