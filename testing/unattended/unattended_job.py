@@ -3,7 +3,7 @@
 from collections import Counter
 
 import checker
-from driver import Job
+from driver import Job, Json
 from driver.manifests import true_condition
 from running_job import RunningJob
 from workloads import Workload
@@ -17,14 +17,15 @@ def jobset_restarts(driver: Job) -> int:
 
 
 class UnattendedJob(RunningJob):
-    def __init__(self, driver: Job, workload: Workload) -> None:
+    def __init__(self, driver: Job, workload: Workload, objects: list[Json] | None = None) -> None:
+        """Applies the workload, or those objects in its place."""
         super().__init__(driver)
         self.workload, self.kind = workload, workload.kind
         self.ranks_per_pod = 2 if workload.torch else 1
         # The epoch in which the test last saw all ranks run.
         self.epoch = 0
         self._pod_changes = driver.watch("v1", "pods")
-        driver.apply(workload.objects(driver.folder))
+        driver.apply(objects or workload.objects(driver.folder))
         if self.kind == "Job":
             # It keeps each failed pod until there is a replacement, so its namespace would never end.
             driver.cleanup.callback(driver.kubectl, "delete", "jobs", "--all", "--wait=false")

@@ -72,7 +72,7 @@ _SUITES = [
     junit("control-plane", "testing/measure/load", CLUSTER),
     junit("end-to-end", "testing/e2e", CLUSTER, WITH_IMAGES),
     on_new_cluster("installed", "checks/installed controllers training walkthrough"),
-    on_new_cluster("unattended", "unattended", nodes=8),
+    on_new_cluster("unattended", "unattended unattended/oldest", nodes=8),
     on_new_cluster("upgrade", "upgrade", INSTALLED | HISTORY),
     maven("build-images", "-Pquick,extras,images pre-integration-test", ALL_BUILT),
     Suite("build-releases", BUILD_RELEASES, frozenset(AGENT | HISTORY), has_tests=False),
@@ -89,6 +89,7 @@ _SUITES = [
     # Each kind of fault, drain and hiccup comes once or twice. The default numbers make a soak.
     on_new_cluster("long-training", "training", INSTALLED | HISTORY, "--faults=18 --drains=1 --hiccups=1"),
     on_new_cluster("long-unattended", "unattended", options="--night-faults=7", nodes=11),
+    pytest("long-oldest-kubernetes", testing("unattended/oldest"), INSTALLED | {"micromamba"}),
     on_new_cluster("long-upgrade", "upgrade", INSTALLED | HISTORY),
 ]
 BY_NAME = {suite.name: suite for suite in _SUITES}

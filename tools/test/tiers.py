@@ -39,7 +39,12 @@ RELEASE = [
             "long-modules long-browser long-fusebox-run long-clients",
         ]
     ),
-    Stage(["long-unattended long-upgrade long-end-to-end long-controllers long-training", "long-seeds"]),
+    Stage(
+        [
+            "long-oldest-kubernetes long-unattended long-upgrade long-end-to-end long-controllers long-training",
+            "long-seeds",
+        ]
+    ),
 ]
 
 
