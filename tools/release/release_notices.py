@@ -65,11 +65,13 @@ def licence_files() -> Iterator[tuple[str, str]]:
 
 def plugin_licence_files(system: str, architecture: str) -> Iterator[tuple[str, str]]:
     """Yields those of each package in the plugin: the files in its folder, and in the folders up to its module's."""
-    foreign = 'and .Module (not .Module.Main) (ne .Module.Path "fusebox.dev/run")'
-    form = "{{if " + foreign + "}}{{.Module}}\t{{.Module.Dir}}\t{{.Dir}}{{end}}"
+    form = "{{if and .Module (not .Module.Main)}}{{.Module}}\t{{.Module.Dir}}\t{{.Dir}}{{end}}"
     command = ["list", "-deps", "-f", form, "./cmd/kubectl-fusebox"]
     packages = output_of(ROOT / "tools/go", *command, cwd=ROOT / "plugin", GOOS=system, GOARCH=architecture)
     for module, top, package in (line.split("\t") for line in packages.splitlines()):
+        if module.startswith("fusebox.dev/"):
+            yield f"{module}, LICENSE", (ROOT / "LICENSE").read_text(encoding="utf-8")
+            continue
         folders = [folder for folder in (Path(package), *Path(package).parents) if folder.is_relative_to(top)]
         files = [file for folder in folders for file in folder.iterdir() if GO_LICENCE_FILE.fullmatch(file.name)]
         if not files:
