@@ -13,6 +13,10 @@
 - apiGroups: [events.k8s.io]
   resources: [events]
   verbs: [create, patch]
+# The forecast promises no eviction that a budget would refuse.
+- apiGroups: [policy]
+  resources: [poddisruptionbudgets]
+  verbs: [list]
 # Publishes the CA certificates with which agents verify the operator. Server-side apply needs both verbs.
 - apiGroups: [""]
   resources: [configmaps]

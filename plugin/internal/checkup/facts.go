@@ -2,6 +2,7 @@ package checkup
 
 import (
 	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -14,6 +15,9 @@ const (
 	groupLabel  = "fusebox.dev/group"
 	injectLabel = "fusebox.dev/inject"
 )
+
+// creationTime is ample for the operator to create a group after the first pod.
+const creationTime = 15 * time.Second
 
 // Answer is a fact that the account may be unable to find out.
 type Answer int
@@ -52,6 +56,7 @@ type Facts struct {
 	Watched, OperatorReady Answer
 	// Unknown has a sentence for each thing that could not be read.
 	Unknown []string
+	Now     time.Time
 }
 
 // NeedsDryRun says whether the workload relies on admission for its agents, and no pod proves that it works.
@@ -97,6 +102,13 @@ func (f Facts) namespaceLabel(key string) string {
 func (f Facts) hasLivePod() bool {
 	return slices.ContainsFunc(f.Pods, func(pod corev1.Pod) bool {
 		return pod.Status.Phase != corev1.PodSucceeded && pod.Status.Phase != corev1.PodFailed
+	})
+}
+
+// hasJustStarted says whether the labelled pods are too young to have their group.
+func (f Facts) hasJustStarted() bool {
+	return len(f.Pods) > 0 && !slices.ContainsFunc(f.Pods, func(pod corev1.Pod) bool {
+		return pod.Labels[groupLabel] == "" || f.Now.Sub(pod.CreationTimestamp.Time).Abs() > creationTime
 	})
 }
 

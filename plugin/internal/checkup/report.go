@@ -52,11 +52,11 @@ func NewReport(facts Facts, width int) Report {
 	r.addWorkloadProblems(facts.Findings)
 	r.addWorkloadProblems(facts.clusterProblems())
 	if len(facts.Groups) == 0 {
-		r.Forecasts = []forecast{{Groups: []string{}, Protection: facts.protectionWithoutGroup()}}
 		r.addWorkloadProblems(facts.operatorWarnings())
 		if !r.HasError() {
 			r.addWorkloadProblems(facts.whyNoGroup())
 		}
+		r.Forecasts = []forecast{{Groups: []string{}, Protection: facts.protectionWithoutGroup(r.HasError())}}
 	}
 	slices.SortStableFunc(r.Problems, func(a, b problem) int { return a.rank() - b.rank() })
 	return r
@@ -65,6 +65,13 @@ func NewReport(facts Facts, width int) Report {
 // HasError says whether the job is in trouble, or its labels ask for something that will not happen.
 func (r Report) HasError() bool {
 	return slices.ContainsFunc(r.Problems, func(p problem) bool { return p.Severity == summary.Error })
+}
+
+// isPartial says whether something could not be read, or has not been seen yet.
+func (r Report) isPartial() bool {
+	return len(r.Unknown) > 0 || slices.ContainsFunc(r.Forecasts, func(f forecast) bool {
+		return slices.ContainsFunc(f.Faults, func(fault summary.Fault) bool { return fault.Outcome == unknown.Outcome })
+	})
 }
 
 func (p problem) rank() int {

@@ -94,7 +94,7 @@ func (r Report) faultsText(faults []summary.Fault) string {
 }
 
 func (r Report) problemsText() string {
-	if len(r.Problems) == 0 && len(r.Unknown) > 0 {
+	if len(r.Problems) == 0 && r.isPartial() {
 		return r.line("", "No problem was found in what could be checked.")
 	} else if len(r.Problems) == 0 {
 		return "No problem was found.\n"

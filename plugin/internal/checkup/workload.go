@@ -76,10 +76,13 @@ func (f Facts) whyNoGroup() []summary.Problem {
 		return one(summary.Error, "PodsOlderThanLabels",
 			"The pod template has Fusebox's labels, but the pods are older, and have neither labels nor agents.",
 			"Delete the pods, so that their controller creates new ones.")
+	case f.hasJustStarted():
+		return one(summary.Warning, "GroupNotCreated", "The pods are new, and the operator has not created their group yet.",
+			"Check again in a few seconds.")
 	case f.asksForGroup():
 		return one(summary.Error, "GroupNotCreated",
 			"The labels ask for a group, but the operator has created none, and no event says why.",
-			"It takes a few seconds after the first pod. If this lasts, check that the operator runs and watches this namespace.")
+			"Check that the operator runs and watches this namespace.")
 	case f.namespaceLabel(groupLabel) != "":
 		return one(summary.Warning, "NoGroup", "The namespace's label has given this workload no group.",
 			"Label its pod template fusebox.dev/group. It then gets a group, or an event that says why not.")
@@ -93,8 +96,8 @@ func (f Facts) whyNoGroup() []summary.Problem {
 }
 
 // protectionWithoutGroup is unknown while a group may still come with the pods.
-func (f Facts) protectionWithoutGroup() summary.Protection {
-	if f.hasLivePod() {
+func (f Facts) protectionWithoutGroup(hasError bool) summary.Protection {
+	if f.hasLivePod() && (hasError || !f.hasJustStarted()) {
 		return summary.Protection{Faults: allFaults(unnoticed)}
 	}
 	return summary.Protection{Faults: allFaults(unknown)}

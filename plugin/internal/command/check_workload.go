@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -53,6 +54,7 @@ func checkWorkload(ctx context.Context, s *session, args []string, format *outpu
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
+	r.facts.Now = time.Now()
 	report := checkup.NewReport(r.facts, s.view(scope).Width)
 	if err := format.print(s.Out, report); err != nil || !report.HasError() {
 		return err

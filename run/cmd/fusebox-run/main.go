@@ -153,6 +153,10 @@ func groupAt(endpoint string, o options.Options) (*rendezvous.Group, error) {
 		Client: client, Name: o.Group, Timeout: o.Wait, AgentTimeout: o.AgentWait, LogDelay: 5 * time.Second,
 		Grace: o.LongestGrace(), ContinueOnJoin: o.ContinueOnJoin, BurnOnDeparture: o.SaveWithin > 0, Log: log,
 		ByLabel: o.ByLabel, FailureLimit: o.FailureLimit, OwnWait: o.OwnWait,
+		Options: agent.Options{
+			WatchRanks: o.WatchRanks, SaveWithinMilliseconds: o.SaveWithin.Milliseconds(), Restarts: o.Restarts > 0,
+			Ignored: agent.JoinIgnored(o.Ignored),
+		},
 	}, err
 }
 

@@ -37,6 +37,7 @@ type SupervisorState struct {
 	// OnJoin is burn or continue. With burn, the end of any rank ends the epoch. A supervisor that states it gets no
 	// intact epoch without its hard lease.
 	OnJoin string `json:"onJoin,omitempty"`
+	Options
 }
 
 // Answer is the agent's answer to a SupervisorState. For a command that runs, it renews the lease.

@@ -35,19 +35,21 @@ func ByLabel(label Options, words []string, environment func(string) string, log
 		return o, err
 	}
 	valid := splitOptions(environment(LabelVariable))
+	var ignored []string
 	if _, err := parse(valid...); err != nil {
 		all := valid
 		valid = nil
 		for _, option := range all {
 			if _, err := parse(slices.Concat(valid...), option); err != nil {
 				log(fmt.Sprintf("ignoring %q in the annotation fusebox.dev/run-options: %v", strings.Join(option, " "), err))
+				ignored = append(ignored, fmt.Sprintf("%.60q: %v", strings.Join(option, " "), err))
 			} else {
 				valid = append(valid, option)
 			}
 		}
 	}
 	o, _ := parse(valid...)
-	o.ByLabel, o.Server = true, !label.WaitForAll
+	o.ByLabel, o.Server, o.Ignored = true, !label.WaitForAll, ignored
 	o.FailWithRank = cmp.Or(o.FailWithRank, DirectRank)
 	o.Conventions.WrappedLine = strings.Join(o.Command, " ")
 	o.OwnWait = hasOption(valid, "wait") || o.SaveWithin > 0

@@ -62,7 +62,7 @@ type Options struct {
 	// CommandFollowsMembers is whether the command directly follows the hosts, and so may be a host of an unquoted
 	// list.
 	CommandFollowsMembers bool
-	// ByLabel is whether the label fusebox.dev/run has written the command line. The next three fields need it.
+	// ByLabel is whether the label fusebox.dev/run has written the command line. The next four fields need it.
 	ByLabel bool
 	// Server is whether the pod's containers never finish.
 	Server bool
@@ -70,6 +70,8 @@ type Options struct {
 	FailureLimit int
 	// OwnWait is whether the user's own options say how long a member that is done waits for the others.
 	OwnWait bool
+	// Ignored has each option of the annotation that was left out, with the reason.
+	Ignored []string
 }
 
 const (

@@ -35,8 +35,9 @@ type Group struct {
 	BurnOnDeparture bool
 	// ByLabel is whether a label has wrapped the command, so that the operator's advice applies.
 	ByLabel bool
-	// FailureLimit is passed on to the operator.
+	// FailureLimit and Options are passed on to the operator.
 	FailureLimit int
+	Options      agent.Options
 	// OwnWait is whether rank 0 waits for the others also if none of them runs a watched rank.
 	OwnWait bool
 	Log     func(string)
@@ -168,7 +169,7 @@ func (g *Group) state(state string, epoch int64) agent.SupervisorState {
 	}
 	return agent.SupervisorState{
 		Group: cmp.Or(g.fullName, g.Name), State: state, Epoch: epoch,
-		GraceMilliseconds: g.Grace.Milliseconds(), FailureLimit: g.FailureLimit, OnJoin: onJoin,
+		GraceMilliseconds: g.Grace.Milliseconds(), FailureLimit: g.FailureLimit, OnJoin: onJoin, Options: g.Options,
 	}
 }
 

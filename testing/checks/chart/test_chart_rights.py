@@ -18,6 +18,10 @@ def test_operator_has_no_cluster_wide_right_with_watch_namespaces_and_without_no
     assert render("--set=watchNamespaces={team-a,team-b},nodeFacts.enabled=false").all("ClusterRoleBinding") == []
 
 
+def test_operator_lists_disruption_budgets_also_without_groups_by_label(render):
+    assert render("--set=groupsByLabel.enabled=false").verbs("poddisruptionbudgets") == {None: {"list"}}
+
+
 def test_no_rule_has_a_wildcard(render):
     chart = render("--set=podActions.enabled=true,nodeActions.enabled=true,metrics.authorization=true")
     rules = [rule for role in chart.all("Role", "ClusterRole") for rule in role["rules"]]

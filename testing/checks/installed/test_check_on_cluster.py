@@ -129,6 +129,18 @@ class TestFaultySetUps:
         job.apply([workload])
         assert protected(job, "job/train").forecast()["wrappedContainers"] == ["trainer"]
 
+    def test_option_without_a_unit_is_named_in_an_event_and_only_the_unit_brings_the_promise_of_a_save(self, job):
+        for name, time in {"wrong": "90", "right": "90s"}.items():
+            workload = sound_job()
+            workload["metadata"]["name"] = name
+            annotations = {"fusebox.dev/run-options": f"--save-within={time}"}
+            workload["spec"]["template"]["metadata"]["annotations"] = annotations
+            job.apply([workload])
+        events = "get", "events", "--field-selector=reason=OptionIgnored"
+        job.until("the event", lambda: "with its unit" in job.kubectl(*events))
+        job.until("the promise", lambda: "can save" in str(protected(job, "job/right").forecast()))
+        assert "can save" not in str(found(job, "job/wrong", "--save-within=90").forecast())
+
     def test_suspended_job_and_job_of_one_pod_say_why_they_have_no_group(self, job):
         suspended, single = sound_job(), sound_job()
         suspended["spec"]["suspend"] = True
@@ -156,6 +168,18 @@ def test_unattended_without_the_grant_is_found_and_the_grant_helps(empty_cluster
     assert found(job, "job/train", "unattended.namespaces").outcomes()["LostNode"] != "Replace"
     cluster.install(ONE_OPERATOR, f"--set=unattended.namespaces={{{job.namespace}}}")
     assert protected(job, "job/train").outcomes()["LostNode"] == "Replace"
+
+
+@pytest.mark.long
+def test_unattended_job_is_promised_no_restart_without_probes_and_no_pod_against_a_budget(
+    empty_cluster, cluster, job: Job
+):
+    cluster.install(ONE_OPERATOR, f"--set=unattended.namespaces={{{job.namespace}}}")
+    job.apply([setup("unattended-without-grant", run="torchrun")])
+    outcomes = protected(job, "job/train").outcomes()
+    assert (outcomes["Hang"], outcomes["FrozenPod"]) == ("Unknown", "Replace")
+    job.apply([manifest("policy/v1", "PodDisruptionBudget", "all", selector={}, minAvailable=2)])
+    assert found(job, "job/train", "PodDisruptionBudget all").outcomes()["FrozenPod"] == "Wait"
 
 
 @pytest.mark.long

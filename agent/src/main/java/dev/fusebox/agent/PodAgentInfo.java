@@ -106,7 +106,7 @@ public final class PodAgentInfo implements AgentInfo {
 
     @Override
     public SupervisorReports supervisors() {
-        return lifecycle.supervision().reports();
+        return lifecycle.supervisorReports();
     }
 
     @Override

@@ -36,6 +36,7 @@ import dev.fusebox.proto.v1.FirstError;
 import dev.fusebox.proto.v1.OrderResult;
 import dev.fusebox.proto.v1.ReadinessRule;
 import dev.fusebox.proto.v1.RunAdvice;
+import dev.fusebox.proto.v1.SupervisorReports;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleSupplier;
@@ -119,6 +120,12 @@ public final class PodLifecycle
         return application.everHeld() || checks.armed()
                 ? ApplicationState.APPLICATION_HEALTHY
                 : ApplicationState.APPLICATION_UNKNOWN;
+    }
+
+    /** Returns what the operator learns about the supervisors and checks that watch the application. */
+    public SupervisorReports supervisorReports() {
+        SupervisorReports reports = supervision.reports();
+        return checks.allArmed() ? reports.toBuilder().setChecksPassed(true).build() : reports;
     }
 
     public Supervision supervision() {

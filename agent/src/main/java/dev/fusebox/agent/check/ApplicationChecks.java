@@ -74,6 +74,11 @@ public final class ApplicationChecks {
         return running.values().stream().anyMatch(r -> r.failures.armed());
     }
 
+    /** Returns whether there are checks, and a failure of each would count. */
+    public boolean allArmed() {
+        return armed() && running.values().stream().allMatch(r -> r.failures.armed());
+    }
+
     public long succeeded() {
         return succeeded;
     }

@@ -16,10 +16,12 @@ import dev.fusebox.agent.wire.PrintableText;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.time.Nanos;
 import dev.fusebox.proto.v1.RunAdvice;
+import dev.fusebox.proto.v1.SupervisorOptions;
 import dev.fusebox.proto.v1.SupervisorReport.OnJoin;
 import dev.fusebox.proto.v1.SupervisorReport.State;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 
@@ -31,6 +33,7 @@ final class SupervisorRoute {
     /** Two for each supervisor, because the close of one stream may arrive after the request for the next. */
     static final int MAX_LEASES = 2 * LifelineConnections.MAX_HELD;
 
+    private static final int MAX_IGNORED_LENGTH = 500;
     private static final Map<String, State> STATES =
             Map.of("waiting", State.WAITING, "running", State.RUNNING, "paused", State.PAUSED);
     private static final Map<String, OnJoin> ON_JOIN = Map.of("burn", OnJoin.BURN, "continue", OnJoin.CONTINUE);
@@ -76,7 +79,8 @@ final class SupervisorRoute {
                     limitedGrace,
                     (int) limit.orElse(0),
                     (int) held.orElse(0),
-                    ON_JOIN.getOrDefault(fields.getOrDefault("onJoin", ""), OnJoin.UNSTATED));
+                    ON_JOIN.getOrDefault(fields.getOrDefault("onJoin", ""), OnJoin.UNSTATED),
+                    options(fields));
             supervision.report(caller.process(), reported);
             if (state == State.RUNNING) {
                 new Lease(reported).begin(responder);
@@ -84,6 +88,20 @@ final class SupervisorRoute {
                 responder.json(200, json(supervision.answer(reported)));
             }
         }
+    }
+
+    /** Options only inform the forecast, so a bad one does not cost a command its lease. */
+    private static Optional<SupervisorOptions> options(Map<String, String> fields) {
+        String ignored = PrintableText.of(fields.getOrDefault("ignoredOptions", ""));
+        return WholeNumber.parse(fields.getOrDefault("saveWithinMilliseconds", ""), 0, PodCodec.MAX_GRACE_MILLISECONDS)
+                .stream()
+                .mapToObj(millis -> SupervisorOptions.newBuilder()
+                        .setSaveWithinMilliseconds((int) millis)
+                        .setWatchRanks("true".equals(fields.get("watchRanks")))
+                        .setRestarts("true".equals(fields.get("restarts")))
+                        .setIgnored(ignored.substring(0, Math.min(ignored.length(), MAX_IGNORED_LENGTH)))
+                        .build())
+                .findFirst();
     }
 
     private void stepAside(Caller caller, HttpResponder responder) {

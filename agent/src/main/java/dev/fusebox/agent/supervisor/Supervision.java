@@ -264,7 +264,7 @@ public final class Supervision implements NoticeListener {
         for (SupervisorState one : supervisors.all()) {
             long timeout = epochOf(one).map(Supervision::timeoutMilliseconds).orElse(0L);
             long grace = Math.max(one.graceMilliseconds(), groupOf(one).longestGraceMilliseconds);
-            reports.addReportsBuilder()
+            SupervisorReport.Builder report = reports.addReportsBuilder()
                     .setGroup(one.group())
                     .setState(one.state())
                     .setGraceMilliseconds(one.graceMilliseconds())
@@ -274,6 +274,7 @@ public final class Supervision implements NoticeListener {
                     .setEpoch(one.epoch())
                     .setFailureLimit(one.failureLimit())
                     .setFenceMilliseconds((int) (timeout + grace));
+            one.options().ifPresent(report::setOptions);
         }
         return reports.build();
     }

@@ -1,6 +1,7 @@
 package dev.fusebox.agent.supervisor;
 
 import dev.fusebox.core.roster.GroupEpoch;
+import dev.fusebox.proto.v1.SupervisorOptions;
 import dev.fusebox.proto.v1.SupervisorReport.OnJoin;
 import dev.fusebox.proto.v1.SupervisorReport.State;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param failureLimit the number of failures at which the user's own options end the command; 0 for none
  * @param hardLeaseMilliseconds the length of the hard lease that its command holds; 0 for none
  * @param onJoin the option {@code --on-join}
+ * @param options empty for a supervisor of a release up to 0.4.0
  */
 public record SupervisorState(
         String group,
@@ -22,11 +24,12 @@ public record SupervisorState(
         int graceMilliseconds,
         int failureLimit,
         int hardLeaseMilliseconds,
-        OnJoin onJoin) {
+        OnJoin onJoin,
+        Optional<SupervisorOptions> options) {
 
     /** Returns the same state with a hard lease of that length. */
     public SupervisorState holding(int milliseconds) {
-        return new SupervisorState(group, state, epoch, graceMilliseconds, failureLimit, milliseconds, onJoin);
+        return new SupervisorState(group, state, epoch, graceMilliseconds, failureLimit, milliseconds, onJoin, options);
     }
 
     /** Returns the epoch in which its command runs. Such a supervisor knows its group's full name. */
@@ -47,6 +50,6 @@ public record SupervisorState(
     }
 
     SupervisorState ended() {
-        return new SupervisorState(group, State.ENDED, epoch, graceMilliseconds, failureLimit, 0, onJoin);
+        return new SupervisorState(group, State.ENDED, epoch, graceMilliseconds, failureLimit, 0, onJoin, options);
     }
 }

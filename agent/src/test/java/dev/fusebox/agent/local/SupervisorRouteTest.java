@@ -8,6 +8,7 @@ import dev.fusebox.agent.http.Request;
 import dev.fusebox.agent.http.StreamingBody;
 import dev.fusebox.agent.supervisor.Supervision;
 import dev.fusebox.agent.supervisor.TestingAgent;
+import dev.fusebox.proto.v1.SupervisorOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -128,5 +129,23 @@ class SupervisorRouteTest {
         assertThat(post(RUN, "'state':'running'").status).isEqualTo(429);
         first.end();
         assertThat(post(RUN, "'state':'running'").status).isEqualTo(200);
+    }
+
+    @Test
+    void statedOptionsReachTheOperatorAsShortPrintableTextAndUnstatedOnesStayAbsent() {
+        post(RUN, "'state':'waiting'");
+        assertThat(supervision.reports().getReports(0).hasOptions()).isFalse();
+
+        post(
+                RUN,
+                "'state':'waiting','watchRanks':true,'saveWithinMilliseconds':90000,'restarts':true,'ignoredOptions':'a\\n"
+                        + "b".repeat(600) + "'");
+        assertThat(supervision.reports().getReports(0).getOptions())
+                .isEqualTo(SupervisorOptions.newBuilder()
+                        .setWatchRanks(true)
+                        .setSaveWithinMilliseconds(90_000)
+                        .setRestarts(true)
+                        .setIgnored("a " + "b".repeat(498))
+                        .build());
     }
 }

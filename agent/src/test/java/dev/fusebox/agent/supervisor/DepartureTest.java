@@ -12,6 +12,7 @@ import dev.fusebox.proto.ReleasedPhrases;
 import dev.fusebox.proto.v1.SupervisorReport.OnJoin;
 import dev.fusebox.proto.v1.SupervisorReport.State;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,7 +26,7 @@ class DepartureTest {
 
     private void run(OnJoin onJoin) {
         agent.epochs = List.of(new EpochStatus(ROSTER, FuseState.INTACT, false, 0));
-        supervision.report("run", new SupervisorState(GROUP, State.RUNNING, 1, 0, 0, 0, onJoin));
+        supervision.report("run", new SupervisorState(GROUP, State.RUNNING, 1, 0, 0, 0, onJoin, Optional.empty()));
     }
 
     @ParameterizedTest

@@ -12,14 +12,15 @@ import dev.fusebox.proto.v1.ContactRequest;
 import dev.fusebox.proto.v1.SupervisorReport;
 import dev.fusebox.proto.v1.SupervisorReport.State;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class HardLeasesTest {
     private static final Roster ROSTER = PatientRosters.of(30_000, "10.0.0.1:7946", "10.0.0.2:7946");
     private static final GroupEpoch EPOCH = ROSTER.groupEpoch();
-    private static final SupervisorState RUNS =
-            new SupervisorState(EPOCH.group(), State.RUNNING, 1, 120_000, 0, 0, SupervisorReport.OnJoin.UNSTATED);
+    private static final SupervisorState RUNS = new SupervisorState(
+            EPOCH.group(), State.RUNNING, 1, 120_000, 0, 0, SupervisorReport.OnJoin.UNSTATED, Optional.empty());
     private static final SupervisorState HOLDS = RUNS.holding(30_000);
 
     private final TestingAgent agent = new TestingAgent();
@@ -111,8 +112,8 @@ class HardLeasesTest {
 
     @Test
     void epochIsIntactForAStartingCommandOnlyOnceThereIsALease() {
-        SupervisorState starts =
-                new SupervisorState(EPOCH.group(), State.RUNNING, 1, 120_000, 0, 0, SupervisorReport.OnJoin.BURN);
+        SupervisorState starts = new SupervisorState(
+                EPOCH.group(), State.RUNNING, 1, 120_000, 0, 0, SupervisorReport.OnJoin.BURN, Optional.empty());
         start(30_000, starts);
         assertThat(supervision.answer(starts).intact()).isFalse();
         assertThat(supervision.answer(RUNS).intact())

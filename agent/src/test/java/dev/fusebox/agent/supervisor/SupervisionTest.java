@@ -37,7 +37,8 @@ class SupervisionTest {
     private final Supervision supervision = new Supervision(agent);
 
     private static SupervisorState state(State state, long epoch) {
-        return new SupervisorState("train", state, epoch, 5_000, 0, 0, SupervisorReport.OnJoin.UNSTATED);
+        return new SupervisorState(
+                "train", state, epoch, 5_000, 0, 0, SupervisorReport.OnJoin.UNSTATED, Optional.empty());
     }
 
     private static Roster roster(long epoch, long revision, Fate fate) {
@@ -106,7 +107,9 @@ class SupervisionTest {
     void revisionOfTheRunningEpochAndRosterOfAnotherGroupAreNotHeldBack() {
         supervision.report("run", RUNS);
         supervision.report(
-                "other", new SupervisorState("serve", State.RUNNING, 0, 0, 0, 0, SupervisorReport.OnJoin.UNSTATED));
+                "other",
+                new SupervisorState(
+                        "serve", State.RUNNING, 0, 0, 0, 0, SupervisorReport.OnJoin.UNSTATED, Optional.empty()));
 
         supervision.deliver(received(1, 2));
 

@@ -16,6 +16,7 @@ final class Advice {
     static final String NOTIFY = "Set fate to Notify.";
     static final String REFORM = "Set reform to Automatic.";
     static final String RESUME = "Run kubectl fusebox resume.";
+    static final String RELAX_BUDGET = "Let the PodDisruptionBudget of these pods allow one eviction.";
     static final String SPREAD = "Spread the pods over several nodes.";
     static final String ADD_CONTROLLER = "Run the pods as a Job or StatefulSet.";
     static final String ALLOW_EVICTIONS = "Let the workload ignore evicted pods, or raise its limit on failures.";
@@ -28,7 +29,7 @@ final class Advice {
     /** Returns how to get every command under fusebox-run. A server with readiness is better left to its own probes. */
     static String wrap(GroupSpec spec, SetUp setUp) {
         CommandFact command = setUp.weakest().command();
-        if (command.rules().watchedOnly()) {
+        if (command.rules().watchedOnly() || isClusteredService(spec, setUp)) {
             return "";
         }
         if (command.aside()) {
@@ -77,9 +78,18 @@ final class Advice {
         return spec.reformsAutomatically() ? obstacle.map(Advice::against).orElse("") : REFORM;
     }
 
+    /** The members of such a hand-written group outlive each other, so a restart of all would do harm. */
+    private static boolean isClusteredService(GroupSpec spec, SetUp setUp) {
+        return !spec.controllerRanks()
+                && setUp.isServer()
+                && !setUp.isSupervised()
+                && !spec.remediation().replace();
+    }
+
     private static String against(Reason obstacle) {
         return switch (obstacle) {
             case PAUSED, BUDGET_EXHAUSTED -> RESUME;
+            case PDB_BLOCKED -> RELAX_BUDGET;
             case BUDGET_DELAYS -> "Raise remediation.maxActions.";
             case RIGHTS_MISSING, NODE_ACTIONS_NOT_ALLOWED ->
                 "Have the namespace added to the chart's unattended.namespaces.";

@@ -2,6 +2,7 @@ package dev.fusebox.operator.forecast;
 
 import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.model.Protection.Outcome;
+import java.util.Optional;
 
 /**
  * What follows a fault that has been noticed.
@@ -13,6 +14,15 @@ record Consequence(Outcome outcome, String follows, String improve) {
 
     Consequence(Outcome outcome, String follows) {
         this(outcome, follows, "");
+    }
+
+    static Consequence unknown(String why, String improve) {
+        return new Consequence(Outcome.UNKNOWN, why, improve);
+    }
+
+    /** Returns the other consequence, if there is one and this one promises a recovery. */
+    Consequence unless(Optional<Consequence> other) {
+        return outcome.recovers() ? other.orElse(this) : this;
     }
 
     Protection.Forecast of(Protection.Fault fault, String noticed) {

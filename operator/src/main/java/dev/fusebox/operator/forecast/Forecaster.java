@@ -7,6 +7,7 @@ import dev.fusebox.operator.health.model.Protection.Fault;
 import dev.fusebox.operator.health.model.Protection.Forecast;
 import dev.fusebox.operator.health.model.Protection.Outcome;
 import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.NewPodRules.Placement;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
@@ -14,24 +15,24 @@ import dev.fusebox.operator.roster.WorkloadGap;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Rehearsal;
 import dev.fusebox.operator.rules.Rehearsal.Scene;
-import dev.fusebox.proto.v1.ApplicationCheck;
 import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.Fate;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Says what each fault would do to a job, if it were the only one. Whether the operator would repair is answered by
- * its real {@linkplain Rehearsal rules}. Pure.
- *
- * @param watchesRanks whether the PyTorch ranks have probes
+ * its real {@linkplain Rehearsal rules}. A promise needs an observation, and is unknown without it. Pure.
  */
-record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, boolean watchesRanks) {
+record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, Sight sight) {
     private static final String AT_ONCE = "at once";
     private static final String SOON = "within seconds";
     private static final String NEVER = "never";
+    private static final String UNKNOWN = "unknown";
 
     private static final Consequence NO_AGENT =
             new Consequence(Outcome.UNNOTICED, "No pod has an agent, so Fusebox does nothing.", Advice.ADD_AGENT);
@@ -46,7 +47,14 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, boolean watchesR
 
     /** Returns one forecast for each fault, in their order. */
     List<Forecast> all() {
-        return Stream.of(Fault.values()).map(this::of).toList();
+        return Stream.of(Fault.values()).map(this::of).map(this::onceStarted).toList();
+    }
+
+    private Forecast onceStarted(Forecast forecast) {
+        return forecast.outcome().recovers() && !setUp.reported().started()
+                ? Consequence.unknown("No pod has reported yet. Check again when the job runs.", "")
+                        .of(forecast.fault(), UNKNOWN)
+                : forecast;
     }
 
     private Forecast of(Fault fault) {
@@ -56,16 +64,12 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, boolean watchesR
         return switch (fault) {
             case CRASH -> crash();
             case HANG -> hang();
-            case FROZEN_POD ->
-                silence(Scene.FROZEN_POD)
-                        .of(
-                                fault,
-                                after(Math.max(
-                                        verdictMillis(), spec.detection().getUnresponsiveTimeoutMilliseconds())));
+            case FROZEN_POD -> silence(Scene.FROZEN_POD).of(fault, after(frozenMillis(spec.detection())));
             case LOST_NODE ->
-                silence(Scene.LOST_NODE).of(fault, setUp.nodes() == 1 ? "by Kubernetes" : after(verdictMillis()));
+                silence(Scene.LOST_NODE)
+                        .of(fault, setUp.nodes() == 1 ? "by Kubernetes" : after(verdictMillis(spec.detection())));
             case BAD_NODE -> badNode();
-            case DRAIN -> drain().of(fault, AT_ONCE);
+            case DRAIN -> drain().unless(tiedToNode()).of(fault, AT_ONCE);
         };
     }
 
@@ -77,14 +81,17 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, boolean watchesR
                             Advice.NAME_CONTAINER)
                     .of(Fault.CRASH, SOON);
         }
-        Consequence follows =
-                setUp.wrapping() == Wrapping.ALL && !setUp.options().restarts()
-                        ? new Consequence(
-                                Outcome.NOTIFY,
-                                "All programs exit, and their controller decides whether the job runs again.",
-                                "Remove --restarts=0, if the program can resume.")
-                        : burn();
-        return follows.of(Fault.CRASH, setUp.isSupervised() ? AT_ONCE : SOON);
+        return afterFailure().of(Fault.CRASH, setUp.isSupervised() ? AT_ONCE : SOON);
+    }
+
+    /** Returns what follows a crash or a hang, which both count against {@code --restarts}. */
+    private Consequence afterFailure() {
+        return setUp.wrapping() == Wrapping.ALL && !setUp.reported().restarts()
+                ? new Consequence(
+                        Outcome.NOTIFY,
+                        "All programs exit, and their controller decides whether the job runs again.",
+                        "Remove --restarts=0, if the program can resume.")
+                : burn();
     }
 
     /** Returns what follows a burn after which all pods still answer. */
@@ -95,7 +102,7 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, boolean watchesR
         if (setUp.isSupervised() && !spec.reformsAutomatically()) {
             return AWAITS_RESUME;
         }
-        if (spec.fate() == Fate.RESTART_PODS && acts(rules.againstPodAction(Scene.SURVIVOR))) {
+        if (spec.fate() == Fate.RESTART_PODS && acts(againstPodAction(Scene.SURVIVOR))) {
             return replaced("The other pods are replaced, and the job runs again by itself.");
         }
         if (setUp.wrapping() == Wrapping.ALL || restartsContainers()) {
@@ -125,30 +132,54 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, boolean watchesR
 
     private Forecast hang() {
         Detection limits = spec.withHangSettings(spec.detection());
-        Stream<Long> seconds = Stream.of(
-                        watchesRanks && !setUp.oldAgents() ? limits.getHangBurnWhenLifelessAfterSeconds() : 0,
-                        limits.getHangBurnAfterSeconds(),
-                        watchesRanks ? limits.getHangBurnWhenAllWaitAfterSeconds() : 0)
-                .map(limit -> 1_000L * limit);
-        return seconds.filter(millis -> millis > 0)
+        Map<Boolean, List<HangLimit>> bySeen = hangLimits(limits).collect(Collectors.partitioningBy(HangLimit::seen));
+        return bySeen.getOrDefault(true, List.of()).stream()
+                .map(HangLimit::millis)
                 .min(Comparator.naturalOrder())
-                .map(millis -> burn().of(Fault.HANG, after(millis)))
-                .or(() -> spec.application().map(this::failedCheck))
+                .map(millis -> afterFailure().of(Fault.HANG, after(millis)))
+                .or(() -> bySeen.getOrDefault(false, List.of()).stream()
+                        .findFirst()
+                        .map(limit -> Consequence.unknown(limit.needs(), "").of(Fault.HANG, UNKNOWN)))
                 .orElseGet(() -> new Consequence(
                                 Outcome.REPORT,
-                                watchesRanks
+                                sight.ranks()
                                         ? "A hung PyTorch rank is named, but nothing restarts. The job stays stuck."
                                         : "It is reported if traffic or steps show it. Nothing restarts the job.",
                                 againstHangs())
                         .of(Fault.HANG, after(1_000L * reportSeconds(limits))));
     }
 
-    /** A check counts only after its first success, of which the operator does not learn. */
-    private Forecast failedCheck(ApplicationCheck check) {
-        Consequence follows = burn().outcome() == Outcome.RESTART
-                ? new Consequence(Outcome.RESTART, "All programs start again, but only if the check has passed before.")
-                : burn();
-        return follows.of(Fault.HANG, after((long) check.getPeriodMilliseconds() * check.getFailureThreshold()));
+    /** A setting that ends a hang, once what it {@code needs} has been {@code seen}. */
+    private record HangLimit(long millis, boolean seen, String needs) {}
+
+    private Stream<HangLimit> hangLimits(Detection limits) {
+        Stream<HangLimit> ofRanks = Stream.of(
+                        setUp.oldAgents() ? 0 : limits.getHangBurnWhenLifelessAfterSeconds(),
+                        limits.getHangBurnWhenAllWaitAfterSeconds())
+                .filter(seconds -> sight.ranks() || awaitsRanks())
+                .map(seconds -> new HangLimit(
+                        1_000L * seconds,
+                        sight.ranks(),
+                        "A restart needs the probes of all PyTorch ranks, which have not reported yet."));
+        HangLimit fixed = new HangLimit(
+                1_000L * limits.getHangBurnAfterSeconds(),
+                sight.progress(),
+                "The limit counts only once probes, steps or traffic have shown progress.");
+        Stream<HangLimit> ofCheck = spec.application().stream()
+                .map(check -> new HangLimit(
+                        (long) check.getPeriodMilliseconds() * check.getFailureThreshold(),
+                        setUp.reported().checksPassed(),
+                        "The application check counts only after a success, which not every pod has reported."));
+        return Stream.of(ofRanks, Stream.of(fixed), ofCheck)
+                .flatMap(each -> each)
+                .filter(limit -> limit.millis() > 0);
+    }
+
+    /** Returns whether probes may still report. */
+    private boolean awaitsRanks() {
+        return setUp.isSupervised()
+                && !sight.blind()
+                && (setUp.reported().watchesRanks() || !setUp.reported().complete());
     }
 
     private static int reportSeconds(Detection limits) {
@@ -167,8 +198,8 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, boolean watchesR
         if (!setUp.isSupervised()) {
             return Advice.wrap(spec, setUp);
         }
-        if (!watchesRanks) {
-            return setUp.options().watchesRanks()
+        if (!sight.ranks() && !awaitsRanks()) {
+            return sight.blind()
                     ? "Not all ranks can be watched. The problem HangsNotRestarted says why."
                     : "Use fusebox.dev/run: torchrun, or set detection.hang.burnAfterSeconds.";
         }
@@ -189,7 +220,7 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, boolean watchesR
         if (setUp.isSupervised() && spec.fate() != Fate.NONE && !spec.reformsAutomatically()) {
             return AWAITS_RESUME;
         }
-        Optional<Reason> obstacle = rules.againstReplacing(scene);
+        Optional<Reason> obstacle = rules.againstReplacing(scene).or(setUp.evictions()::obstacle);
         if (acts(obstacle) && new LadderQuestions(setUp.weakest()).keepsLostPod()) {
             return new Consequence(
                     Outcome.WAIT,
@@ -197,15 +228,11 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, boolean watchesR
                     Advice.ALLOW_EVICTIONS);
         }
         if ((setUp.isSupervised() && spec.fate() != Fate.NONE && acts(obstacle)) || removesPod(scene)) {
-            return lostNode && setUp.has(WorkloadGap.Kind.PINNED_TO_NODE)
-                    ? new Consequence(
-                            Outcome.WAIT,
-                            "The new pod needs the lost node, so the job waits for it.",
-                            Advice.SELECT_POOL)
-                    : replaced(
+            return replaced(
                             setUp.wrapping() == Wrapping.ALL
                                     ? "Fusebox replaces the pod, and the job runs again by itself."
-                                    : "Fusebox replaces the pod. The other programs must take it in by themselves.");
+                                    : "Fusebox replaces the pod. The other programs must take it in by themselves.")
+                    .unless(tiedToNode().filter(any -> lostNode));
         }
         if (spec.fate() == Fate.NONE) {
             return NO_BURN;
@@ -215,7 +242,7 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, boolean watchesR
 
     /** Returns whether podAction or nodeAction lead to a new pod. On a lost node, an eviction alone ends no pod. */
     private boolean removesPod(Scene scene) {
-        boolean evicts = acts(rules.againstPodAction(scene));
+        boolean evicts = acts(againstPodAction(scene));
         if (scene != Scene.LOST_NODE) {
             return evicts;
         }
@@ -230,7 +257,7 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, boolean watchesR
             return new Consequence(
                     Outcome.RESTART, "The other programs start again by themselves, with fewer pods.", improve);
         }
-        if (lostNode && ownerIs("Job") && acts(rules.againstPodAction(Scene.LOST_NODE))) {
+        if (lostNode && ownerIs("Job") && acts(againstPodAction(Scene.LOST_NODE))) {
             return new Consequence(
                     Outcome.UNKNOWN,
                     "The pod is evicted. A Job with a podFailurePolicy then waits for a person.",
@@ -270,10 +297,14 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, boolean watchesR
             Consequence stays = new Consequence(
                     Outcome.WAIT,
                     "The pod cannot move, and the job goes back to its controller.",
-                    ladder.keepsLostPod() ? Advice.ALLOW_EVICTIONS : Advice.SELECT_POOL);
-            return (ladder.leavesBadNode() ? moved() : stays).of(Fault.BAD_NODE, "at the third failure");
+                    setUp.evictions()
+                            .refusal()
+                            .map(any -> Advice.RELAX_BUDGET)
+                            .orElse(ladder.keepsLostPod() ? Advice.ALLOW_EVICTIONS : Advice.SELECT_POOL));
+            return (ladder.leavesBadNode(setUp.evictions()) ? moved() : stays)
+                    .of(Fault.BAD_NODE, "at the third failure");
         }
-        if (!spec.remediation().nodeConditions().isEmpty() && acts(rules.againstPodAction(Scene.BAD_NODE))) {
+        if (!spec.remediation().nodeConditions().isEmpty() && acts(againstPodAction(Scene.BAD_NODE))) {
             return (acts(rules.againstNodeAction(Scene.BAD_NODE))
                             ? moved()
                             : replaced("The failed pod is replaced, but the new one can land on the same node."))
@@ -289,20 +320,31 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, boolean watchesR
     }
 
     private Consequence moved() {
-        if (setUp.has(WorkloadGap.Kind.PINNED_TO_NODE)) {
-            return new Consequence(
-                    Outcome.WAIT, "The node is tainted, and the new pod fits no other.", Advice.SELECT_POOL);
-        }
         if (setUp.has(WorkloadGap.Kind.TOLERATES_TAINT)) {
             return new Consequence(
                     Outcome.UNKNOWN,
                     "The pod is replaced, but the new one can land on the same node.",
                     "Do not tolerate the taint fusebox.dev/unreachable.");
         }
-        return setUp.has(WorkloadGap.Kind.ENDS_AT_FIRST_REPLACEMENT)
+        return endsAtEviction()
                 ? ENDS_THE_JOB
                 : new Consequence(
-                        Outcome.MOVE, "The node is closed to new pods, and the pod moves to another by itself.");
+                                Outcome.MOVE, "The node is closed to new pods, and the pod moves to another by itself.")
+                        .unless(tiedToNode())
+                        .unless(setUp.evictions().doubt());
+    }
+
+    /** Returns what follows instead of a new pod on another node, if something may hold the pod on its own. */
+    private Optional<Consequence> tiedToNode() {
+        return switch (setUp.has(WorkloadGap.Kind.PINNED_TO_NODE) ? Placement.PINNED : setUp.placement()) {
+            case FREE -> Optional.empty();
+            case OWN_VOLUME ->
+                Optional.of(Consequence.unknown(
+                        "The new pod needs the same volume. If that cannot leave the node, the job waits.", ""));
+            case PINNED ->
+                Optional.of(new Consequence(
+                        Outcome.WAIT, "The new pod needs the same node, so the job waits for it.", Advice.SELECT_POOL));
+        };
     }
 
     private Consequence drain() {
@@ -319,23 +361,50 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, boolean watchesR
             return new Consequence(
                     Outcome.NOTIFY, told() + "The rest is up to the pod's controller.", Advice.wrap(spec, setUp));
         }
-        if (!spec.reformsAutomatically() || setUp.has(WorkloadGap.Kind.ENDS_AT_FIRST_REPLACEMENT)) {
+        if (!spec.reformsAutomatically() || endsAtEviction()) {
             return spec.reformsAutomatically() ? ENDS_THE_JOB : AWAITS_RESUME;
         }
-        if (setUp.options().savesFirst()) {
+        long askedMillis = setUp.reported().saveMillis();
+        if (askedMillis > 0 && spec.fate() == Fate.NOTIFY) {
+            long millis = Math.min(askedMillis, 1_000 * setUp.graceSeconds());
             return new Consequence(
-                    Outcome.REPLACE, "All programs can save. They start again by themselves with the new pod.");
+                    Outcome.REPLACE,
+                    "All programs can save for " + millis / 1_000
+                            + " s, and start again by themselves with the new pod.",
+                    millis < askedMillis ? "Raise terminationGracePeriodSeconds above --save-within." : "");
+        }
+        if (!setUp.reported().complete()) {
+            return new Consequence(
+                    Outcome.REPLACE, "All programs start again with the new pod. Whether they save first is unknown.");
         }
         return new Consequence(
                 Outcome.REPLACE,
                 "The controller replaces the pod, and all programs start again by themselves.",
-                setUp.isServer() ? "" : "To save first, add --save-within to the annotation fusebox.dev/run-options.");
+                setUp.isServer()
+                                || askedMillis > 0
+                                || !setUp.reported().ignored().isEmpty()
+                        ? ""
+                        : "To save first, add --save-within to the annotation fusebox.dev/run-options.");
     }
 
     private Consequence replaced(String follows) {
-        return setUp.has(WorkloadGap.Kind.ENDS_AT_FIRST_REPLACEMENT)
+        return endsAtEviction()
                 ? ENDS_THE_JOB
-                : new Consequence(Outcome.REPLACE, follows);
+                : new Consequence(Outcome.REPLACE, follows)
+                        .unless(setUp.evictions().doubt());
+    }
+
+    private boolean endsAtEviction() {
+        return setUp.has(WorkloadGap.Kind.ENDS_AT_FIRST_REPLACEMENT)
+                || new LadderQuestions(setUp.weakest()).keepsLostPod();
+    }
+
+    /** A deletion passes every disruption budget. */
+    private Optional<Reason> againstPodAction(Scene scene) {
+        boolean evicts =
+                scene == Scene.SURVIVOR || spec.remediation().podAction() != RemediationPolicy.PodAction.DELETE;
+        return rules.againstPodAction(scene)
+                .or(() -> setUp.evictions().obstacle().filter(any -> evicts));
     }
 
     /** The rules also allow a dry run, which the worker only reports. */
@@ -347,9 +416,13 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, boolean watchesR
         return setUp.weakest().owner().kind().equals(kind);
     }
 
+    /** Returns for how long a pod can be frozen before the verdict. */
+    static long frozenMillis(Detection detection) {
+        return Math.max(verdictMillis(detection), detection.getUnresponsiveTimeoutMilliseconds());
+    }
+
     /** Returns the time from a pod's last heartbeat to the verdict. An adaptive detector takes about two intervals. */
-    private long verdictMillis() {
-        Detection detection = spec.detection();
+    private static long verdictMillis(Detection detection) {
         boolean fixed = detection.getDetector() == Detection.Detector.PING
                 || detection.getDetector() == Detection.Detector.HEARTBEAT_DEADLINE;
         return detection.getSuspicionTimeoutMilliseconds()

@@ -29,13 +29,14 @@ record LadderQuestions(PodFact pod) {
     }
 
     /** Returns whether the pod would leave a node on which its predecessor had failed in the same way. */
-    boolean leavesBadNode() {
+    boolean leavesBadNode(Evictions evictions) {
+        Set<Step> blocked = evictions.refusal().isPresent() ? Set.of(Step.NEW_POD, Step.ANOTHER_NODE) : Set.of();
         Attempt last = crash(2, Attempt.Suspect.of(pod));
         History history = History.EMPTY
                 .with(crash(1, new Attempt.Suspect("", RemovalId.rankOf(pod), pod.node())))
                 .with(last);
         Facts.Failed failed = new Facts.Failed(
-                last, Optional.empty(), 0, false, Optional.of(new Facts.Site(pod, false, false, Set.of())), 0);
+                last, Optional.empty(), 0, false, Optional.of(new Facts.Site(pod, false, false, blocked)), 0);
         return decide(history, Optional.of(failed), Facts.HoldUp.NONE).step() == Step.ANOTHER_NODE;
     }
 

@@ -5,6 +5,7 @@ import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.model.Protection.Weakness;
+import dev.fusebox.operator.roster.DisruptionBudget;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.WorkloadGap;
@@ -12,6 +13,7 @@ import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Rehearsal;
+import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.ProgressReport;
 import java.util.List;
 import java.util.Optional;
@@ -26,10 +28,12 @@ import java.util.stream.Stream;
 public final class ProtectionTracker {
     private static final int MAX_VERSIONS = 8;
 
+    /** A healthy pod of a job can stand still for this long, as when it writes a checkpoint. */
+    private static final long ORDINARY_STALL_MILLIS = 5_000;
+
     private Optional<SetUp> setUp = Optional.empty();
     private boolean hasRested;
-    private boolean ranksSeen;
-    private boolean blind;
+    private Sight sight = Sight.NOTHING;
     private List<String> versions = List.of();
     private Optional<Forecaster> forecaster = Optional.empty();
     private List<Protection.Forecast> forecasts = List.of();
@@ -39,18 +43,21 @@ public final class ProtectionTracker {
      *
      * @param forbidden the actions for which it lacks a right in this group
      * @param gaps the settings of a created group's workload that defeat its protection
+     * @param budgets those of the group's namespace; empty if they were not read
      */
     public record Surroundings(
             ClusterFacts facts,
             AgentStates agents,
             Grants grants,
             Set<Action.Kind> forbidden,
-            List<WorkloadGap> gaps) {}
+            List<WorkloadGap> gaps,
+            Optional<List<DisruptionBudget>> budgets) {}
 
-    /** Records whether the group's ranks have probes, which no option can promise. That outlasts the epoch. */
-    public void progressReported(ProgressReport report) {
-        ranksSeen |= report.getRanksWatched();
-        blind = report.getHindrance() == ProgressReport.Hindrance.BLIND || (blind && !report.getRanksWatched());
+    /** Records what the agents see of the job's work. Returns whether the forecast may change. */
+    public boolean progressReported(ProgressReport report) {
+        Sight before = sight;
+        sight = before.after(report);
+        return !sight.equals(before);
     }
 
     /** Returns the protection after an evaluation. Linear in the group's pods. */
@@ -58,7 +65,7 @@ public final class ProtectionTracker {
         boolean rests = state.atRest() && state.selected().size() >= spec.minMembers();
         if (rests || (!hasRested && !state.selected().isEmpty())) {
             hasRested = rests;
-            setUp = Optional.of(SetUp.of(state, around.facts(), around.agents(), around.gaps()));
+            setUp = Optional.of(SetUp.of(spec, state, around));
             versions = versions(state, around.agents());
         }
         return setUp.map(known -> new Protection(
@@ -66,7 +73,9 @@ public final class ProtectionTracker {
                         versions,
                         forecasts(spec, state, known, around),
                         gaps(spec, known),
-                        weaknesses(spec, known)))
+                        weaknesses(spec, known),
+                        known.reported().watchesRanks() || sight.ranks(),
+                        known.reported().ignored()))
                 .orElse(Protection.UNKNOWN);
     }
 
@@ -96,8 +105,7 @@ public final class ProtectionTracker {
                 around.forbidden(),
                 state.remediation().against().contains(Reason.BUDGET_EXHAUSTED));
 
-        Forecaster current = new Forecaster(
-                spec, known, rules, !blind && (ranksSeen || known.options().watchesRanks()));
+        Forecaster current = new Forecaster(spec, known, rules, sight);
         if (forecaster.filter(current::equals).isEmpty()) {
             forecaster = Optional.of(current);
             forecasts = current.all();
@@ -107,7 +115,7 @@ public final class ProtectionTracker {
 
     /** A limit on replacements is no gap for a group that asks for none. It still shapes the forecast. */
     private static List<WorkloadGap> gaps(GroupSpec spec, SetUp known) {
-        return known.gaps().stream()
+        return Stream.concat(known.gaps().stream(), known.evictions().refusal().stream())
                 .filter(gap -> spec.remediation().replace() || gap.kind() == WorkloadGap.Kind.READINESS_NOT_APPLIED)
                 .toList();
     }
@@ -124,6 +132,12 @@ public final class ProtectionTracker {
                         known.isSupervised()
                                 && spec.asksForRestartsInPlace()
                                 && !known.weakest().restartsInPlace();
+                    case QUICK_TIMEOUTS ->
+                        spec.controllerRanks()
+                                && known.isSupervised()
+                                && !known.isServer()
+                                && spec.fate() != Fate.NONE
+                                && Forecaster.frozenMillis(spec.detection()) < ORDINARY_STALL_MILLIS;
                     case OLD_AGENTS ->
                         known.oldAgents() && (replace || spec.detection().getHangBurnWhenLifelessAfterSeconds() > 0);
                 })

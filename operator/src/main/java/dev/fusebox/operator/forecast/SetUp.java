@@ -4,10 +4,11 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.roster.ConditionStatus;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.NewPodRules.Placement;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.operator.roster.RunOptions;
 import dev.fusebox.operator.roster.WorkloadGap;
 import java.util.Collections;
 import java.util.Comparator;
@@ -24,7 +25,7 @@ import java.util.stream.Collectors;
  * @param weakest the pod for which the rules allow least
  * @param node the node of that pod; empty if the operator does not watch nodes
  * @param nodes the number of nodes, with one for each pod that has none yet
- * @param options what all wrapped commands have in common
+ * @param graceSeconds the shortest grace period of a pod
  * @param devicesUnwatched whether a container with devices can crash without a burn
  */
 record SetUp(
@@ -35,7 +36,10 @@ record SetUp(
         Spare spare,
         Wrapping wrapping,
         List<String> containers,
-        RunOptions options,
+        Reported reported,
+        Evictions evictions,
+        Placement placement,
+        long graceSeconds,
         boolean devicesUnwatched,
         boolean oldAgents,
         List<WorkloadGap> gaps) {
@@ -59,20 +63,20 @@ record SetUp(
     }
 
     /** Reads a group that has a selected pod. Linear in its pods. */
-    static SetUp of(GroupState state, ClusterFacts facts, AgentStates agents, List<WorkloadGap> gaps) {
+    static SetUp of(GroupSpec spec, GroupState state, ProtectionTracker.Surroundings around) {
+        ClusterFacts facts = around.facts();
+        AgentStates agents = around.agents();
         List<PodFact> members =
                 state.selected().stream().filter(PodFact::injected).toList();
         List<PodFact> pods = members.isEmpty() ? state.selected() : members;
         PodFact weakest = pods.stream()
-                .max(Comparator.comparingInt(pod -> obstacles(pod, facts.node(pod.node()))))
+                .max(Comparator.<PodFact>comparingInt(pod -> obstacles(pod, facts.node(pod.node())))
+                        .thenComparingLong(
+                                pod -> -pod.command().rules().newPod().evictionsLeft()))
                 .orElseThrow();
         Map<String, Long> byNode = pods.stream()
                 .collect(Collectors.groupingBy(
                         pod -> pod.node().isEmpty() ? pod.uid() : pod.node(), Collectors.counting()));
-        List<RunOptions> options = pods.stream()
-                .map(pod -> pod.command().options())
-                .filter(its -> !its.container().isEmpty())
-                .toList();
         return new SetUp(
                 weakest,
                 facts.nodes().isEmpty()
@@ -82,21 +86,26 @@ record SetUp(
                 byNode.size(),
                 spare(pods.size() - state.minMembers(), Collections.max(byNode.values())),
                 members.isEmpty() ? Wrapping.NO_AGENT : wrapping(members, agents, state.key()),
-                options.stream()
-                        .map(RunOptions::container)
+                pods.stream()
+                        .map(pod -> pod.command().options().container())
+                        .filter(name -> !name.isEmpty())
                         .distinct()
                         .sorted()
                         .limit(MAX_CONTAINERS)
                         .toList(),
-                new RunOptions(
-                        weakest.command().options().container(),
-                        !options.isEmpty() && options.stream().allMatch(RunOptions::watchesRanks),
-                        !options.isEmpty() && options.stream().allMatch(RunOptions::savesFirst),
-                        options.stream().allMatch(RunOptions::restarts),
-                        options.stream().allMatch(RunOptions::burnsOnJoin)),
+                Reported.of(pods, agents, state.key()),
+                Evictions.of(around.budgets(), pods, spec.groupReadiness()),
+                pods.stream()
+                        .map(pod -> pod.command().rules().newPod().placement())
+                        .max(Comparator.naturalOrder())
+                        .orElseThrow(),
+                pods.stream()
+                        .mapToLong(pod -> pod.command().gracePeriodSeconds())
+                        .min()
+                        .orElseThrow(),
                 pods.stream().anyMatch(SetUp::hasUnwatchedDevices),
                 pods.stream().map(PodFact::uid).anyMatch(agents::predatesHardLeases),
-                gaps);
+                around.gaps());
     }
 
     boolean has(WorkloadGap.Kind kind) {

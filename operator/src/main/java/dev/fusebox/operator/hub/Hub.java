@@ -280,6 +280,11 @@ public final class Hub {
                     groups.get(read.key(), read.uid()).ifPresent(groups::markDirty);
                 }
             }
+            case HubInput.BudgetsRead read -> {
+                if (forecasts.budgetsRead(read)) {
+                    groups.get(read.key(), read.uid()).ifPresent(groups::markDirty);
+                }
+            }
             case HubInput.HandOverStored stored ->
                 groups.get(stored.key(), stored.uid())
                         .ifPresent(group -> group.controller().ladder().handOverStored(stored.epoch()));

@@ -4,6 +4,7 @@ import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.repair.Job;
 import dev.fusebox.operator.repair.Result;
+import dev.fusebox.operator.roster.DisruptionBudget;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodFact;
@@ -42,6 +43,9 @@ public sealed interface HubInput {
 
     /** The workload of the created group with that UID was read. The hub may not know the group yet. */
     record GapsRead(String key, String uid, List<WorkloadGap> gaps) implements OfGroup {}
+
+    /** The disruption budgets in that group's namespace; empty if the read has failed. The hub may not know the group yet. */
+    record BudgetsRead(String key, String uid, Optional<List<DisruptionBudget>> budgets) implements OfGroup {}
 
     /** This epoch and fuse are stored on the API server. */
     record EpochStored(String key, String uid, EpochState life) implements OfGroup {}

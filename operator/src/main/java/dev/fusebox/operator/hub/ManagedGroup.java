@@ -96,8 +96,8 @@ final class ManagedGroup {
             return false;
         }
         controller.progressReported(report, nowNanos);
-        protection.progressReported(report);
-        return progress.record(podUid, report, nowNanos);
+        boolean forecastChanges = protection.progressReported(report);
+        return progress.record(podUid, report, nowNanos) || forecastChanges;
     }
 
     long lifelessPauses() {

@@ -35,6 +35,7 @@ public final class MessageCheck {
     private static final long MAX_JSON_INTEGER = (1L << 53) - 1;
     private static final int MAX_HUNG_MEMBERS = 8;
     private static final int MAX_SUPERVISORS = 16;
+    private static final int MAX_IGNORED_OPTIONS = 500;
     private static final int MAX_LAST_ANSWERS = 64;
     private static final int MAX_HARD_LEASE_MILLISECONDS = 3_600_000;
     private static final int MAX_GRACE_MILLISECONDS = 86_400_000;
@@ -172,6 +173,8 @@ public final class MessageCheck {
         boolean inRange = supervisors.getReportsCount() <= MAX_SUPERVISORS
                 && supervisors.getReportsList().stream()
                         .allMatch(report -> report.getGroup().length() <= MAX_GROUP
+                                && report.getOptions().getIgnored().length() <= MAX_IGNORED_OPTIONS
+                                && within(report.getOptions().getSaveWithinMilliseconds(), 0, MAX_GRACE_MILLISECONDS)
                                 && within(report.getGraceMilliseconds(), 0, MAX_GRACE_MILLISECONDS)
                                 && within(report.getFenceMilliseconds(), 0, 2L * MAX_GRACE_MILLISECONDS));
         return inRange ? Optional.empty() : Optional.of("a field of supervisors is out of range");

@@ -10,7 +10,7 @@ public record NewPodRules(long evictionsLeft, boolean hasSpareRestart, Placement
     /** The rules of a pod whose workload was not read. */
     public static final NewPodRules UNKNOWN = new NewPodRules(Long.MAX_VALUE, false, Placement.FREE);
 
-    /** Where the new pod can run. */
+    /** Where the new pod can run, from the most places to the fewest. */
     public enum Placement {
         FREE,
         /** Each pod has a volume of its own, which may be a disk of its node. */

@@ -16,6 +16,8 @@ public record WorkloadGap(Kind kind, String why) {
         PINNED_TO_NODE,
         /** A pod template tolerates the taint of a bad node. */
         TOLERATES_TAINT,
+        /** A PodDisruptionBudget refuses every eviction. */
+        EVICTIONS_REFUSED,
         /** The profile asks for readiness, which would deadlock. */
         READINESS_NOT_APPLIED
     }

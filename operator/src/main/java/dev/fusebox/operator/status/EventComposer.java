@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Composes events for users from health events and from status changes: one per transition. Pure. */
 public final class EventComposer {
@@ -133,7 +134,18 @@ public final class EventComposer {
                 .ifPresent(c -> events.add(new GroupEvent(true, "StormStarted", c.getMessage())));
         began(old, after, ConditionReason.STALLED, EventComposer::spent)
                 .ifPresent(c -> events.add(new GroupEvent(true, "BudgetExhausted", c.getMessage())));
+        ignoredOptions(after)
+                .filter(text -> !ignoredOptions(old).equals(Optional.of(text)))
+                .ifPresent(text -> events.add(new GroupEvent(true, ProblemReason.OPTION_IGNORED, text)));
         return events;
+    }
+
+    private static Optional<String> ignoredOptions(FailureGroupStatus status) {
+        return Stream.ofNullable(status.problems)
+                .flatMap(List::stream)
+                .filter(problem -> ProblemReason.OPTION_IGNORED.equals(problem.reason))
+                .map(problem -> problem.message + " " + problem.remedy)
+                .findFirst();
     }
 
     /** Returns the event for a group that has become invalid, or is now invalid for another cause. */

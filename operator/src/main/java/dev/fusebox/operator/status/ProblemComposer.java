@@ -3,6 +3,7 @@ package dev.fusebox.operator.status;
 import dev.fusebox.api.v1alpha1.ProblemStatus;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.ProgressTracker;
+import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.ProgressReport;
 import java.util.Comparator;
 import java.util.List;
@@ -97,7 +98,20 @@ final class ProblemComposer {
                         ASK_WHY));
             case ConditionReason.DEVICE_CONTAINER_FAILED ->
                 Optional.of(Problem.of(ready, true, "Read that container's log, and start the job again."));
-            default -> Optional.of(Problem.of(ready, true, ""));
+            default -> Optional.of(Problem.of(ready, !isStarting(state), ""));
         };
+    }
+
+    /** A wrapped command that waits for too long stalls the group, which is an error of its own. */
+    private static boolean isStarting(GroupState state) {
+        boolean untroubled = state.epoch() <= 1
+                && state.incidents().isEmpty()
+                && state.cases().isEmpty()
+                && state.unreplaced().isEmpty();
+        boolean awaitsFirstEpoch = state.epoch() == 0
+                && (state.selected().size() < state.minMembers()
+                        || state.selected().stream()
+                                .anyMatch(pod -> pod.command().wrapped().isPresent()));
+        return untroubled && (awaitsFirstEpoch || !state.selected().stream().allMatch(PodFact::running));
     }
 }

@@ -16,6 +16,8 @@ final class ProgressComposer {
     private static final int MAX_ERROR_LINES = 1_024;
     private static final int MAX_OUTPUT = 2_048;
     private static final int MAX_LOCATION = 96;
+    private static final String RANKS_MISSING =
+            " Not all ranks report now, which is normal during a start. Without PyTorch, let the application report its step with POST /v1/progress.";
     private static final String USE_STEPS =
             " To detect hangs, use fusebox-run --watch-ranks, or let the application report its step with POST /v1/progress.";
 
@@ -24,6 +26,7 @@ final class ProgressComposer {
     static ConditionDraft condition(GroupState state) {
         ProgressReport report = state.progress();
         String type = ConditionReason.APPLICATION_PROGRESSING;
+        String advice = state.protection().watchesRanks() ? RANKS_MISSING : USE_STEPS;
         return switch (report.getState()) {
             case PROGRESSING ->
                 name(state, report.getStraggler())
@@ -53,27 +56,27 @@ final class ProgressComposer {
                 ConditionDraft.unknown(
                         type,
                         ConditionReason.SENSOR_UNAVAILABLE,
-                        "An agent cannot read its pod's connections from the kernel, as under gVisor." + USE_STEPS);
+                        "An agent cannot read its pod's connections from the kernel, as under gVisor." + advice);
             case SERVICE_MESH ->
                 ConditionDraft.unknown(
                         type,
                         ConditionReason.SERVICE_MESH,
-                        "The proxy of a service mesh owns the connections." + USE_STEPS);
+                        "The proxy of a service mesh owns the connections." + advice);
             case TOO_MANY_CONNECTIONS ->
                 ConditionDraft.unknown(
                         type,
                         ConditionReason.TOO_MANY_CONNECTIONS,
-                        "A pod has too many connections to read them every second." + USE_STEPS);
+                        "A pod has too many connections to read them every second." + advice);
             case SHARED_ADDRESS ->
                 ConditionDraft.unknown(
                         type,
                         ConditionReason.SHARED_ADDRESS,
-                        "Members share an IP address, so their connections cannot be told apart." + USE_STEPS);
+                        "Members share an IP address, so their connections cannot be told apart." + advice);
             case NO_TRAFFIC, UNRECOGNIZED ->
                 ConditionDraft.unknown(
                         type,
                         ConditionReason.NO_TRAFFIC,
-                        "The members show no steady traffic on lasting TCP connections with each other." + USE_STEPS);
+                        "The members show no steady traffic on lasting TCP connections with each other." + advice);
         };
     }
 

@@ -47,7 +47,7 @@ final class ProtectionComposer {
                         fault,
                         Protection.Outcome.UNKNOWN,
                         "unknown",
-                        "The operator has seen no pod of this group.",
+                        "The operator has not seen enough of this group yet.",
                         ""))
                 .map(ProtectionComposer::fault)
                 .toList();

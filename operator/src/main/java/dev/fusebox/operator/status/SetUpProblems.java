@@ -24,6 +24,7 @@ final class SetUpProblems {
                         ofPolicy(state.remediation().policy()),
                         ofPods(state),
                         steppedAside(state).stream(),
+                        ignoredOptions(protection).stream(),
                         protection.gaps().stream().map(SetUpProblems::ofWorkload),
                         protection.weaknesses().stream().sorted().map(SetUpProblems::ofWeakness))
                 .flatMap(problems -> problems);
@@ -98,11 +99,21 @@ final class SetUpProblems {
                         state.selected().stream().anyMatch(pod -> pod.command().aside()));
     }
 
+    private static Optional<Problem> ignoredOptions(Protection protection) {
+        return Optional.of(protection.ignoredOptions())
+                .filter(ignored -> !ignored.isEmpty())
+                .map(ignored -> Problem.error(
+                        ProblemReason.OPTION_IGNORED,
+                        "In the annotation fusebox.dev/run-options, fusebox-run ignores " + ignored
+                                + ". The command runs with the other options.",
+                        "Correct the annotation in the pod template, and start the workload again."));
+    }
+
     private static Problem ofWorkload(WorkloadGap gap) {
         return switch (gap.kind()) {
             case ENDS_AT_FIRST_REPLACEMENT -> Problem.error(ProblemReason.ENDS_AT_REPLACEMENT, gap.why(), "");
             case ENDS_AT_LATER_REPLACEMENT -> Problem.warning(ProblemReason.ENDS_AT_REPLACEMENT, gap.why(), "");
-            case PINNED_TO_NODE -> Problem.error(ProblemReason.PODS_NOT_REPLACEABLE, gap.why(), "");
+            case PINNED_TO_NODE, EVICTIONS_REFUSED -> Problem.error(ProblemReason.PODS_NOT_REPLACEABLE, gap.why(), "");
             case TOLERATES_TAINT -> Problem.warning(ProblemReason.PODS_NOT_REPLACEABLE, gap.why(), "");
             case READINESS_NOT_APPLIED -> Problem.error(ProblemReason.READINESS_NOT_APPLIED, gap.why(), "");
         };
@@ -130,6 +141,11 @@ final class SetUpProblems {
                         ProblemReason.NO_RESTART_RULE,
                         "The group asks for restarts in place, but a pod lacks the rule for them. Its wrapped command still restarts, and podAction Restart falls back to Evict.",
                         "Label the pod template fusebox.dev/restart-in-place=true, which needs Kubernetes 1.36, or choose another fate or podAction.");
+            case QUICK_TIMEOUTS ->
+                Problem.warning(
+                        ProblemReason.QUICK_TIMEOUTS,
+                        "The profile has the quick timeouts of a server, so a pod that stalls for a few seconds restarts the whole job.",
+                        "Use the profile training or unattended, or name one of them in your profile's field extends.");
             case OLD_AGENTS ->
                 Problem.warning(
                         ProblemReason.OLD_AGENTS,

@@ -24,7 +24,6 @@ import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
 import dev.fusebox.operator.roster.RemediationPolicy.PodAction;
-import dev.fusebox.operator.roster.RunOptions;
 import dev.fusebox.operator.roster.Unattended;
 import dev.fusebox.operator.roster.WorkloadGap;
 import dev.fusebox.operator.rules.Action;
@@ -42,7 +41,7 @@ import org.junit.jupiter.api.Test;
 
 /** Lists of outcomes are in the order crash, hang, frozen pod, lost node, bad node, drain. */
 class ForecasterTest {
-    private final TestingJob job = new TestingJob();
+    private final TestingJob job = new TestingJob().running();
 
     @Test
     void trainingRestartsAfterACrashAndWaitsForASilentPod() {
@@ -87,7 +86,7 @@ class ForecasterTest {
 
     @Test
     void withoutFuseboxRunMembersAreOnlyNotifiedEvenUnderUnattended() {
-        job.unattended().allPods(pod -> pod.command(CommandFact.PLAIN));
+        job.unattended().withoutSight().allPods(pod -> pod.command(CommandFact.PLAIN));
         assertThat(job.outcomes()).containsExactly(NOTIFY, REPORT, NOTIFY, NOTIFY, UNNOTICED, NOTIFY);
         assertThat(job.forecast(CRASH).improve()).contains("fusebox.dev/run");
     }
@@ -106,13 +105,13 @@ class ForecasterTest {
 
     @Test
     void fuseboxRunInAScriptCountsOnceAnAgentReportsIt() {
-        job.allPods(pod -> pod.command(CommandFact.PLAIN)).attach("a", "0.4.0");
+        job.withoutSight().allPods(pod -> pod.command(CommandFact.PLAIN)).attach("a", "0.4.0");
         job.agents.supervisors(
                 "a",
                 SupervisorReports.newBuilder()
                         .addReports(SupervisorReport.getDefaultInstance())
                         .build());
-        assertThat(job.unattended().outcomes()).startsWith(RESTART, REPORT);
+        assertThat(job.unattended().outcomes()).startsWith(RESTART, UNKNOWN);
 
         job.tracker.progressReported(
                 ProgressReport.newBuilder().setRanksWatched(true).build());
@@ -135,14 +134,15 @@ class ForecasterTest {
 
     @Test
     void commandWithoutRestartsIsLeftToItsController() {
-        job.allPods(pod -> pod.command(TestingJob.wrapped(new RunOptions("train", true, false, false, true))));
+        job.allReport(job.options.setRestarts(false));
         assertThat(job.outcome(CRASH)).isEqualTo(NOTIFY);
     }
 
     @Test
     void drainRecommendsSavingFirstUntilTheCommandsDo() {
+        job.allReport(job.options);
         assertThat(job.forecast(DRAIN).improve()).contains("--save-within");
-        job.allPods(pod -> pod.command(TestingJob.wrapped(new RunOptions("train", true, true, true, true))));
+        job.allReport(job.options.setSaveWithinMilliseconds(20_000));
         assertThat(job.forecast(DRAIN).improve()).isEmpty();
     }
 
@@ -223,23 +223,35 @@ class ForecasterTest {
         assertThat(job.outcome(HANG)).isEqualTo(REPORT);
 
         job.attach("a", "0.4.0");
-        job.allPods(pod -> pod.command(TestingJob.wrapped(new RunOptions("train", false, false, true, true))));
+        job.withoutSight().allReport(job.options.setWatchRanks(false));
         assertThat(job.outcome(HANG)).isEqualTo(REPORT);
 
         job.detection.setHangBurnAfterSeconds(600);
+        assertThat(job.outcome(HANG)).isEqualTo(UNKNOWN);
+        job.tracker.progressReported(ProgressReport.newBuilder()
+                .setState(ProgressReport.State.PROGRESSING)
+                .build());
         assertThat(job.outcome(HANG)).isEqualTo(RESTART);
         assertThat(job.forecast(HANG).noticed()).isEqualTo("after 600 s");
     }
 
     @Test
-    void applicationCheckEndsAHang() {
+    void applicationCheckEndsAHangOnceItHasPassedInAllPods() {
         job.spec.application(Optional.of(ApplicationCheck.newBuilder()
                 .setPeriodMilliseconds(1_000)
                 .setFailureThreshold(3)
                 .build()));
+        for (PodFact pod : job.pods) {
+            assertThat(job.outcome(HANG)).isEqualTo(UNKNOWN);
+            job.agents.supervisors(
+                    pod.uid(),
+                    SupervisorReports.newBuilder()
+                            .addReports(SupervisorReport.getDefaultInstance())
+                            .setChecksPassed(true)
+                            .build());
+        }
         assertThat(job.outcome(HANG)).isEqualTo(RESTART);
         assertThat(job.forecast(HANG).noticed()).isEqualTo("after 3 s");
-        assertThat(job.forecast(HANG).follows()).contains("only if the check has passed");
     }
 
     @Test
@@ -314,7 +326,7 @@ class ForecasterTest {
 
     @Test
     void restartForAHangIsNotPromisedFromABlindReportUntilAllRanksAreWatched() {
-        TestingJob watched = new TestingJob().unattended();
+        TestingJob watched = new TestingJob().running().unattended();
         watched.tracker.progressReported(ProgressReport.newBuilder()
                 .setHindrance(ProgressReport.Hindrance.BLIND)
                 .build());

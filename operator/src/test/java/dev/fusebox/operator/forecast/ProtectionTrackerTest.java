@@ -27,8 +27,7 @@ class ProtectionTrackerTest {
 
     @Test
     void protectionStaysTheSameWhilePodsAndAgentsComeAndGo() {
-        job.unattended()
-                .lastPod(pod -> pod.command(TestingJob.wrapped(new RunOptions("chief", true, false, true, true))));
+        job.unattended().lastPod(pod -> pod.command(TestingJob.wrapped(new RunOptions("chief", true, true))));
         job.pods.forEach(pod -> job.attach(pod.uid(), "0.4.0"));
         Protection atRest = job.protection();
         assertThat(atRest.wrappedContainers()).containsExactly("chief", "train");

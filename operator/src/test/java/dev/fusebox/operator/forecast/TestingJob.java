@@ -16,6 +16,7 @@ import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.ConditionStatus;
+import dev.fusebox.operator.roster.DisruptionBudget;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.Owner;
@@ -36,6 +37,9 @@ import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.ProgressReport;
+import dev.fusebox.proto.v1.SupervisorOptions;
+import dev.fusebox.proto.v1.SupervisorReport;
+import dev.fusebox.proto.v1.SupervisorReports;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,13 +52,15 @@ import java.util.function.UnaryOperator;
 final class TestingJob {
     static final Owner JOB_SET = new Owner("jobset.x-k8s.io/v1alpha2", "JobSet", "train", "o1");
     static final Owner DEPLOYMENT = new Owner("apps/v1", "Deployment", "train", "o1");
-    static final RunOptions TORCHRUN = new RunOptions("train", true, false, true, true);
+    static final RunOptions TORCHRUN = new RunOptions("train", true, true);
 
     final ClusterFacts facts = new ClusterFacts();
     final AgentStates agents = new AgentStates();
-    final ProtectionTracker tracker = new ProtectionTracker();
+    final SupervisorOptions.Builder options =
+            SupervisorOptions.newBuilder().setWatchRanks(true).setRestarts(true);
+    ProtectionTracker tracker = new ProtectionTracker();
     final List<PodFact> pods = new ArrayList<>();
-    final TestingSpec spec = new TestingSpec().minMembers(3).controllerRanks();
+    TestingSpec spec = new TestingSpec().minMembers(3).controllerRanks();
     final Detection.Builder detection = Detection.newBuilder()
             .setHeartbeatIntervalMilliseconds(200)
             .setSuspicionTimeoutMilliseconds(10_000)
@@ -64,6 +70,7 @@ final class TestingJob {
     Set<Action.Kind> forbidden = Set.of();
     List<WorkloadGap> gaps = List.of();
     List<Reason> against = List.of();
+    Optional<List<DisruptionBudget>> budgets = Optional.of(List.of());
     Fuse fuse = Fuse.INTACT;
 
     TestingJob() {
@@ -77,6 +84,31 @@ final class TestingJob {
                     .command(wrapped(TORCHRUN))
                     .fact());
         }
+    }
+
+    /** Lets the agents, of which none has connected so far, and all probes report. */
+    TestingJob running() {
+        pods.forEach(pod -> attach(pod.uid(), "0.5.0"));
+        tracker.progressReported(
+                ProgressReport.newBuilder().setRanksWatched(true).build());
+        return this;
+    }
+
+    TestingJob withoutSight() {
+        tracker = new ProtectionTracker();
+        return this;
+    }
+
+    void allReport(SupervisorOptions.Builder stated) {
+        pods.forEach(pod -> report(pod.uid(), stated));
+    }
+
+    void report(String uid, SupervisorOptions.Builder stated) {
+        agents.supervisors(
+                uid,
+                SupervisorReports.newBuilder()
+                        .addReports(SupervisorReport.newBuilder().setOptions(stated))
+                        .build());
     }
 
     static CommandFact wrapped(RunOptions options) {
@@ -170,7 +202,8 @@ final class TestingJob {
                 Protection.UNKNOWN,
                 Optional.empty(),
                 History.EMPTY);
-        return tracker.update(group, state, new ProtectionTracker.Surroundings(facts, agents, grants, forbidden, gaps));
+        return tracker.update(
+                group, state, new ProtectionTracker.Surroundings(facts, agents, grants, forbidden, gaps, budgets));
     }
 
     /** Also checks that each text fits into a line of the plugin's output. */

@@ -29,6 +29,7 @@ class DocumentedTest {
             "MemberFailed",
             "MemberLeft",
             "SteppedAside",
+            "OptionIgnored",
             "WaitsForMembers",
             "LinkDegraded",
             "FuseBurnt",

@@ -191,10 +191,11 @@ class ProblemComposerTest {
                 .map(kind -> new WorkloadGap(kind, "Why."))
                 .toList();
         Protection protection =
-                new Protection(List.of(), List.of(), List.of(), gaps, Set.of(Protection.Weakness.values()));
+                new Protection(List.of(), List.of(), List.of(), gaps, Set.of(Protection.Weakness.values()), false, "");
         assertThat(problems(HEALTHY.with(protection)))
                 .containsExactly(
                         "Error EndsAtReplacement",
+                        "Error PodsNotReplaceable",
                         "Error PodsNotReplaceable",
                         "Error ReadinessNotApplied",
                         "Error PodsNotReplaceable",
@@ -203,7 +204,8 @@ class ProblemComposerTest {
                         "Warning PodsNotReplaceable",
                         "Warning PartlyWrapped",
                         "Warning NoRestartRule",
-                        "Warning OldAgents");
+                        "Warning OldAgents",
+                        "Warning QuickTimeouts");
     }
 
     @Test
@@ -217,8 +219,8 @@ class ProblemComposerTest {
     void newLeaderKeepsTheStoredForecastUntilItSeesAPodOrTheSpecChanges() {
         Protection.Forecast crash =
                 new Protection.Forecast(Protection.Fault.CRASH, Protection.Outcome.RESTART, "at once", "So.", "");
-        FailureGroupStatus stored = first(
-                HEALTHY.with(new Protection(List.of("train"), List.of("0.4.0"), List.of(crash), List.of(), Set.of())));
+        FailureGroupStatus stored = first(HEALTHY.with(
+                new Protection(List.of("train"), List.of("0.4.0"), List.of(crash), List.of(), Set.of(), false, "")));
         assertThat(Groups.next(HEALTHY, stored).protection)
                 .usingRecursiveComparison()
                 .isEqualTo(stored.protection);
@@ -227,5 +229,33 @@ class ProblemComposerTest {
         assertThat(Groups.next(HEALTHY, stored).protection.faults)
                 .extracting(fault -> fault.outcome)
                 .containsOnly("Unknown");
+    }
+
+    @Test
+    void missingPodsAreAnErrorOnlyAfterTheJobsStart() {
+        assertThat(problems(Groups.state(0, Fuse.NONE, List.of(A), List.of(), RemediationView.EMPTY)))
+                .containsExactly("Warning TooFewMembers");
+        assertThat(problems(Groups.state(2, Fuse.NONE, List.of(A), List.of(), RemediationView.EMPTY)))
+                .containsExactly("Error TooFewMembers");
+    }
+
+    @Test
+    void ignoredOptionIsAnErrorAndGivesOneEventWithItsRemedy() {
+        GroupState state = HEALTHY.with(
+                new Protection(List.of(), List.of(), List.of(), List.of(), Set.of(), false, "--save-within=90"));
+        assertThat(problems(state)).containsExactly("Error OptionIgnored");
+        assertThat(EventComposer.between(Optional.of(first(HEALTHY)), first(state)))
+                .singleElement()
+                .satisfies(event -> assertThat(event.message()).contains("--save-within=90", "Correct the annotation"));
+        assertThat(EventComposer.between(Optional.of(first(state)), first(state)))
+                .isEmpty();
+    }
+
+    @Test
+    void watchRanksIsAdvisedOnlyToAJobWithoutIt() {
+        GroupState watched =
+                HEALTHY.with(new Protection(List.of(), List.of(), List.of(), List.of(), Set.of(), true, ""));
+        assertThat(ProgressComposer.condition(HEALTHY).message()).contains("--watch-ranks");
+        assertThat(ProgressComposer.condition(watched).message()).doesNotContain("--watch-ranks");
     }
 }

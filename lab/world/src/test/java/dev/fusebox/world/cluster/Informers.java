@@ -121,6 +121,9 @@ final class Informers {
                             : new HubInput.PodChanged(PodReader.fact(ApiServer.convert(object, Pod.class))));
             if (change.before().isMissingNode()) {
                 readRules(object.path("metadata"));
+                world.groups.stream()
+                        .filter(group -> group.workload.isPresent() && world.api.has(group.path))
+                        .forEach(group -> replica.submit(group.budgets()));
             }
         } else if (change.path().contains("/failuregroups/")) {
             FailureGroup group = ApiServer.convert(object, FailureGroup.class);

@@ -17,6 +17,8 @@ final class SimCommand implements Program.Rank {
     Crash crash = Crash.EXIT;
 
     OptionalLong step = OptionalLong.empty();
+    double saveBeganAt = Double.POSITIVE_INFINITY;
+    double savedAt = Double.NEGATIVE_INFINITY;
 
     private final World world;
     private final SimJob job;
@@ -136,6 +138,7 @@ final class SimCommand implements Program.Rank {
                 };
         seconds = job.unkillable.contains(pod) ? Double.POSITIVE_INFINITY : job.saveSeconds.orElse(seconds);
         world.log(this + " gets SIGTERM, and " + (Double.isFinite(seconds) ? "saves" : "ignores it"));
+        saveBeganAt = world.now();
         save(seconds);
     }
 
@@ -148,6 +151,7 @@ final class SimCommand implements Program.Rank {
             double step = Math.min(secondsLeft, SAVE_STEP_SECONDS);
             process.after(World.nanos(step), () -> save(secondsLeft - step));
         } else {
+            savedAt = world.now();
             parent.onProcessEnd(143, true);
         }
     }

@@ -3,7 +3,9 @@ package dev.fusebox.world.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.fusebox.api.v1alpha1.FailureGroup;
+import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.kubernetes.readers.SpecReader;
+import dev.fusebox.operator.roster.DisruptionBudget;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import java.util.Collections;
 import java.util.Comparator;
@@ -95,6 +97,15 @@ public final class SimGroup {
     public void setEvictionsRefused(boolean now) {
         evictionsRefused = now;
         world.api.model.budget(name, now ? 0 : Integer.MAX_VALUE);
+    }
+
+    /** Returns what the operator would read about that budget, which demands all pods. */
+    HubInput.BudgetsRead budgets() {
+        DisruptionBudget all = new DisruptionBudget(name, List.of(), replicas, replicas, false, false, false);
+        return new HubInput.BudgetsRead(
+                name + "/" + name,
+                world.api.model.stored(path).at("/metadata/uid").asText(),
+                Optional.of(evictionsRefused ? List.of(all) : List.of()));
     }
 
     boolean restartsContainers() {

@@ -49,11 +49,13 @@ public final class SimJob {
     /** How long each command saves on SIGTERM, instead of a drawn time. */
     public OptionalDouble saveSeconds = OptionalDouble.empty();
 
+    /** The option {@code --restarts}. */
+    public int restarts = 5;
+
     /** When a supervisor has last exited for its controller to act. */
     public double handedOverAt;
 
     final JobSettings settings;
-    int restarts = 5;
     double agentWaitSeconds = 5;
     Consumer<SimCommand> onStart = command -> {};
 
@@ -120,6 +122,14 @@ public final class SimJob {
     /** Lets the pod's command exit with 0, if it runs one. */
     public void finishCommand(SimPod pod) {
         commands.stream().filter(command -> command.pod == pod).forEach(command -> command.exitAfter(0, 0));
+    }
+
+    /** Returns whether all ranks of that epoch have saved to the end, and have begun before any was done. */
+    public boolean savedTogether(long epoch) {
+        List<SimCommand> all =
+                world.pods.stream().flatMap(pod -> command(pod, epoch).stream()).toList();
+        return !all.isEmpty()
+                && all.stream().allMatch(one -> all.stream().allMatch(other -> one.saveBeganAt < other.savedAt));
     }
 
     /** Returns the fence time, without what agents of 0.3.0 add. */

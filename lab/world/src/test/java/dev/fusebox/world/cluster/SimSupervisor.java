@@ -7,6 +7,7 @@ import dev.fusebox.agent.supervisor.SupervisorAnswer;
 import dev.fusebox.agent.supervisor.SupervisorState;
 import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.proto.v1.RunAdvice;
+import dev.fusebox.proto.v1.SupervisorOptions;
 import dev.fusebox.proto.v1.SupervisorReport;
 import dev.fusebox.proto.v1.SupervisorReport.State;
 import java.util.ArrayList;
@@ -270,9 +271,15 @@ final class SimSupervisor {
                 state,
                 epoch,
                 1_000 * job.settings.longestGraceSeconds(),
+                job.labelled && job.restarts == 0 ? 1 : 0,
                 0,
-                0,
-                pod.release == Release.CURRENT ? onJoin : SupervisorReport.OnJoin.UNSTATED);
+                pod.release == Release.CURRENT ? onJoin : SupervisorReport.OnJoin.UNSTATED,
+                Optional.of(SupervisorOptions.newBuilder()
+                                .setWatchRanks(job.labelled)
+                                .setRestarts(job.restarts > 0)
+                                .setSaveWithinMilliseconds(1_000 * job.settings.saveWithinSeconds())
+                                .build())
+                        .filter(any -> pod.release == Release.CURRENT));
     }
 
     void onSigterm() {

@@ -54,6 +54,11 @@ public final class UnattendedJob {
 
     /** Adds such a job with another built-in profile, or a limit on its retries. */
     public UnattendedJob(World world, Shape shape, String profileName, FailurePolicy policy) {
+        this(world, shape, profileName, policy, 0);
+    }
+
+    /** Adds such a job with {@code --save-within}. */
+    public UnattendedJob(World world, Shape shape, String profileName, FailurePolicy policy, int saveWithinSeconds) {
         this.world = world;
         world.log(shape.toString());
         JsonNode profile = LabelledWorkload.settings(profileName);
@@ -69,8 +74,8 @@ public final class UnattendedJob {
                         false,
                         shape.failsWithPeers(),
                         shape.fastHeartbeats(),
-                        0,
-                        shape.owner().finishes()));
+                        saveWithinSeconds,
+                        shape.owner().finishes() || saveWithinSeconds > 0));
         job.labelled = true;
         job.restarts = 3;
         job.agentWaitSeconds = 300;

@@ -81,7 +81,7 @@ record Plot(int seed, Manifest manifest, int pods, Cluster cluster, Code code, L
         return random.nextInt(5, pick(random, List.of(20, 90, 300)));
     }
 
-    private static <T> T pick(SplittableRandom random, List<T> choices) {
+    static <T> T pick(SplittableRandom random, List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
     }
 

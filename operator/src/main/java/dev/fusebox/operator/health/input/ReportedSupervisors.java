@@ -12,16 +12,19 @@ import java.util.stream.Stream;
  *
  * @param supported whether agent and supervisors are of a release that reports
  * @param current whether the reports are from the agent's current session; a restarted agent knows of no supervisor
+ * @param checksPassed whether the pod has application checks, and each has passed
  */
-public record ReportedSupervisors(boolean supported, boolean current, List<SupervisorReport> reports) {
-    static final ReportedSupervisors UNSUPPORTED = new ReportedSupervisors(false, false, List.of());
+public record ReportedSupervisors(
+        boolean supported, boolean current, List<SupervisorReport> reports, boolean checksPassed) {
+    static final ReportedSupervisors UNSUPPORTED = new ReportedSupervisors(false, false, List.of(), false);
 
     /** Returns the state after a further message of the agent. */
     ReportedSupervisors with(SupervisorReports latest) {
         if (latest.getReportsCount() > 0) {
-            return new ReportedSupervisors(true, true, latest.getReportsList());
+            return new ReportedSupervisors(true, true, latest.getReportsList(), latest.getChecksPassed());
         }
-        return latest.getEarlierRelease() ? UNSUPPORTED : new ReportedSupervisors(true, false, reports);
+        boolean earlier = latest.getEarlierRelease();
+        return new ReportedSupervisors(!earlier, false, earlier ? List.of() : reports, latest.getChecksPassed());
     }
 
     public Supervisor state(PodFact pod, String group) {

@@ -10,16 +10,26 @@ import java.util.Set;
  * @param forecasts one for each {@link Fault}, in that order; empty until the group has had a pod
  * @param gaps the settings of the workload that defeat what the group's spec asks for
  * @param weaknesses what else keeps the spec from its full effect
+ * @param watchesRanks whether the supervisors report {@code --watch-ranks}
+ * @param ignoredOptions what a supervisor has left out of the annotation, with the reasons; empty for nothing
  */
 public record Protection(
         List<String> wrappedContainers,
         List<String> agentVersions,
         List<Forecast> forecasts,
         List<WorkloadGap> gaps,
-        Set<Weakness> weaknesses) {
+        Set<Weakness> weaknesses,
+        boolean watchesRanks,
+        String ignoredOptions) {
 
     /** The protection of a group whose pods this leader has not seen. */
-    public static final Protection UNKNOWN = new Protection(List.of(), List.of(), List.of(), List.of(), Set.of());
+    public static final Protection UNKNOWN =
+            new Protection(List.of(), List.of(), List.of(), List.of(), Set.of(), false, "");
+
+    public Protection withoutForecasts() {
+        return new Protection(
+                wrappedContainers, agentVersions, List.of(), gaps, weaknesses, watchesRanks, ignoredOptions);
+    }
 
     /** The kinds of fault. The names are public. */
     public enum Fault {
@@ -40,7 +50,12 @@ public record Protection(
         NOTIFY,
         REPORT,
         UNNOTICED,
-        UNKNOWN
+        UNKNOWN;
+
+        /** Returns whether the job runs again by itself. */
+        public boolean recovers() {
+            return this == RESTART || this == REPLACE || this == MOVE;
+        }
     }
 
     /** What the pods lack for the group's spec. */
@@ -54,7 +69,9 @@ public record Protection(
         /** The spec asks for restarts in place, but a pod lacks the rule for them. */
         NO_RESTART_RULE,
         /** The spec has a setting that an agent does not know. */
-        OLD_AGENTS
+        OLD_AGENTS,
+        /** A job's profile has the timeouts of a server. */
+        QUICK_TIMEOUTS
     }
 
     /**

@@ -78,7 +78,7 @@ public final class SpecReader {
                 type, written.name().replaceAll("(?<=[a-z])(?=[A-Z])", "_").toUpperCase(Locale.ROOT));
     }
 
-    private static List<LabelRequirement> selector(PodSelector selector) {
+    static List<LabelRequirement> selector(PodSelector selector) {
         List<LabelRequirement> requirements = new ArrayList<>();
         if (selector.matchLabels != null) {
             selector.matchLabels.forEach((key, value) ->

@@ -83,8 +83,6 @@ final class WrappedCommandReader {
                 : own;
         return new RunOptions(
                 container.getName().intern(),
-                all.contains("--watch-ranks") && !all.contains("--watch-ranks=false"),
-                all.contains("--save-within"),
                 !NO_RESTARTS.matcher(all).find(),
                 !CONTINUES.matcher(all).find());
     }

@@ -1,9 +1,11 @@
 package dev.fusebox.operator.workload.sync;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.fusebox.operator.kubernetes.readers.BudgetReader;
 import dev.fusebox.operator.kubernetes.requests.ApiRequests;
 import dev.fusebox.operator.kubernetes.requests.ApiRequests.Reply;
 import dev.fusebox.operator.kubernetes.requests.Read;
+import dev.fusebox.operator.roster.DisruptionBudget;
 import dev.fusebox.operator.workload.ExistingGroup;
 import dev.fusebox.operator.workload.Profile;
 import dev.fusebox.operator.workload.Selector;
@@ -12,6 +14,7 @@ import dev.fusebox.operator.workload.WorkloadPod;
 import java.net.HttpURLConnection;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -24,6 +27,7 @@ record NamespaceApi(ApiRequests requests, String namespace) {
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9.-]{0,252}");
 
     private static final int MAX_PROFILES = 500;
+    private static final int MAX_BUDGETS = 500;
 
     Read<JsonNode> workload(WorkloadKind kind, String name) {
         return kind.isKnown() ? named(kind.path(namespace), name, "read the workload") : new Read.Absent<>();
@@ -50,6 +54,15 @@ record NamespaceApi(ApiRequests requests, String namespace) {
                         .valueStream()
                         .collect(Collectors.toMap(
                                 item -> item.at("/metadata/name").asText(), item -> Profile.of(item.path("spec"))))));
+    }
+
+    /** Finds nothing in a namespace that has too many. */
+    Read<List<DisruptionBudget>> budgets() {
+        return read(
+                "/apis/policy/v1/namespaces/" + namespace + "/poddisruptionbudgets?limit=" + MAX_BUDGETS,
+                "list PodDisruptionBudgets",
+                json -> Optional.of(BudgetReader.budgets(json))
+                        .filter(all -> json.at("/metadata/continue").asText().isEmpty()));
     }
 
     /** Returns true only if the API server confirms that all selected pods have finished or are gone. */

@@ -48,6 +48,7 @@ final class NamespaceSync {
     private final String namespace;
     private final GroupsByLabel.Environment environment;
     private final HubFeed feed;
+    private final BudgetFeed budgets;
     private final GroupWriter writer;
     private final GroupRemover remover;
     private final GroupKeeper keeper;
@@ -65,6 +66,7 @@ final class NamespaceSync {
         this.namespace = namespace;
         this.environment = environment;
         this.feed = new HubFeed(api, environment.hub());
+        this.budgets = new BudgetFeed(api, environment.hub());
         this.writer = new GroupWriter(api, this::report, feed);
         this.remover = new GroupRemover(api, environment.enabled());
         this.keeper = new GroupKeeper(api, remover, environment.wall());
@@ -105,6 +107,7 @@ final class NamespaceSync {
             }
         }
         schedules = kept;
+        budgets.pass(groups, nowNanos());
         return complete && !creationPending;
     }
 

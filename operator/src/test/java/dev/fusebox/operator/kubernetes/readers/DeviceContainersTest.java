@@ -90,14 +90,10 @@ class DeviceContainersTest {
         String byHand = "command: [fusebox-run, --watch-ranks, --, train, --restarts=0]";
         String annotation = "fusebox.dev/run-options: '--save-within=1m --restarts=0'";
         assertThat(pod(annotation, "NOTHING", byHand, "ready: true").command().options())
-                .isEqualTo(new RunOptions("trainer", true, false, true, true));
-        assertThat(pod("", "NOTHING", byHand.replace("--watch-ranks, ", ""), "ready: true")
-                        .command()
-                        .options())
-                .isEqualTo(new RunOptions("trainer", false, false, true, true));
+                .isEqualTo(new RunOptions("trainer", true, true));
         assertThat(pod(annotation, "LABELLED", "NOTHING", "ready: true")
                         .command()
                         .options())
-                .isEqualTo(new RunOptions("daemon", false, true, false, true));
+                .isEqualTo(new RunOptions("daemon", false, true));
     }
 }

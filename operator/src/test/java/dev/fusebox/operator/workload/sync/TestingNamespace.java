@@ -13,6 +13,7 @@ import dev.fusebox.operator.kubernetes.readers.PodReader;
 import dev.fusebox.operator.kubernetes.readers.SpecReader;
 import dev.fusebox.operator.kubernetes.requests.ApiRequests;
 import dev.fusebox.operator.kubernetes.requests.ApiRequests.Reply;
+import dev.fusebox.operator.roster.DisruptionBudget;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.operator.roster.WorkloadGap;
@@ -47,6 +48,7 @@ final class TestingNamespace implements ApiRequests {
     final List<String> events = new ArrayList<>();
     final List<WorkloadState> states = new ArrayList<>();
     List<WorkloadGap> gaps = List.of();
+    Optional<List<DisruptionBudget>> budgets = Optional.empty();
     private final Map<String, RunRules> rules = new HashMap<>();
     final PodIndex index = new PodIndex();
     boolean granted;
@@ -98,6 +100,8 @@ final class TestingNamespace implements ApiRequests {
             states.add(read.state());
         } else if (input instanceof HubInput.GapsRead read) {
             gaps = read.gaps();
+        } else if (input instanceof HubInput.BudgetsRead read) {
+            budgets = read.budgets();
         }
     }
 

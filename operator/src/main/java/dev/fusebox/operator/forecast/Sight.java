@@ -1,0 +1,23 @@
+package dev.fusebox.operator.forecast;
+
+import dev.fusebox.proto.v1.ProgressReport;
+
+/**
+ * What the agents have seen of a job's work, which no option can promise. It outlasts the epoch.
+ *
+ * @param ranks whether all PyTorch ranks have had probes
+ * @param progress whether probes, steps or traffic have shown progress
+ * @param blind whether the agents have found that the probes do not show the whole job
+ */
+record Sight(boolean ranks, boolean progress, boolean blind) {
+    static final Sight NOTHING = new Sight(false, false, false);
+
+    Sight after(ProgressReport report) {
+        boolean nowBlind =
+                report.getHindrance() == ProgressReport.Hindrance.BLIND || (blind && !report.getRanksWatched());
+        return new Sight(
+                !nowBlind && (ranks || report.getRanksWatched()),
+                progress || report.getState() == ProgressReport.State.PROGRESSING,
+                nowBlind);
+    }
+}

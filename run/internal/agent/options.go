@@ -1,0 +1,25 @@
+package agent
+
+import "strings"
+
+// maxIgnoredBytes keeps a report below the agent's 4 KiB, even if JSON needs six bytes for each.
+const maxIgnoredBytes = 500
+
+// Options are those in effect, on which the operator's forecast rests.
+type Options struct {
+	WatchRanks             bool  `json:"watchRanks"`
+	SaveWithinMilliseconds int64 `json:"saveWithinMilliseconds"`
+	Restarts               bool  `json:"restarts"`
+	// Ignored is a result of JoinIgnored.
+	Ignored string `json:"ignoredOptions,omitempty"`
+}
+
+// JoinIgnored returns as much about the ignored options as fits into a report.
+func JoinIgnored(ignored []string) string {
+	const more = " (the pod's log has more)"
+	text := strings.Join(ignored, "; ")
+	if len(text) > maxIgnoredBytes {
+		text = text[:maxIgnoredBytes-len(more)] + more
+	}
+	return strings.ToValidUTF8(text, "")
+}
