@@ -10,7 +10,7 @@ import (
 	"fusebox.dev/plugin/internal/manifest"
 )
 
-// The operator's adapters have the same rules. The tests of both read the folder testing/manifests.
+// The operator's adapters have the same rules. The tests of both read one folder of manifests.
 
 // A limit that allows so many replaced pods gets no warning.
 const enoughReplacements = 25

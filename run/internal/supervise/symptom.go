@@ -18,8 +18,6 @@ const (
 	exitLead = 50 * time.Millisecond
 	// wentOnTime is how long a command must have gone on after a traceback for a later exception to replace it.
 	wentOnTime = 2 * time.Second
-	// launcherEndTime is added under torchrun, whose other workers fail after the first, and which ends seconds later.
-	launcherEndTime = 3 * time.Second
 )
 
 var (
@@ -123,7 +121,8 @@ func wasKilled(code int, lastLines string) bool {
 func wentOn(at time.Time, seen output) bool {
 	all, least := exceptions(seen.lastLines), wentOnTime
 	if workerEnded.MatchString(seen.lastLines) {
-		least += launcherEndTime
+		// The other workers of torchrun fail after the first, and it ends seconds later.
+		least = slowEndTime
 	}
 	return at.Sub(seen.tracebackAt) >= least && len(all) > 0 && !strings.Contains(seen.traceback, all[len(all)-1])
 }
