@@ -166,6 +166,6 @@ data:
             os.kill(pid, signal.SIGCONT)
 
     for row in [("HANG", "SEEN", "AFTER", "RESULT"), *rows]:
-        print("%-22s %-22s %-8s %s" % row)
+        print("%-22s %-22s %-8s %s" % tuple(row))
     time.sleep(3)  # for the other pod's table, because a failure here ends that pod
     sys.exit(training.wait() or [row[-1] for row in rows] != ["right"] * 4)
