@@ -78,8 +78,7 @@ def missed_bounds(costs: Costs) -> list[str]:
     missed = []
     for fault in sorted({fault for _, fault in costs}):
         labelled, without = costs["first label", fault], costs["no label", fault]
-        # The kubelet looks at its containers once a second, in which a replica gets five requests.
-        most = without.failed_requests + 5 if fault in ("engine", "update") else without.failed_requests / 4
+        most = without.failed_requests if fault in ("engine", "update") else without.failed_requests / 4
         if labelled.failed_requests > most:
             missed.append(f"{fault}: too many failed requests")
         if labelled.return_seconds > without.return_seconds + PROBE_PERIOD_SECONDS:
