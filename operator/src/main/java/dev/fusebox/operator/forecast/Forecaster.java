@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * Says what each fault would do to a job, if it were the only one. Whether the operator would repair is answered by
  * its real {@linkplain Rehearsal rules}. A promise needs an observation, and is unknown without it. Pure.
  */
-record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, Sight sight) {
+record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
     private static final String AT_ONCE = "at once";
     private static final String SOON = "within seconds";
     private static final String NEVER = "never";
@@ -142,7 +142,7 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, Sight sight) {
                         .map(limit -> Consequence.unknown(limit.needs(), "").of(Fault.HANG, UNKNOWN)))
                 .orElseGet(() -> new Consequence(
                                 Outcome.REPORT,
-                                sight.ranks()
+                                work.ranks()
                                         ? "A hung PyTorch rank is named, but nothing restarts. The job stays stuck."
                                         : "It is reported if traffic or steps show it. Nothing restarts the job.",
                                 againstHangs())
@@ -156,14 +156,14 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, Sight sight) {
         Stream<HangLimit> ofRanks = Stream.of(
                         setUp.oldAgents() ? 0 : limits.getHangBurnWhenLifelessAfterSeconds(),
                         limits.getHangBurnWhenAllWaitAfterSeconds())
-                .filter(seconds -> sight.ranks() || awaitsRanks())
+                .filter(seconds -> work.ranks() || awaitsRanks())
                 .map(seconds -> new HangLimit(
                         1_000L * seconds,
-                        sight.ranks(),
+                        work.ranks(),
                         "A restart needs the probes of all PyTorch ranks, which have not reported yet."));
         HangLimit fixed = new HangLimit(
                 1_000L * limits.getHangBurnAfterSeconds(),
-                sight.progress(),
+                work.progress(),
                 "The limit counts only once probes, steps or traffic have shown progress.");
         Stream<HangLimit> ofCheck = spec.application().stream()
                 .map(check -> new HangLimit(
@@ -178,7 +178,7 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, Sight sight) {
     /** Returns whether probes may still report. */
     private boolean awaitsRanks() {
         return setUp.isSupervised()
-                && !sight.blind()
+                && !work.blind()
                 && (setUp.reported().watchesRanks() || !setUp.reported().complete());
     }
 
@@ -198,8 +198,8 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, Sight sight) {
         if (!setUp.isSupervised()) {
             return Advice.wrap(spec, setUp);
         }
-        if (!sight.ranks() && !awaitsRanks()) {
-            return sight.blind()
+        if (!work.ranks() && !awaitsRanks()) {
+            return work.blind()
                     ? "Not all ranks can be watched. The problem HangsNotRestarted says why."
                     : "Use fusebox.dev/run: torchrun, or set detection.hang.burnAfterSeconds.";
         }
@@ -302,6 +302,10 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, Sight sight) {
                             .map(any -> Advice.RELAX_BUDGET)
                             .orElse(ladder.keepsLostPod() ? Advice.ALLOW_EVICTIONS : Advice.SELECT_POOL));
             return (ladder.leavesBadNode(setUp.evictions()) ? moved() : stays)
+                    .unless(Optional.of(Consequence.unknown(
+                                    "The workload survives only one eviction, and the new pod can land on the same node.",
+                                    Advice.ALLOW_EVICTIONS))
+                            .filter(any -> ladder.hasOneEvictionLeft()))
                     .of(Fault.BAD_NODE, "at the third failure");
         }
         if (!spec.remediation().nodeConditions().isEmpty() && acts(againstPodAction(Scene.BAD_NODE))) {

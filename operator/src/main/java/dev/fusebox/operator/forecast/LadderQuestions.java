@@ -40,6 +40,11 @@ record LadderQuestions(PodFact pod) {
         return decide(history, Optional.of(failed), Facts.HoldUp.NONE).step() == Step.ANOTHER_NODE;
     }
 
+    /** Returns whether the new pod, which comes before another node, would use up the workload's last eviction. */
+    boolean hasOneEvictionLeft() {
+        return pod.command().rules().newPod().evictionsLeft() == 1;
+    }
+
     private Recovery decide(History history, Optional<Facts.Failed> failed, Facts.HoldUp holdUp) {
         return Ladder.decide(new Facts(history, 2, Instant.EPOCH, List.of(pod), failed, holdUp, Set.of()));
     }

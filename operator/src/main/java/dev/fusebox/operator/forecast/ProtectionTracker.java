@@ -33,7 +33,7 @@ public final class ProtectionTracker {
 
     private Optional<SetUp> setUp = Optional.empty();
     private boolean hasRested;
-    private Sight sight = Sight.NOTHING;
+    private SeenWork work = SeenWork.NOTHING;
     private List<String> versions = List.of();
     private Optional<Forecaster> forecaster = Optional.empty();
     private List<Protection.Forecast> forecasts = List.of();
@@ -55,9 +55,9 @@ public final class ProtectionTracker {
 
     /** Records what the agents see of the job's work. Returns whether the forecast may change. */
     public boolean progressReported(ProgressReport report) {
-        Sight before = sight;
-        sight = before.after(report);
-        return !sight.equals(before);
+        SeenWork before = work;
+        work = before.after(report);
+        return !work.equals(before);
     }
 
     /** Returns the protection after an evaluation. Linear in the group's pods. */
@@ -74,7 +74,7 @@ public final class ProtectionTracker {
                         forecasts(spec, state, known, around),
                         gaps(spec, known),
                         weaknesses(spec, known),
-                        known.reported().watchesRanks() || sight.ranks(),
+                        known.reported().watchesRanks() || work.ranks(),
                         known.reported().ignored()))
                 .orElse(Protection.UNKNOWN);
     }
@@ -105,7 +105,7 @@ public final class ProtectionTracker {
                 around.forbidden(),
                 state.remediation().against().contains(Reason.BUDGET_EXHAUSTED));
 
-        Forecaster current = new Forecaster(spec, known, rules, sight);
+        Forecaster current = new Forecaster(spec, known, rules, work);
         if (forecaster.filter(current::equals).isEmpty()) {
             forecaster = Optional.of(current);
             forecasts = current.all();

@@ -44,6 +44,11 @@ class ForecastSeedsTest {
         }
     }
 
+    @Test
+    void jobSetWithOneRestartIsPromisedNoMoveFromABadNode() {
+        assertThat(run(340)).extracting(Result::fault, Result::outcome).containsExactly("BadNode", "Unknown");
+    }
+
     private static Result run(int number) {
         try (ForecastSeed seed = new ForecastSeed(number)) {
             return seed.run();

@@ -9,13 +9,13 @@ import dev.fusebox.proto.v1.ProgressReport;
  * @param progress whether probes, steps or traffic have shown progress
  * @param blind whether the agents have found that the probes do not show the whole job
  */
-record Sight(boolean ranks, boolean progress, boolean blind) {
-    static final Sight NOTHING = new Sight(false, false, false);
+record SeenWork(boolean ranks, boolean progress, boolean blind) {
+    static final SeenWork NOTHING = new SeenWork(false, false, false);
 
-    Sight after(ProgressReport report) {
+    SeenWork after(ProgressReport report) {
         boolean nowBlind =
                 report.getHindrance() == ProgressReport.Hindrance.BLIND || (blind && !report.getRanksWatched());
-        return new Sight(
+        return new SeenWork(
                 !nowBlind && (ranks || report.getRanksWatched()),
                 progress || report.getState() == ProgressReport.State.PROGRESSING,
                 nowBlind);
