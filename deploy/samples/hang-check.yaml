@@ -151,7 +151,7 @@ data:
         print(f"rank {rank} (process {pid}) {how}")
         if how == "hangs for good":
             note(f"rank {rank} {how}", "", "", "waits")
-            time.sleep(2 * LIMIT)  # Fusebox should end this process meanwhile
+            time.sleep(2 * LIMIT)  # the restart ends this process during the sleep
             note(rows.pop()[0], "no restart", f"{2 * LIMIT} s", "MISSED")
             training.terminate()
             break
