@@ -2,6 +2,7 @@ package dev.fusebox.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.world.cluster.SimNode;
 import dev.fusebox.world.cluster.SimOwner;
 import dev.fusebox.world.cluster.UnattendedJob;
 import dev.fusebox.world.fault.LastingFault;
@@ -84,6 +85,58 @@ class ReplacementTest extends UnattendedScenario {
         node(0).powerOn();
 
         expectAfter(90, "held n0", "evicted m0", "released n0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"POD_FROZEN, 3, 3, 10", "POD_FROZEN, 30, 28, 35", "POD_CUT_OFF, 3, 28, 35"})
+    void shortPatienceShortensTheWaitOnlyForAFrozenPod(LastingFault fault, int patience, int earliest, int latest) {
+        startWithQuickDetection(patience);
+        inject(fault, 0);
+
+        expectAfter(earliest);
+        expectAfter(latest - earliest, "evicted m0");
+        expectRecoveryWithin(90);
+    }
+
+    @Test
+    void shortPatienceSendsNoNewPodToALostNode() {
+        startWithQuickDetection(0);
+        node(0).powerOff();
+
+        expectRecoveryWithin(50);
+        expectAfter(0, "held n0", "evicted m0");
+    }
+
+    @Test
+    void frozenPodThatItsKubeletKillsDoesNotCostTheHardLease() {
+        startWithQuickDetection(3);
+        inject(LastingFault.POD_FROZEN, 0);
+
+        expectRecoveryWithin(25);
+    }
+
+    private void startWithQuickDetection(int patienceSeconds) {
+        start(new UnattendedJob.Shape(SimOwner.JOB_SET, 3, 1, 3, 1, false, false), 6);
+        job.group.edit("'detection':{'suspicionTimeoutMilliseconds':3000,'unresponsiveTimeoutMilliseconds':3000}");
+        job.group.editRemediation("'patienceSeconds':" + patienceSeconds);
+        world.run(2);
+        job.requestBurn(pod(1));
+        expectRecoveryWithin(30);
+        world.run(15);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1", "2, 0"})
+    void lostNodeNeedsProbesFromItsOwnZoneOnlyIfAnotherMemberIsThere(int nodesInZone, int tainted) {
+        start(UnattendedJob.Shape.of(SimOwner.JOB_SET, 4), 20);
+        job.group.editRemediation("'maxUnhealthy':2");
+        world.nodes.forEach(node -> node.setZone(world.nodes.indexOf(node) < nodesInZone ? "lost" : "other"));
+        world.run(5);
+        world.nodes.subList(0, nodesInZone).forEach(SimNode::powerOff);
+
+        world.run(30);
+        assertThat(actions("held")).as(world::timeline).hasSize(tainted);
+        expectRecoveryWithin(90);
     }
 
     @Test

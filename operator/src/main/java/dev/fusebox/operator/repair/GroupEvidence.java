@@ -3,7 +3,6 @@ package dev.fusebox.operator.repair;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.AgentStates.Connection;
-import dev.fusebox.operator.health.input.ProbeJudge;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Moment;
@@ -22,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Finds the members of one group that may need a repair now, and what the agents report about them. */
 final class GroupEvidence {
@@ -37,7 +37,7 @@ final class GroupEvidence {
     private final ClusterView cluster;
     private final Map<String, Case> cases = new HashMap<>();
     private final List<PodFact> probers = new ArrayList<>();
-    private final boolean spansZones;
+    private final Map<String, Set<String>> nodesByZone;
 
     /** Takes the group's pods, terminating ones too. */
     GroupEvidence(GroupSpec spec, GroupState state, List<PodFact> pods, ClusterView cluster) {
@@ -50,7 +50,10 @@ final class GroupEvidence {
                 .filter(pod -> pod.injected() && pod.running())
                 .filter(pod -> !isSuspect(pod) || selfReport(pod) != SelfReport.NOTHING)
                 .toList();
-        spansZones = ProbeJudge.spansZones(state.selected());
+
+        nodesByZone = state.selected().stream()
+                .filter(pod -> !pod.zone().isEmpty())
+                .collect(Collectors.groupingBy(PodFact::zone, Collectors.mapping(PodFact::node, Collectors.toSet())));
         // One prober per node, and those in different zones first.
         Set<String> nodes = new HashSet<>();
         Set<String> zones = new HashSet<>();
@@ -153,6 +156,14 @@ final class GroupEvidence {
                 .toList();
     }
 
+    /** If the suspect's node is alone in its zone, no member of that zone can probe it. */
+    private boolean othersSpanZones(PodFact suspect) {
+        return nodesByZone.values().stream()
+                        .filter(nodes -> !nodes.equals(Set.of(suspect.node())))
+                        .count()
+                > 1;
+    }
+
     Evidence about(PodFact pod, long failedNanos) {
         Moment now = cluster.now();
         long changedNanos = cluster.agents()
@@ -162,7 +173,7 @@ final class GroupEvidence {
         boolean attached = cluster.agents().isAttached(pod.uid());
         return new Evidence(
                 selfReport(pod),
-                cluster.probes().count(probersOf(pod), pod.uid(), failedNanos, spansZones),
+                cluster.probes().count(probersOf(pod), pod.uid(), failedNanos, othersSpanZones(pod)),
                 attached ? OptionalLong.empty() : OptionalLong.of(now.secondsSince(changedNanos)),
                 cluster.lease(pod.node()),
                 cluster.answering().contains(pod.node()),

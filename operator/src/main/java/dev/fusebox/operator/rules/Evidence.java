@@ -40,7 +40,7 @@ public record Evidence(
      * The latest probes of the member, each from another node.
      *
      * @param steady how many of the failing ones have failed for 30 s
-     * @param oneZoneOnly whether the group spans zones, and all failing probes come from one
+     * @param oneZoneOnly whether the members on other nodes span zones, and all failing probes come from one
      */
     public record Probes(int asked, int failing, int steady, boolean oneZoneOnly, boolean reached) {
         /** Returns whether a quorum confirms the failure. */

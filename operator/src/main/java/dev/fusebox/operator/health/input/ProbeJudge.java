@@ -45,7 +45,7 @@ public record ProbeJudge(AgentStates agents, long nowNanos) {
     }
 
     /** Counts the fresh results since the pod's failure, for a quorum. The probers must be attached. */
-    public Evidence.Probes count(List<PodFact> asked, String uid, long failedNanos, boolean groupSpansZones) {
+    public Evidence.Probes count(List<PodFact> asked, String uid, long failedNanos, boolean needsTwoZones) {
         List<PodFact> failing = new ArrayList<>();
         int steady = 0;
         boolean reached = false;
@@ -64,12 +64,12 @@ public record ProbeJudge(AgentStates agents, long nowNanos) {
                 steady += TimeUnit.NANOSECONDS.toSeconds(nanos) >= EvidenceRule.STEADY_SECONDS ? 1 : 0;
             }
         }
-        boolean oneZoneOnly = groupSpansZones && !spansZones(failing);
+        boolean oneZoneOnly = needsTwoZones && !spansZones(failing);
         return new Evidence.Probes(asked.size(), failing.size(), steady, oneZoneOnly, reached);
     }
 
     /** Returns whether the pods are in at least two known zones. */
-    public static boolean spansZones(List<PodFact> pods) {
+    private static boolean spansZones(List<PodFact> pods) {
         Stream<String> zones = pods.stream().map(PodFact::zone).filter(zone -> !zone.isEmpty());
         return zones.distinct().count() > 1;
     }
