@@ -16,7 +16,6 @@ import jobset_results
 from driver import ROOT, Cluster, Job, api, until
 from driver.cluster import IMAGE_ARCHIVES, ONE_OPERATOR, OPERATOR_NODE
 from driver.host import tool
-from driver.manifests import one
 from driver.output import note
 from embedded import cgroups, golang
 from jobset_results import PlannedJob, Result
@@ -61,7 +60,6 @@ class Bench:
             cluster.load(IMAGE_ARCHIVES["agent"], IMAGE_ARCHIVES["operator"])
             cluster.install(ONE_OPERATOR, cluster.reserve_unattended(fusebox_jobs))
             self._leader_is_old_at = time.monotonic() + _NEW_LEADER_SECONDS
-        self._sample = one(cluster.read("deploy/samples/jobset.yaml"), "JobSet")
         self._versions["Kubernetes"] = api.request("GET", "/version")["gitVersion"].lstrip("v")
 
     def stop(self) -> None:
@@ -97,7 +95,8 @@ class Bench:
             try:
                 trial = Trial(setup, job, self.timetable)
                 folders = jobset_manifest.Folders(self._torch, FOLDER / "agent", folder)
-                trial.start(jobset_manifest.objects(self._sample, setup.settings, nodes, folders))
+                sample = self._cluster.read(f"deploy/samples/{setup.settings.sample}")
+                trial.start(jobset_manifest.objects(sample, setup.settings, nodes, folders))
                 while left:
                     self._record(planned, trial.run(left[0], is_last=len(left) == 1))
                     del left[0]

@@ -1,4 +1,4 @@
-"""Turns the JobSet sample into the job of a setup. Pure, apart from the links in the path of Python."""
+"""Turns a sample into the job of a setup. Pure, apart from the links in the path of Python."""
 
 import copy
 from collections.abc import Sequence
@@ -7,7 +7,7 @@ from pathlib import Path
 
 from driver import Json
 from driver.host_pods import field_variable, host_spec
-from driver.manifests import IMAGE
+from driver.manifests import IMAGE, one
 from jobset_setups import PODS, RANKS_PER_POD, Settings
 
 _HOSTNAME = "kubernetes.io/hostname"
@@ -27,19 +27,21 @@ class Folders:
     job: Path
 
 
-def objects(sample: Json, settings: Settings, nodes: Sequence[str], folders: Folders) -> list[Json]:
+def objects(sample: list[Json], settings: Settings, nodes: Sequence[str], folders: Folders) -> list[Json]:
     """Fusebox's labels stay; the driver removes them from a job without Fusebox."""
-    jobset = copy.deepcopy(sample)
+    jobset = copy.deepcopy(one(sample, "JobSet"))
     job = jobset["spec"]["replicatedJobs"][0]["template"]["spec"]
     pod = job["template"]["spec"]
+    restarts = {name: value for name, value in pod["containers"][0].items() if name.startswith("restartPolicy")}
     pod |= _program(settings, folders)
+    pod["containers"][0] |= restarts
     pod |= {"terminationGracePeriodSeconds": settings.grace_seconds, "affinity": _one_pod_per_node(nodes)}
     jobset["spec"]["failurePolicy"] = {
         "maxRestarts": settings.max_restarts,
         "restartStrategy": settings.restart_strategy,
     }
     if settings.fusebox:
-        return [jobset]
+        return [*(each for each in sample if each["kind"] == "FailureGroupProfile"), jobset]
     # The sample's policy replaces an evicted pod alone, which would leave the other ranks waiting for their timeout.
     for name in "backoffLimitPerIndex", "maxFailedIndexes", "podFailurePolicy":
         del job[name]

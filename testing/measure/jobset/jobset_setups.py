@@ -21,6 +21,8 @@ class Settings:
     """The defaults are those of deploy/samples/jobset.yaml, and the collective timeout of NCCL."""
 
     fusebox: bool = False
+    # The file in deploy/samples with the JobSet, and with its profile if it has one.
+    sample: str = "jobset.yaml"
     restart_strategy: str = "Recreate"
     max_restarts: int = 3
     collective_timeout_seconds: int = 600
@@ -49,7 +51,7 @@ class Setup:
 def _tuned(strategy: str) -> Settings:
     return Settings(
         restart_strategy=strategy,
-        max_restarts=10,
+        max_restarts=30,
         collective_timeout_seconds=65,
         grace_seconds=1,
         forked_workers=True,
@@ -61,6 +63,12 @@ def _tuned(strategy: str) -> Settings:
 _WAITS_FOR_TIMEOUTS: dict[str, float] = dict.fromkeys((LOST_NODE, FROZEN_POD, HANG), LIMIT_SECONDS)
 SETUPS = [
     Setup("fusebox", "Fusebox, unattended", Settings(fusebox=True), {LOST_NODE: 28, FROZEN_POD: 40, HANG: 120}),
+    Setup(
+        "fusebox-tuned",
+        "Fusebox, tuned",
+        Settings(fusebox=True, sample="tuned.yaml", max_restarts=30, grace_seconds=1, forked_workers=True),
+        {LOST_NODE: 25, FROZEN_POD: 6, HANG: 15},
+    ),
     Setup("jobset", "JobSet", Settings(max_restarts=10), _WAITS_FOR_TIMEOUTS),
     Setup(
         "in-place",

@@ -41,7 +41,7 @@ class Trial:
         self._jobset = job.watch(*_JOBSETS)
         self._processes: frozenset[str] = frozenset()
         # The timetable's estimate for a start or restart.
-        self._start_seconds = 16 if setup.settings.fusebox else 9 if setup.settings.forked_workers else 13
+        self._start_seconds = (9 if setup.settings.forked_workers else 13) + (3 if setup.settings.fusebox else 0)
 
     def start(self, objects: list[Json]) -> None:
         """Returns when the job trains."""

@@ -1,0 +1,55 @@
+# The profile and the JobSet of "Fusebox, tuned" in docs/start/comparison.md. They give up patience for speed:
+# the job restarts if a pod is silent for 3 s, and its program has no time to save at SIGTERM.
+# It needs Kubernetes 1.36, and a namespace that allows the profile unattended. Put in your own image and program.
+#   kubectl -n ml apply -f deploy/samples/tuned.yaml
+apiVersion: fusebox.dev/v1alpha1
+kind: FailureGroupProfile
+metadata:
+  name: tuned
+spec:
+  extends: unattended
+  detection:
+    suspicionTimeoutMilliseconds: 3000
+    unresponsiveTimeoutMilliseconds: 3000
+    # A save that writes or computes shows life, and may take any time.
+    hang: {burnWhenLifelessAfterSeconds: 15}
+  remediation:
+    # A frozen pod is replaced as soon as its peers have declared it failed.
+    patienceSeconds: 3
+---
+apiVersion: jobset.x-k8s.io/v1alpha2
+kind: JobSet
+metadata:
+  name: train
+spec:
+  failurePolicy:
+    maxRestarts: 30
+  replicatedJobs:
+  - name: workers
+    template:
+      spec:
+        completionMode: Indexed
+        completions: 3
+        parallelism: 3
+        # An eviction restarts the JobSet at once. The Job itself would wait 10 s before it replaces the pod.
+        backoffLimit: 0
+        template:
+          metadata:
+            labels:
+              fusebox.dev/group: tuned
+              fusebox.dev/run: torchrun
+            annotations:
+              # A second process has imported PyTorch before each restart, which takes as much memory again.
+              fusebox.dev/run-options: --warm
+          spec:
+            terminationGracePeriodSeconds: 1
+            restartPolicy: Never
+            containers:
+            - name: train
+              image: registry.example/team/train:1
+              command: [torchrun, --nproc-per-node=2, --start-method=fork, --run-path, train.py]
+              # The kubelet restarts a killed pod in place, so the other pods stay, and keep their imports.
+              restartPolicy: Never
+              restartPolicyRules:
+              - action: RestartAllContainers
+                exitCodes: {operator: In, values: [137]}
