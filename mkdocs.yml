@@ -48,6 +48,7 @@ nav:
   - start/overview.md
   - start/install.md
   - start/tutorial.md
+  - start/promises.md
   - start/limits.md
   - start/comparison.md
 - Workloads:
@@ -61,15 +62,14 @@ nav:
   - workloads/outside-kubernetes.md
   - workloads/frameworks.md
 - Guides:
-  - guides/training.md
   - guides/unattended.md
+  - guides/training.md
   - guides/check.md
   - guides/hangs.md
   - guides/drains.md
   - guides/dashboard.md
   - guides/add-fusebox.md
   - guides/application-checks.md
-  - guides/repairs.md
   - guides/tuning.md
 - Operate:
   - operate/stop.md
@@ -98,6 +98,9 @@ nav:
     - reference/judgement.md
     - reference/kubectl.md
     - Chart values: repository/helm/fusebox/values.yaml.md
+  - Alternatives:
+    - reference/other-ways.md
+    - guides/repairs.md
   - Applications:
     - reference/run.md
     - reference/warm.md

@@ -1,5 +1,5 @@
 # A JobSet (jobset.x-k8s.io) whose three pods live and die together.
-# Fusebox needs only the two labels on the pod template. docs/workloads/jobset.md explains the other settings.
+# Fusebox needs only the two labels on the pod template. docs/guides/unattended.md shows how to use it.
 #   kubectl create namespace jobs
 #   kubectl -n jobs apply -f deploy/samples/jobset.yaml
 #   kubectl -n jobs logs -l jobset.sigs.k8s.io/jobset-name=train -f --prefix

@@ -9,7 +9,6 @@ import python_image
 from sample_job import FAIL, FAIL_AT_THE_END, HURRY, programs_of
 from samples import PODS
 from serving import Serving
-from walkthrough import Walkthrough
 
 # How long a job without Fusebox is given to recover.
 COMPARISON_SECONDS = 60
@@ -148,10 +147,6 @@ class TestShortForm:
     def test_labelled_namespace_groups_only_the_job_whose_pods_run_together(self, bench):
         job = bench.job("jobset")
         mixed_namespace.run(bench, job, "training", ["web", "single", "pair"])
-
-    def test_page_for_jobset_prints_what_it_shows(self, installed, root):
-        installed.control("pytorch")
-        Walkthrough(installed.environment).follow(root / "docs/workloads/jobset.md")
 
 
 @pytest.mark.long

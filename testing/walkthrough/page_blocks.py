@@ -6,6 +6,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 TUTORIAL = ROOT / "docs/start/tutorial.md"
+RECIPE = ROOT / "docs/guides/unattended.md"
 PAGES = [TUTORIAL, *sorted((ROOT / "docs/workloads").glob("*.md"))]
 
 _BLOCK = re.compile(r"^(?:<!-- ([^\n]*) -->\n\n)?```(\w+)\n(.*?)^```$", re.MULTILINE | re.DOTALL)

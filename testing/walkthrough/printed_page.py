@@ -37,10 +37,10 @@ class Page:
             command = re.sub(rf"\b{name}\b", value, command)
         return self.cluster.output("bash", "-eo", "pipefail", "-c", prefix + command)
 
-    def apply(self, folder: Path, manifest: str | None = None) -> str:
-        """Saves the page's first manifest, or this one, under the name in the page's command, and runs that command."""
+    def apply(self, folder: Path) -> str:
+        """Saves the page's first manifest under the name in the page's command, and runs that command."""
         start = "kubectl -n ml apply -f"
-        (folder / self.printed(start).split()[-1]).write_text(manifest or self.block("yaml", "apiVersion:"))
+        (folder / self.printed(start).split()[-1]).write_text(self.block("yaml", "apiVersion:"))
         return self.run(start, prefix=f"cd {folder}; ")
 
     def await_output(self, holding: str, command: str) -> None:

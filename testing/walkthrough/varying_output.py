@@ -20,3 +20,9 @@ def masked(output: str) -> str:
     for name, pattern in _MASKS.items():
         output = re.sub(pattern, f"<{name}>", output)
     return " ".join(output.split())
+
+
+def matches(output: str, shown: str) -> bool:
+    """A line of three dots in `shown` stands for any text."""
+    parts = re.split(r"(?m)^\.\.\.$", shown)
+    return re.fullmatch(".*".join(re.escape(masked(part)) for part in parts), masked(output)) is not None

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from page_blocks import Command, blocks
 from reader_shell import ReaderShell
-from varying_output import masked
+from varying_output import masked, matches
 
 WAIT_SECONDS = 300
 # A new output is recorded once it has stayed the same for this long, which outlasts the release of a node.
@@ -63,6 +63,8 @@ class Walkthrough:
             raise WrongPageError(f"$ {command.text}\nended with {code}, and printed:\n{output}")
         if not (self.record or _as_shown(command, output)):
             raise WrongPageError(f"$ {command.text}\nprinted:\n{output}but the page shows:\n{command.shown}")
+        if command.shown and "..." in command.shown.splitlines() and _as_shown(command, output):
+            return command.shown
         return "" if command.shown is None else output
 
     def _look(self, shell: ReaderShell, command: Command) -> tuple[int, str]:
@@ -82,4 +84,4 @@ class Walkthrough:
 
 
 def _as_shown(command: Command, output: str) -> bool:
-    return command.shown is None or masked(output) == masked(command.shown)
+    return command.shown is None or matches(output, command.shown)

@@ -4,7 +4,6 @@ import json
 import subprocess
 
 import pytest
-import yaml
 from driver import until
 from driver.cluster import TIMEOUT
 from driver.host_pods import host_spec
@@ -14,6 +13,7 @@ from printed_page import Page, until_prints
 
 pytestmark = [pytest.mark.long, pytest.mark.usefixtures("empty_cluster", "built_plugin")]
 
+OTHER_WAYS = "docs/reference/other-ways.md"
 SNIPPET = "kubectl -n fusebox-system get configmap"
 DEPLOYED = "STATUS: deployed"
 # A job whose members pass a block around a ring. The file /dev/shm/hang makes one of them read from a dead pipe.
@@ -45,41 +45,15 @@ def deploy(cluster, name, *command):
     cluster.apply("ml", {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": name}, "spec": spec})
 
 
-def test_guide_installs_the_sample_and_one_failure_is_told_to_all_six_pods(cluster):
-    page, demo = Page(cluster, "docs/guides/add-fusebox.md"), "kubectl -n fusebox-demo "
-    assert DEPLOYED in page.run("helm install")
-    assert "missing" not in Page(cluster, "docs/start/install.md").run("kubectl fusebox check")
-    page.run("kubectl apply")
-    assert "successfully rolled out" in page.run(demo + "rollout")
-    page.run(demo + "wait --for=condition")
-    assert "Intact" in page.run(demo + "get")
-    page.run(demo + "exec")
-    page.run(demo + "wait --for=jsonpath")
-    assert ["told fuse-burnt" in line for line in page.run(demo + "logs").splitlines()] == [True] * 6
-    assert "FuseBurnt" in page.run(demo + "describe")
-
-
-def test_repairs_guide_sets_the_mode_grants_the_right_and_adds_the_restart_rule(cluster, tmp_path):
+def test_repairs_guide_sets_the_mode_and_grants_the_right(cluster, tmp_path):
     cluster.install()
-    cluster.start_sample()
+    assert "missing" not in Page(cluster, "docs/start/install.md").run("kubectl fusebox check")
     page = Page(cluster, "docs/guides/repairs.md")
     cluster.kubectl("create", "namespace", "ml")
     assert "created" in page.apply(tmp_path)
     page.run("kubectl -n ml get events")
     assert "patched" in page.run("kubectl -n ml patch")
     assert DEPLOYED in page.run("helm upgrade")
-    assert "patched" in page.run(SNIPPET)
-    await_rollout(cluster, "fusebox-demo", "trainer")
-    (agent,) = cluster.get("-n", "fusebox-demo", "deployment/trainer")["spec"]["template"]["spec"]["initContainers"]
-    actions = [rule["action"] for rule in agent.get("restartPolicyRules", [])]
-    assert actions == (["RestartAllContainers"] if cluster.minor_version() >= 36 else [])
-
-
-def test_pod_failure_policy_of_the_unattended_guide_is_accepted_in_a_job(cluster):
-    policy = yaml.safe_load(Page(cluster, "docs/guides/unattended.md").printed("podFailurePolicy:"))
-    pod = {"spec": {"restartPolicy": "Never", "containers": [{"name": "app", "image": "app"}]}}
-    job = {"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "job"}, "spec": {"template": pod} | policy}
-    assert "DisruptionTarget" in cluster.kubectl("create", "--dry-run=server", "-f-", "-ojson", stdin=json.dumps(job))
 
 
 def test_guides_add_the_agent_and_a_check_to_a_deployment_and_curl_sees_the_check_fail(cluster, tmp_path):
@@ -87,7 +61,10 @@ def test_guides_add_the_agent_and_a_check_to_a_deployment_and_curl_sees_the_chec
     cluster.install()
     cluster.kubectl("create", "namespace", "ml")
     deploy(cluster, "train", "sh", "-c", "cd /dev/shm; touch healthz; exec /usr/bin/python3 -m http.server 8080")
-    assert "patched" in page.run(SNIPPET)
+    assert "patched" in Page(cluster, OTHER_WAYS).run(SNIPPET)
+    (agent,) = cluster.get("-n", "ml", "deployment/train")["spec"]["template"]["spec"]["initContainers"]
+    actions = [rule["action"] for rule in agent.get("restartPolicyRules", [])]
+    assert actions == (["RestartAllContainers"] if cluster.minor_version() >= 36 else [])
     assert "created" in page.apply(tmp_path)
     assert "condition met" in page.run("kubectl -n ml wait")
     await_rollout(cluster, "ml", "train")
@@ -124,7 +101,7 @@ def test_hangs_guide_names_the_hung_member_from_tcp_traffic_and_cost_counts_the_
     assert "labeled" in Page(cluster, "docs/guides/add-fusebox.md").run("kubectl label")
     cluster.apply("ml", failure_group("trainer", minMembers=3))
     deploy(cluster, "trainer", "/var/run/fusebox/bin/fusebox-run", "--", "/usr/bin/python3", "-c", RING)
-    assert "patched" in page.run("kubectl -n ml patch", GROUP="trainer")
+    assert "patched" in Page(cluster, OTHER_WAYS).run("kubectl -n ml patch", GROUP="trainer")
     cluster.kubectl("-n", "ml", "wait", "fgrp/trainer", "--for=condition=ApplicationProgressing", TIMEOUT)
     until_prints(cluster, inside + "cat /var/run/fusebox/trainer/fuse", "Intact")
 

@@ -1,6 +1,4 @@
-"""Runs the jobs that the guides print on the embedded cluster, and compares their logs with the printed ones."""
-
-import re
+"""Runs the sample Job with the programs and settings that the guides print, and compares its log with theirs."""
 
 import pytest
 import yaml
@@ -23,7 +21,7 @@ HANG_ON_REQUEST = """    step += 1
 def namespace(cluster, empty_cluster, injection):
     cluster.control("pytorch")
     cluster.install()
-    Page(cluster, "docs/guides/training.md").run("kubectl create namespace")
+    cluster.kubectl("create", "namespace", "ml")
 
 
 @pytest.fixture
@@ -31,30 +29,26 @@ def program(cluster):
     return Page(cluster, "docs/guides/drains.md").block("python")
 
 
-def with_program(manifest, program):
-    """Adds what a guide leaves to its reader: image, train.py and volume. Two pods run one rank each, without GPUs."""
-    *others, job = yaml.safe_load_all(manifest.replace("--nproc-per-node=8", "--nproc-per-node=1"))
-    job["spec"] |= {"completions": 2, "parallelism": 2}
-    pod = job["spec"]["template"]["spec"]
-    pod["volumes"] = [
-        {"name": "checkpoints", "persistentVolumeClaim": {"claimName": "checkpoints"}},
-        {"name": "program", "configMap": {"name": "program"}},
-    ]
-    pod["containers"][0] |= {
-        "image": "pytorch.test/pytorch:cpu",
-        "resources": {"requests": {"cpu": "100m"}},
-        "workingDir": "/program",
-        "env": [{"name": "OMP_NUM_THREADS", "value": "1"}],
-        "volumeMounts": [{"name": each["name"], "mountPath": f"/{each['name']}"} for each in pod["volumes"]],
-    }
+@pytest.fixture
+def sample(root):
+    """The volume claim and the Job. Its two pods run one rank each under torchrun."""
+    return list(yaml.safe_load_all((root / "deploy/samples/job.yaml").read_text(encoding="utf-8")))
+
+
+@pytest.fixture
+def template(sample):
+    return sample[-1]["spec"]["template"]
+
+
+def start(cluster, sample, program):
+    """Runs the program on two nodes."""
+    pod = sample[-1]["spec"]["template"]["spec"]
+    pod["containers"][0]["env"] = [{"name": "OMP_NUM_THREADS", "value": "1"}]
     apart = {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"job-name": "train"}}}
     pod["affinity"] = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [apart]}}
-    claim = {"accessModes": ["ReadWriteMany"], "resources": {"requests": {"storage": "1Mi"}}}
-    others += [
-        {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "program"}, "data": {"train.py": program}},
-        {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "checkpoints"}, "spec": claim},
-    ]
-    return yaml.safe_dump_all([*others, job])
+    files = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "train"}, "data": {"train.py": program}}
+    cluster.apply("ml", files, *sample)
+    until_prints(cluster, LOG, "starting at step 0")
 
 
 def pod_of_rank_1(cluster):
@@ -66,54 +60,49 @@ def in_rank_1(cluster, *command):
 
 
 def test_api_server_accepts_every_whole_manifest_of_the_guides(cluster, root):
+    cluster.add_controllers("jobset")
     for file in [*root.glob("docs/guides/*.md"), *root.glob("docs/operate/*.md")]:
         for _, code in Page(cluster, file).blocks:
             if code.startswith("apiVersion:"):
                 cluster.kubectl("-n", "ml", "create", "--dry-run=server", "--validate=strict", "-f-", stdin=code)
 
 
-def test_labelled_job_restarts_in_its_pods_after_one_program_fails(cluster, tmp_path):
-    page = Page(cluster, "docs/guides/training.md")
-    page.apply(tmp_path)
-    until_prints(cluster, "kubectl -n ml logs -l job-name=train -c train", "(of 3 starts.*){3}")
-    page.run("kubectl -n ml exec")
-    page.await_output("rank 0", page.printed("kubectl -n ml logs"))
-    for name, start in [("start/overview", "kubectl -n ml get"), ("operate/monitoring", "kubectl fusebox cost")]:
-        other = Page(cluster, f"docs/{name}.md")
-        other.await_output("train-", other.printed(start))
-
-
-def test_drained_job_resumes_at_the_step_that_it_saved(cluster, tmp_path, program):
+def test_drained_job_resumes_at_the_step_that_it_saved(cluster, sample, template, program):
     page = Page(cluster, "docs/guides/drains.md")
-    page.apply(tmp_path, with_program(page.block("yaml"), program))
-    until_prints(cluster, LOG, "starting at step 0")
+    for part, fields in yaml.safe_load(page.block("yaml")).items():
+        template[part] |= fields
+    template["spec"]["containers"][0]["command"] = ["python", "/program/train.py"]
+    start(cluster, sample, program)
     node = pod_of_rank_1(cluster)["spec"]["nodeName"]
     try:
-        page.run("kubectl drain", NODE=node)
+        page.run("kubectl drain", NODE=node, SELECTOR="job-name=train")
     finally:
         page.run("kubectl uncordon", NODE=node)
     until_prints(cluster, LOG, r"saved step (\d+)\n.*starting at step \1\n")
     page.await_output("saved step", LOG)
 
 
-def test_hung_job_is_restarted_by_the_limit_in_its_profile(cluster, tmp_path, program):
-    page = Page(cluster, "docs/guides/hangs.md")
-    manifest = re.sub(r"(burnAfterSeconds|GracePeriodSeconds): \d+", r"\1: 10", page.block("yaml"))
-    page.apply(tmp_path, with_program(manifest, program.replace("    step += 1\n", HANG_ON_REQUEST)))
-    until_prints(cluster, LOG, "starting at step 0")
+def test_hung_job_is_restarted_by_the_limit_in_its_profile(cluster, sample, template, program):
+    profile = yaml.safe_load(Page(cluster, "docs/reference/other-ways.md").block("yaml", "burnAfterSeconds"))
+    profile["spec"]["detection"]["hang"]["burnAfterSeconds"] = 10
+    cluster.apply("ml", profile)
+    template["metadata"]["labels"]["fusebox.dev/group"] = profile["metadata"]["name"]
+    start(cluster, sample, program.replace("    step += 1\n", HANG_ON_REQUEST))
     until_prints(cluster, "kubectl -n ml get failuregroups -o wide", "Progressing")
     in_rank_1(cluster, "touch", "/tmp/hang")
     until_prints(cluster, LOG, "Rank 1 .*starting at step")
-    page.await_output("fusebox-run: hang:", LOG)
+    until_prints(cluster, LOG, "epoch 1 is over .*MemberHangs.*epoch 2")
+    Page(cluster, "docs/guides/hangs.md").await_output("Rank 1", LOG)
+    monitoring = Page(cluster, "docs/operate/monitoring.md")
+    monitoring.await_output("train-", monitoring.printed("kubectl fusebox cost"))
 
 
-def test_job_of_the_training_guide_gets_successors_with_the_warm_option(cluster, tmp_path, program):
+def test_job_gets_successors_with_the_warm_option_of_the_guide(cluster, sample, template, program):
     page = Page(cluster, "docs/guides/training.md")
-    job = yaml.safe_load(page.block("yaml"))
-    template = job["spec"]["template"]
     template["metadata"] |= yaml.safe_load(page.block("yaml", "--warm"))
-    template["spec"]["containers"][0] |= {"command": ["torchrun", "--nproc-per-node=8", "train.py"], "args": []}
-    page.apply(tmp_path, with_program(yaml.safe_dump(job), program.replace("    step += 1\n", HANG_ON_REQUEST)))
+    command = ["torchrun", "--nproc-per-node=1", "train.py"]
+    template["spec"]["containers"][0] |= {"command": command, "workingDir": "/program"}
+    start(cluster, sample, program.replace("    step += 1\n", HANG_ON_REQUEST))
     until_prints(cluster, LOG, "starting at step 0.*successor.*ready")
     page.await_output("successor", LOG)
 
@@ -122,10 +111,10 @@ def test_program_that_listens_to_its_agent_goes_on_in_the_next_epoch_after_a_pee
     page = Page(cluster, "docs/guides/application-checks.md")
     cluster.kubectl("-n", "ml", "create", "configmap", "client", f"--from-file={root}/client/python/src/fusebox")
     group = yaml.safe_load(Page(cluster, "docs/guides/add-fusebox.md").block("yaml", "apiVersion:"))
-    job = yaml.safe_load(Page(cluster, "docs/guides/training.md").block("yaml"))
+    _, job = yaml.safe_load_all((root / "deploy/samples/tutorial/job.yaml").read_text(encoding="utf-8"))
     template = job["spec"]["template"]
     template["metadata"]["labels"] = {"app": "train", "fusebox.dev/inject": "true"}
-    template["spec"] |= {"restartPolicy": "OnFailure", "volumes": [{"name": "client", "configMap": {"name": "client"}}]}
+    template["spec"] |= {"volumes": [{"name": "client", "configMap": {"name": "client"}}]}
     template["spec"]["containers"][0] |= {
         "command": ["python", "-c", page.block("python")],
         "workingDir": "/client",

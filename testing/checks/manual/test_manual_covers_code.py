@@ -57,6 +57,14 @@ def test_runbooks_cover_exactly_the_alerts_of_the_chart():
     assert find_all(r"^## (Fusebox\w+)", read("docs/operate/runbooks.md")) == alerts
 
 
+def test_runbook_covers_exactly_the_reasons_for_stalled() -> None:
+    kinds = read(OPERATOR + "health/model/RemediationView.java").partition("Reasons of the condition Stalled")[2]
+    of_stalls = {name.replace("_", "") for name in find_all(r"^ +([A-Z_]+),?$", kinds.partition("}")[0])}
+    rows = table_rows(section("docs/operate/runbooks.md", "FuseboxGroupStalled"))
+    covered = code_spans("\n".join(row[0] for row in rows))
+    assert lower_case(covered) == lower_case(of_stalls | {"InvalidSpec", "UnknownValue"})
+
+
 def test_agent_page_lists_exactly_the_options_of_the_agent():
     options = find_all(r'(?:withValue|flag)\(\s*"([\w-]+)"', read(AGENT + "CommandLineArguments.java"))
     assert find_all(OPTION, section(AGENT_PAGE, "Options")) == options

@@ -1,14 +1,14 @@
-"""The tutorial and the workload pages show their files as they are, and their commands print what they show."""
+"""The pages that a test follows show their files as they are, and their commands print what they show."""
 
 import os
 
 import pytest
-from page_blocks import PAGES, ROOT, blocks
-from varying_output import masked
+from page_blocks import PAGES, RECIPE, ROOT, blocks
+from varying_output import masked, matches
 from walkthrough import Walkthrough, WrongPageError
 
 
-@pytest.mark.parametrize("page", PAGES, ids=lambda page: page.stem)
+@pytest.mark.parametrize("page", [*PAGES, RECIPE], ids=lambda page: page.stem)
 def test_page_shows_whole_documents_of_its_files(page):
     for block in blocks(page.read_text(encoding="utf-8")):
         assert block.marker in ("", "file", "excerpt", "set-up", "clean-up", "not run", "picture")
@@ -19,7 +19,7 @@ def test_page_shows_whole_documents_of_its_files(page):
             assert not after or after.startswith("---")
 
 
-@pytest.mark.parametrize("page", PAGES, ids=lambda page: page.stem)
+@pytest.mark.parametrize("page", [*PAGES, RECIPE], ids=lambda page: page.stem)
 def test_lines_of_an_excerpt_stand_in_its_file_in_the_same_order(page):
     for block in blocks(page.read_text(encoding="utf-8")):
         if block.marker == "excerpt":
@@ -48,3 +48,11 @@ def test_other_output_or_a_failed_command_fails_the_page_and_cleans_up(block, tm
     with pytest.raises(WrongPageError):
         Walkthrough(os.environ).follow(page)
     assert (tmp_path / "clean").exists()
+
+
+@pytest.mark.parametrize(
+    ("shown", "equal"),
+    [("a\n...\nc\n", True), ("a\n...\n", True), ("a\nc\n", False), ("b\n...\n", False), ("...\nb\n", False)],
+)
+def test_page_may_leave_out_output_only_where_it_has_three_dots(shown: str, equal: bool) -> None:
+    assert matches("a\nb\nc\n", shown) == equal

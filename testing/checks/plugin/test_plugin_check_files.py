@@ -125,8 +125,8 @@ def test_options_in_the_manual_get_no_complaint(plugin):
         assert findings_in(plugin, json.dumps(job)) == []
 
 
-def test_shared_manifests_have_the_policy_of_the_guide_to_unattended_jobs():
-    blocks = re.findall(r"```yaml\n(.*?)```", (ROOT / "docs/guides/unattended.md").read_text(), re.S)
+def test_shared_manifests_have_the_policy_of_the_page_for_jobs():
+    blocks = re.findall(r"```yaml\n(.*?)```", (ROOT / "docs/workloads/job.md").read_text(), re.S)
     (policy,) = (yaml.safe_load(block) for block in blocks if re.search("^podFailurePolicy", block, re.M))
     job, job_set, _ = yaml.safe_load_all((ROOT / "testing/manifests/guide.yaml").read_text())
     for spec in job["spec"], at(job_set, "spec.replicatedJobs[0].template.spec"):

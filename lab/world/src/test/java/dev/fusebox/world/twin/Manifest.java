@@ -9,7 +9,7 @@ enum Manifest {
     SAMPLE_JOB_SET(SimOwner.JOB_SET, new FailurePolicy(false, 0, true, true, 3)),
     RESTARTING_JOB_SET(SimOwner.RESTARTING_JOB_SET, new FailurePolicy(false, 0, false, false, 3)),
     JOB_SET_WITH_ONE_RESTART(SimOwner.RESTARTING_JOB_SET, new FailurePolicy(false, 0, false, false, 1)),
-    /** As docs/guides/unattended.md. */
+    /** As docs/workloads/job.md. */
     GUIDES_JOB(SimOwner.JOB, new FailurePolicy(false, 3, true, true, 0)),
     DEFAULT_JOB(SimOwner.JOB, new FailurePolicy(false, 6, false, false, 0)),
     JOB_WITHOUT_RETRY(SimOwner.JOB, new FailurePolicy(false, 0, false, false, 0)),

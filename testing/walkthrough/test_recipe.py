@@ -1,0 +1,26 @@
+"""A reader gets from an installed chart to a protected JobSet with one short page."""
+
+import json
+
+import pytest
+from driver import Cluster
+from driver.cluster import ONE_OPERATOR, SYSTEM
+from page_blocks import RECIPE
+from walkthrough import Walkthrough
+
+
+def test_recipe_has_at_most_1500_words_with_its_manifest_and_outputs() -> None:
+    assert len(RECIPE.read_text(encoding="utf-8").split()) <= 1500
+
+
+@pytest.mark.usefixtures("empty_cluster", "injection", "built_plugin")
+def test_recipe_prints_what_it_shows_and_keeps_the_grant_of_another_team(cluster: Cluster) -> None:
+    cluster.add_controllers("jobset")
+    cluster.control("pytorch")
+    other_team = cluster.create_namespace("team")
+    cluster.install(ONE_OPERATOR, f"--set=unattended.namespaces={{{other_team}}}")
+
+    Walkthrough(cluster.environment).follow(RECIPE)
+
+    values = json.loads(cluster.output("helm", "get", "values", "fusebox", SYSTEM, "--output=json"))
+    assert values["unattended"]["namespaces"] == ["ml", other_team]
