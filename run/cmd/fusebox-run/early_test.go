@@ -81,12 +81,18 @@ import json`})
 }
 
 func TestEarlySuccessorOfALauncherImportsItsPackageButDoesNotRunIt(t *testing.T) {
-	command := filepath.Join(t.TempDir(), "torchrun")
+	const script = "from torch.distributed.run import main\nmain()\n"
+	command, ofConda := filepath.Join(t.TempDir(), "torchrun"), filepath.Join(t.TempDir(), "torchrun")
+	python, err := exec.Command("python3", "-c", "import sys; print(sys.executable, end='')").Output()
+	if err != nil {
+		t.Fatal(err)
+	}
 	syscall.ForkLock.Lock()
-	os.WriteFile(command, []byte("#!/usr/bin/env python3\nfrom torch.distributed.run import main\nmain()\n"), 0o755)
+	os.WriteFile(command, []byte("#!/usr/bin/env python3\n"+script), 0o755)
+	os.WriteFile(ofConda, []byte("#!/bin/sh\n'''exec' "+string(python)+" \"$0\" \"$@\"\n' '''\n"+script), 0o755)
 	syscall.ForkLock.Unlock()
 	for name, words := range map[string][]string{
-		"module": {"python3", "-m", "torch.distributed.run"}, "command": {command},
+		"module": {"python3", "-m", "torch.distributed.run"}, "command": {command}, "command from conda": {ofConda},
 	} {
 		t.Run(name, func(t *testing.T) {
 			j := startWarm(t, warmSetup{early: true, words: words, files: map[string]string{

@@ -20,13 +20,15 @@ const (
 	earlyVariable = "FUSEBOX_WARM_EARLY"
 	// earlyTimeout is how long such a process may take.
 	earlyTimeout = 10 * time.Second
-	headBytes    = 256
+	headBytes    = 1024
 )
 
 var (
 	pythonName = regexp.MustCompile(`^python(3(\.\d+t?)?)?$`)
 	// plainOptions take no value, and do not keep Python from loading sitecustomize.
 	plainOptions = regexp.MustCompile(`^-[uBOsP]+$`)
+	// shellHeader is what conda and pip write in place of a #! line that could be too long for the kernel.
+	shellHeader = regexp.MustCompile(`^#!/bin/sh\n'''exec' ["']?(/[\w/.+-]+)["']? "\$0" "\$@"`)
 
 	errNotPython = errors.New("the command is not a Python script or module, started directly and with no " +
 		"options other than -u, -B, -O, -s and -P")
@@ -49,8 +51,11 @@ func (f *Folder) StartEarly(host *process.Host, file string, words, environment 
 
 // interpreterOf returns the Python that would run the command's script or module, with no other program before it.
 func interpreterOf(file string, words []string) (string, error) {
-	line, _, _ := strings.Cut(string(head(file)), "\n")
-	if line, isScript := strings.CutPrefix(line, "#!"); isScript {
+	start := string(head(file))
+	line, _, _ := strings.Cut(start, "\n")
+	if found := shellHeader.FindStringSubmatch(start); found != nil {
+		file = found[1]
+	} else if line, isScript := strings.CutPrefix(line, "#!"); isScript {
 		switch fields := strings.Fields(line); {
 		case len(fields) == 1:
 			file = fields[0]
