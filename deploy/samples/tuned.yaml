@@ -1,6 +1,7 @@
 # The profile and the JobSet of "Fusebox, tuned" in docs/start/comparison.md. They give up patience for speed:
 # the job restarts if a pod is silent for 3 s, and its program has no time to save at SIGTERM.
-# It needs Kubernetes 1.36, and a namespace that allows the profile unattended. Put in your own image and program.
+# It needs Kubernetes 1.36, and a namespace that allows the profile unattended.
+#   kubectl -n ml create configmap train --from-file=deploy/samples/tutorial/train.py
 #   kubectl -n ml apply -f deploy/samples/tuned.yaml
 apiVersion: fusebox.dev/v1alpha1
 kind: FailureGroupProfile
@@ -46,10 +47,31 @@ spec:
             restartPolicy: Never
             containers:
             - name: train
-              image: registry.example/team/train:1
-              command: [torchrun, --nproc-per-node=2, --start-method=fork, --run-path, train.py]
+              image: pytorch/pytorch:2.7.1-cuda12.6-cudnn9-runtime
+              # Forked workers need not import PyTorch again.
+              command: [torchrun, --nproc-per-node=2, --start-method=fork, --run-path, /program/train.py]
+              resources:
+                requests: {cpu: 100m, memory: 1Gi}
+              volumeMounts:
+              - {name: program, mountPath: /program}
+              - {name: checkpoints, mountPath: /checkpoints}
               # The kubelet restarts a killed pod in place, so the other pods stay, and keep their imports.
+              # It does so without limit, also if the container keeps running out of memory.
               restartPolicy: Never
               restartPolicyRules:
               - action: RestartAllContainers
                 exitCodes: {operator: In, values: [137]}
+            volumes:
+            - name: program
+              configMap: {name: train}
+            - name: checkpoints
+              persistentVolumeClaim: {claimName: checkpoints}
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: checkpoints
+spec:
+  accessModes: [ReadWriteMany]
+  resources:
+    requests: {storage: 1Gi}

@@ -84,7 +84,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: "Fusebox has kept nodes cordoned, tainted or with a remediator for an hour. Nodes held now: {{ $value }}."
-      description: "It releases a node once that is healthy. Repair or delete the nodes that have the annotation fusebox.dev/cordoned-by or fusebox.dev/remediated-by."
+      description: "It releases a silent node when it is healthy again, and a bad node after an hour or more. Repair or delete the nodes that have the annotation fusebox.dev/cordoned-by or fusebox.dev/remediated-by."
   - alert: FuseboxBreakerOpen
     expr: fusebox_breaker_state == 2
     for: 1m

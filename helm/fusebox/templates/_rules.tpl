@@ -1,4 +1,4 @@
-{{/* The operator's rights in the namespaces that it watches. operator/DESIGN.md gives the reason for each. */}}
+{{/* The operator's rights in the namespaces that it watches. operator/DESIGN.md explains the less obvious ones. */}}
 {{- define "fusebox.rules" -}}
 - apiGroups: [fusebox.dev]
   resources: [failuregroups]

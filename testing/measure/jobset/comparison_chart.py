@@ -10,7 +10,7 @@ from jobset_summary import median_text, times
 _LEFT, _TOP, _PANEL, _GAP, _ROW, _COLUMNS = 170, 88, 240, 14, 26, 3
 # One line of panels, with its titles and its scale.
 _BAND = _ROW * len(SETUPS) + 58
-_SHORTEST_SECONDS = 2
+_SHORTEST_SECONDS = 0.5
 _OURS, _THEIRS, _INK, _FAINT = "#c2410c", "#1d5fa8", "#1f2328", "#656d76"
 _TITLE = "Seconds from the fault until all ranks train again"
 _LEGEND = "Each number is a median, and each dot a run. Dots at the edge did not recover. The scale is logarithmic."
@@ -45,7 +45,7 @@ def _panel(results: list[Result], fault: str, left: int, top: int) -> list[str]:
     bottom = top + _ROW * len(rows)
     parts = [_text(left, top - 8, fault.replace("-", " "), more='font-weight="bold"')]
     parts += [f'<rect x="{left}" y="{y - 12}" width="{_PANEL}" height="24" fill="#f1f3f5"/>' for y in rows]
-    for tick in (3, 10, 30, 100):
+    for tick in (1, 3, 10, 30, 100):
         parts.append(f'<path d="M{left + _offset(tick):.1f} {top}V{bottom}" stroke="#fff"/>')
         parts.append(_text(left + _offset(tick), bottom + 15, f"{tick} s", _FAINT, "middle"))
     for y, setup in rows.items():

@@ -25,11 +25,15 @@ def median_text(runs: list[Result]) -> str:
 
 
 def time_text(runs: list[Result]) -> str:
-    """The median, and the range if the runs differ."""
-    if not runs:
-        return "–"
-    least, most = median_text([min(runs, key=_slowness)]), median_text([max(runs, key=_slowness)])
-    return median_text(runs) if least == most else f"{median_text(runs)} ({least} to {most})"
+    """The median and the range. If only some runs recovered, it says how many, and gives their times."""
+    recovered = [run for run in runs if run.seconds is not None]
+    if not recovered:
+        return median_text(runs) if runs else "–"
+    least, most = seconds_text(times(recovered)[0]), seconds_text(times(recovered)[-1])
+    span = least if least == most else f"{least} to {most}"
+    if len(recovered) < len(runs):
+        return f"recovers in {len(recovered)} of {len(runs)} runs, after {span}"
+    return least if least == most else f"{median_text(runs)} ({span})"
 
 
 def known_text(runs: list[Result]) -> str:
@@ -42,7 +46,3 @@ def known_text(runs: list[Result]) -> str:
 def false_restarts_text(saves: list[Result]) -> str:
     """A job that does not go on after the save counts too."""
     return f"{sum(run.restarted or run.seconds is None for run in saves)} of {len(saves)}" if saves else "–"
-
-
-def _slowness(run: Result) -> tuple[float, bool]:
-    return times([run])[0], run.job_failed

@@ -1,5 +1,6 @@
 """The rules by which the comparison with JobSet plans, builds and sums its runs. No test here starts a job."""
 
+import re
 import sys
 from pathlib import Path
 from xml.etree import ElementTree
@@ -14,10 +15,14 @@ from driver.manifests import one, pod_specs
 from jobset_manifest import Folders, objects
 from jobset_results import Result, plan
 from jobset_setups import FAULTS, HANG, KILLED_POD, KILLED_RANK, LONG_SAVE, SETUPS
-from jobset_summary import false_restarts_text, known_text, time_text
+from jobset_summary import false_restarts_text, known_text, median_text, time_text
 
 BY_NAME = {setup.name: setup for setup in SETUPS}
-SAMPLE = one(list(yaml.safe_load_all((ROOT / "deploy/samples/jobset.yaml").read_text(encoding="utf-8"))), "JobSet")
+
+
+def sample_of(setup):
+    file = ROOT / "deploy/samples" / BY_NAME[setup].settings.sample
+    return list(yaml.safe_load_all(file.read_text(encoding="utf-8")))
 
 
 def runs(*seconds, setup="fusebox", fault=HANG, **facts):
@@ -30,7 +35,7 @@ def planned_runs(setup, done):
 
 def jobset_of(setup):
     folders = Folders(Path(sys.prefix), Path("/agent"), Path("/job"))
-    return one(objects(SAMPLE, BY_NAME[setup].settings, ["node2", "node3"], folders), "JobSet")
+    return one(objects(sample_of(setup), BY_NAME[setup].settings, ["node2", "node3"], folders), "JobSet")
 
 
 def job_of(jobset):
@@ -71,13 +76,31 @@ def test_results_are_read_as_written_and_a_broken_line_is_named(tmp_path):
         jobset_results.read(file)
 
 
-def test_job_of_fusebox_keeps_the_labels_policies_and_grace_of_the_sample():
-    jobset = jobset_of("fusebox")
-    ours, sample = job_of(jobset), job_of(SAMPLE)
+@pytest.mark.parametrize("setup", ["fusebox", "fusebox-tuned"])
+def test_job_of_fusebox_keeps_the_labels_policies_and_grace_of_its_sample(setup):
+    jobset, shipped = jobset_of(setup), one(sample_of(setup), "JobSet")
+    ours, sample = job_of(jobset), job_of(shipped)
     assert ours | {"template": None} == sample | {"template": None}
     assert ours["template"]["metadata"] == sample["template"]["metadata"]
-    assert jobset["spec"]["failurePolicy"].items() >= SAMPLE["spec"]["failurePolicy"].items()
-    assert len({spec["terminationGracePeriodSeconds"] for spec in pod_specs([jobset, SAMPLE])}) == 1
+    assert jobset["spec"]["failurePolicy"].items() >= shipped["spec"]["failurePolicy"].items()
+    assert len({spec["terminationGracePeriodSeconds"] for spec in pod_specs([jobset, shipped])}) == 1
+
+
+def test_tuned_setups_have_the_same_command_grace_and_number_of_restarts():
+    jobsets = [*map(jobset_of, ("fusebox-tuned", "jobset-tuned", "in-place-tuned"))]
+    assert (
+        len({(*spec["containers"][0]["command"], spec["terminationGracePeriodSeconds"]) for spec in pod_specs(jobsets)})
+        == 1
+    )
+    assert len({each["spec"]["failurePolicy"]["maxRestarts"] for each in jobsets}) == 1
+
+
+def test_readme_and_comparison_show_the_published_results():
+    results, page = jobset_results.read(jobset_page.PUBLISHED), jobset_page.PAGE.read_text(encoding="utf-8")
+    assert jobset_page.filled(page, results) == page
+    ours = [jobset_results.runs_of(results, BY_NAME["fusebox"], fault) for fault in FAULTS]
+    printed = re.findall(r"(?m)^\| A [^|]+ \| (\S+) s \| (\S+) s \|", (ROOT / "README.md").read_text(encoding="utf-8"))
+    assert printed == [(known_text(cell), median_text(cell)) for cell in ours]
 
 
 def test_untuned_setups_run_the_same_command_with_the_same_variables():
@@ -90,9 +113,9 @@ def test_untuned_setups_run_the_same_command_with_the_same_variables():
     [
         (runs(9.04, 12.4, 31), "12 (9.0 to 31)"),
         (runs(None), "over 180"),
-        (runs(20, None, 30), "30 (20 to over 180)"),
+        (runs(20, None, 30), "recovers in 2 of 3 runs, after 20 to 30"),
         (runs(None, job_failed=True), "job fails"),
-        (runs(20, 30) + runs(None, job_failed=True), "30 (20 to job fails)"),
+        (runs(20) + runs(None, None, job_failed=True), "recovers in 1 of 3 runs, after 20"),
         ([], "–"),
     ],
 )

@@ -19,8 +19,6 @@ log, and torchft by a quorum without it in the lighthouse's log.
 
 {table}
 
-{load}
-
 """
 
 
@@ -88,7 +86,7 @@ def table(results: list[records.Record]) -> str:
 
 def filled(page: str, results: list[records.Record]) -> str:
     before, _, after = re.split(r"(?s)(?<=<!-- generated: results -->)(.*?)(?=<!-- end -->)", page)
-    return before + _SECTION.format(table=table(results), load=load(results)) + after
+    return before + _SECTION.format(table=table(results)) + after
 
 
 def publish(file: Path) -> None:

@@ -30,8 +30,7 @@ class FuseboxJob(ExitStack):
 
     def start(self) -> None:
         setup = self._setup
-        unattended = setup.profile == "unattended"
-        self._job: Job = self.enter_context(Job(self._cluster, "rivals", self._folder, unattended=unattended))
+        self._job: Job = self.enter_context(Job(self._cluster, "rivals", self._folder))
         command = ["python3", f"/programs/{setup.program}"]
         folders = {"/programs": PROGRAMS, "/shared": self._folder}
         spec = host_spec(command, folders, self._torch, {"JOB_FOLDER": "/shared", "JOB_HOST": "$(POD_NAME)"})

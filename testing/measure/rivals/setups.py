@@ -100,7 +100,6 @@ _ONLY_KILL = _idle(LIMIT_SECONDS, LIMIT_SECONDS, LIMIT_SECONDS)
 
 SETUPS = [
     Setup("fusebox", "Fusebox", "training", "plain.py", _ONLY_KILL, profile="training"),
-    Setup("fusebox-unattended", "Fusebox", "unattended", "plain.py", _idle(40, 40, 120), profile="unattended"),
     Setup(
         "fusebox-tuned",
         "Fusebox",

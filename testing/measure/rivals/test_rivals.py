@@ -3,6 +3,7 @@
 import json
 import subprocess
 import sys
+from dataclasses import replace
 from pathlib import Path
 
 import comparison_page
@@ -86,7 +87,10 @@ def test_plan_has_only_the_runs_that_the_file_lacks(tmp_path):
 
 
 def test_plan_gives_short_recoveries_other_jobs_than_long_waits():
-    jobs = records.plan([BY_NAME["fusebox-unattended"]], [*FAULTS, "pause"], 1, [])
+    patient = replace(
+        BY_NAME["fusebox"], idle_seconds=BY_NAME["fusebox"].idle_seconds | {"cut": 40, "freeze": 40, "hang": 120}
+    )
+    jobs = records.plan([patient], [*FAULTS, "pause"], 1, [])
     assert sorted(faults for _, faults in jobs) == [["freeze"], ["hang"], ["kill"], ["pause", "cut"]]
 
 
