@@ -6,10 +6,13 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from driver import wait
-from stepless_job import GRACE_SECONDS, SteplessJob
+from stepless_job import C10D, GRACE_SECONDS, SteplessJob
 from testbed import nodes
 from unattended_job import jobset_restarts
 from workloads import Workload
+
+# If all four jobs spin on two cores, a step can take seconds, and no log shows when the work began.
+WITHOUT_SPIN = f"{C10D} --no-spin"
 
 
 def as_logged(seconds):
@@ -73,7 +76,7 @@ def own_lock_file(job, report):
 
 
 def recreated_jobset(job, report):
-    job.start()
+    job.start(command=WITHOUT_SPIN)
     job.slow_down_starts()
     kill = job.driver.fault("kill", max(job.driver.nodes()), "--container=train")
     job.driver.until("the JobSet to restart", lambda: jobset_restarts(job.driver), poll_seconds=1)
@@ -82,7 +85,7 @@ def recreated_jobset(job, report):
 
 def crash_and_pause(job, report):
     """A crash with a slow start, and then a hang that ends before the limit."""
-    job.start()
+    job.start(command=WITHOUT_SPIN)
     job.slow_down_starts()
     assert_one_interruption(job, report, job.standstill(job.order("crash", rank=1)))
 
