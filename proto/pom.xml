@@ -19,6 +19,13 @@
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-protobuf</artifactId>
+      <exclusions>
+        <!-- Only gRPC's StatusProto needs these messages, and the index of each jar stays in the agent's heap. -->
+        <exclusion>
+          <groupId>com.google.api.grpc</groupId>
+          <artifactId>proto-google-common-protos</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
@@ -59,6 +66,8 @@
         <configuration>
           <annotationProcessorPaths combine.self="override"/>
           <compilerArgs combine.self="override"/>
+          <!-- The names of local variables would take memory in every agent. -->
+          <debuglevel>source,lines</debuglevel>
         </configuration>
       </plugin>
     </plugins>
