@@ -23,6 +23,8 @@ class Settings:
     fusebox: bool = False
     # The file in deploy/samples with the JobSet, and with its profile if it has one.
     sample: str = "jobset.yaml"
+    # Whether the sample has the option --warm.
+    warm: bool = False
     restart_strategy: str = "Recreate"
     max_restarts: int = 3
     collective_timeout_seconds: int = 600
@@ -66,7 +68,7 @@ SETUPS = [
     Setup(
         "fusebox-tuned",
         "Fusebox, tuned",
-        Settings(fusebox=True, sample="tuned.yaml", max_restarts=30, grace_seconds=1, forked_workers=True),
+        Settings(fusebox=True, sample="tuned.yaml", warm=True, max_restarts=30, grace_seconds=1, forked_workers=True),
         {LOST_NODE: 25, FROZEN_POD: 6, HANG: 15},
     ),
     Setup("jobset", "JobSet", Settings(max_restarts=10), _WAITS_FOR_TIMEOUTS),

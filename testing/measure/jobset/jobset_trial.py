@@ -32,6 +32,7 @@ _OUT_OF_SERVICE = "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
 _START_LIMIT_SECONDS = 300
 # Fusebox treats a pause as a hang only after progress in eight different seconds.
 _STEADY_SECONDS = 12
+_WARM_SECONDS = 12
 
 
 class Trial:
@@ -45,9 +46,10 @@ class Trial:
 
     def start(self, objects: list[Json]) -> None:
         """Returns when the job trains."""
-        with self._timetable.reserve(0, self._start_seconds, timed=True):
+        with self._timetable.reserve(0, self._start_seconds + _WARM_SECONDS * self._setup.settings.warm, timed=True):
             self._job.apply(objects)
             step = self._wait(lambda: self._training(0), time.monotonic() + _START_LIMIT_SECONDS)
+            self._await_successors()
         if not step:
             raise TimeoutError(f"the job did not train within {_START_LIMIT_SECONDS} s of its start")
         self._processes = step.processes
@@ -76,9 +78,21 @@ class Trial:
                 )
                 if is_last:
                     self._delete()
+                else:
+                    self._await_successors()
         self._processes = step.processes if step else self._processes
         burn, naming = (self._logged_by([first, *rest], words, began) for words in (" fuse burnt: ", "hang: No prog"))
         return replace(result, burn_seconds=burn, naming_seconds=naming)
+
+    def _await_successors(self) -> None:
+        """The imports of --warm would slow the next job's restart, so they belong to this job's reserved time."""
+
+        def are_ready() -> bool:
+            logs = ("".join(line.text for line in self._job.logs.lines(pod=pod)) for pod in self._job.nodes())
+            return all("is ready, with" in log.rpartition("fusebox-run: rank ")[2] for log in logs)
+
+        if self._setup.settings.warm and not self._wait(are_ready, time.monotonic() + 60):
+            raise TimeoutError("the successors of --warm were not ready within a minute")
 
     def _check_undisturbed(self) -> None:
         last = self._log.steps(0)[-1]
