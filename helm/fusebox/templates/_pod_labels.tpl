@@ -66,7 +66,8 @@ valueFrom: {fieldRef: {fieldPath: "metadata.annotations['fusebox.dev/run-options
     variables.labels[?'jobset.sigs.k8s.io/replicatedjob-name'].orValue('') in ['dataset-initializer', 'model-initializer']
       ? 'an initializer runs before the other pods, so it cannot wait for them; remove the label fusebox.dev/run' :
     'jobset.sigs.k8s.io/jobset-name' in variables.labels && variables.containers.exists(c,
-      c.name != 'fusebox-agent' && c.?restartPolicyRules.orValue([]).exists(rule, rule.action == 'RestartAllContainers') ||
+      c.name != 'fusebox-agent' && c.?restartPolicyRules.orValue([]).exists(rule, rule.action == 'RestartAllContainers' &&
+        (1 in rule.?exitCodes.?values.orValue([])) == (rule.?exitCodes.?operator.orValue('') == 'In')) ||
       c.?env.orValue([]).exists(e, e.name == 'IN_PLACE_RESTART_EXIT_CODE'))
       ? 'the in-place restart of JobSet has its own barrier; remove the label fusebox.dev/run' :
     object.spec.?dnsPolicy.orValue('') in (object.spec.?hostNetwork.orValue(false) ? ['Default', 'ClusterFirst'] : ['Default']) &&

@@ -144,8 +144,13 @@ func isFilesMount(m corev1.VolumeMount) bool {
 	return m.Name == filesVolume && filesPath.MatchString(m.MountPath) && m.SubPath == ""
 }
 
+// restartsPod recognises JobSet's agent, which restarts its pod with exit code 1 unless a variable names another.
 func restartsPod(c corev1.Container) bool {
-	restartsAll := func(rule corev1.ContainerRestartRule) bool { return rule.Action == "RestartAllContainers" }
+	restartsAll := func(rule corev1.ContainerRestartRule) bool {
+		codes := rule.ExitCodes
+		return rule.Action == "RestartAllContainers" &&
+			(codes == nil || slices.Contains(codes.Values, 1) == (codes.Operator == "In"))
+	}
 	return c.Name != agentName && slices.ContainsFunc(c.RestartPolicyRules, restartsAll) ||
 		slices.ContainsFunc(c.Env, func(e corev1.EnvVar) bool { return e.Name == "IN_PLACE_RESTART_EXIT_CODE" })
 }
