@@ -14,9 +14,6 @@ spec:
     unresponsiveTimeoutMilliseconds: 3000
     # A save that writes or computes shows life, and may take any time.
     hang: {burnWhenLifelessAfterSeconds: 15}
-  remediation:
-    # A frozen pod is replaced as soon as its peers have declared it failed.
-    patienceSeconds: 3
 ---
 apiVersion: jobset.x-k8s.io/v1alpha2
 kind: JobSet
@@ -61,6 +58,11 @@ spec:
               restartPolicyRules:
               - action: RestartAllContainers
                 exitCodes: {operator: In, values: [137]}
+              # It also kills a frozen pod. The probe asks the agent, which answers while the program restarts.
+              livenessProbe:
+                httpGet: {path: /healthz, port: 7118}
+                periodSeconds: 1
+                failureThreshold: 3
             volumes:
             - name: program
               configMap: {name: train}

@@ -213,6 +213,8 @@ func TestPodTemplateThatDefeatsARestartIsFound(t *testing.T) {
 		{with(app, "command", "resources: {limits: {memory: 16GB}}, command"), "Error Unreadable"},
 		{probed("failureThreshold: 59"), "Warning LivenessProbe"},
 		{probed("failureThreshold: 60"), ""},
+		{probed("httpGet: {path: /healthz, port: 7118}"), ""},
+		{probed("httpGet: {path: /healthz, port: 8080}"), "Warning LivenessProbe"},
 		{waits("until nc -z $MASTER_ADDR 80; do sleep 1; done"), "Warning InitContainerWaits"},
 		{waits("while ! curl train-0.train; do sleep 1; done"), "Warning InitContainerWaits"},
 		{waits("until curl storage; do sleep 1; done"), ""},

@@ -15,6 +15,8 @@ import (
 // A liveness probe that tolerates failures for so long survives a restart. The operator has the same limit.
 const tolerantProbeSeconds = 600
 
+const agentHealthPort = 7118
+
 var (
 	waitsInLoop  = regexp.MustCompile(`(?s)\b(until|while)\b.*(\b(nc|ncat|curl|wget)\s|/dev/tcp/)`)
 	namesTheHead = regexp.MustCompile(`MASTER_ADDR|LWS_LEADER_ADDRESS|\b(29500|23456)\b`)
@@ -85,7 +87,7 @@ func (l *linter) checkContainerChoice(pod *inject.Preview) {
 
 func (l *linter) checkLivenessProbe(pod *inject.Preview) {
 	probe := pod.Supervised.LivenessProbe
-	if probe == nil {
+	if probe == nil || asksAgent(probe.HTTPGet) {
 		return
 	}
 	period := int64(cmp.Or(probe.PeriodSeconds, 10))
@@ -95,6 +97,11 @@ func (l *linter) checkLivenessProbe(pod *inject.Preview) {
 			fmt.Sprintf("Give the livenessProbe of container %s a failureThreshold of %d. For a server, keep the probe as it is, "+
 				"and leave out fusebox-run and its label instead.", pod.Supervised.Name, (tolerantProbeSeconds+period-1)/period))
 	}
+}
+
+// The agent answers while the program restarts.
+func asksAgent(request *corev1.HTTPGetAction) bool {
+	return request != nil && request.Path == "/healthz" && request.Port.IntVal == agentHealthPort
 }
 
 func (l *linter) checkScript(pod *inject.Preview) {

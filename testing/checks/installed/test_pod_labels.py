@@ -131,6 +131,16 @@ def test_pod_that_cannot_be_wrapped_is_watched_and_says_why(
     assert reason in pod["metadata"]["annotations"]["fusebox.dev/not-wrapped"]
 
 
+@pytest.mark.parametrize(("operator", "code", "wrapped"), [("In", 137, True), ("In", 1, False), ("NotIn", 0, False)])
+def test_restart_rule_prevents_wrapping_only_if_jobsets_agent_could_use_it(
+    admit: Admission, operator: str, code: int, wrapped: bool
+) -> None:
+    rule = f"{{action: RestartAllContainers, exitCodes: {{operator: {operator}, values: [{code}]}}}}"
+    container = f"{{name: app, command: [work], restartPolicy: Never, restartPolicyRules: [{rule}]}}"
+    pod = admit(f"{WRAP}, jobset.sigs.k8s.io/jobset-name: j", f"restartPolicy: Never, containers: [{container}]")
+    assert (RUN in commands(pod)[0]) == wrapped
+
+
 @pytest.mark.parametrize(
     ("labels", "path", "timeout"),
     [

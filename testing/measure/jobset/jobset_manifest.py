@@ -32,7 +32,7 @@ def objects(sample: list[Json], settings: Settings, nodes: Sequence[str], folder
     jobset = copy.deepcopy(one(sample, "JobSet"))
     job = jobset["spec"]["replicatedJobs"][0]["template"]["spec"]
     pod = job["template"]["spec"]
-    restarts = {name: value for name, value in pod["containers"][0].items() if name.startswith("restartPolicy")}
+    restarts = {name: value for name, value in pod["containers"][0].items() if name.startswith(("restart", "liveness"))}
     pod |= _program(settings, folders)
     pod["containers"][0] |= restarts
     pod |= {"terminationGracePeriodSeconds": settings.grace_seconds, "affinity": _one_pod_per_node(nodes)}

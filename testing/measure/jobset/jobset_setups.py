@@ -33,7 +33,7 @@ class Settings:
     forked_workers: bool = False
     # A node gets the taint out-of-service as soon as it is NotReady, as from a fencing operator without any delay.
     fencing: bool = False
-    # The kubelet restarts the pod's containers when JobSet's agent does not answer for three seconds.
+    # The kubelet restarts the pod's containers when the agent does not answer for three seconds.
     liveness_probe: bool = False
 
 
@@ -68,8 +68,8 @@ SETUPS = [
     Setup(
         "fusebox-tuned",
         "Fusebox, tuned",
-        Settings(fusebox=True, sample="tuned.yaml", warm=True, max_restarts=30, grace_seconds=1, forked_workers=True),
-        {LOST_NODE: 25, FROZEN_POD: 6, HANG: 15},
+        Settings(fusebox=True, sample="tuned.yaml", warm=True, liveness_probe=True, max_restarts=30, grace_seconds=1, forked_workers=True),
+        {LOST_NODE: 25, FROZEN_POD: 3, HANG: 15},
     ),
     Setup("jobset", "JobSet", Settings(max_restarts=10), _WAITS_FOR_TIMEOUTS),
     Setup(

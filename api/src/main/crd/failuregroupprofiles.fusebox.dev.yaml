@@ -477,8 +477,7 @@ spec:
                     description: "How long the kubelet gets to restart a failed pod's\
                       \ containers before Fusebox acts. Starts over with each container\
                       \ start. The kubelet's back-off is waited for until the third\
-                      \ restart. With replace, a value below 30 also shortens the\
-                      \ wait for a frozen pod. 0 to 3600 s."
+                      \ restart. 0 to 3600 s."
                     maximum: 3600.0
                     minimum: 0.0
                     type: "integer"

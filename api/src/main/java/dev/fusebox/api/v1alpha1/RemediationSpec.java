@@ -55,7 +55,7 @@ public final class RemediationSpec {
     @Max(3_600)
     @Default("30")
     @JsonPropertyDescription(
-            "How long the kubelet gets to restart a failed pod's containers before Fusebox acts. Starts over with each container start. The kubelet's back-off is waited for until the third restart. With replace, a value below 30 also shortens the wait for a frozen pod. 0 to 3600 s.")
+            "How long the kubelet gets to restart a failed pod's containers before Fusebox acts. Starts over with each container start. The kubelet's back-off is waited for until the third restart. 0 to 3600 s.")
     public Integer patienceSeconds = 30;
 
     @JsonPropertyDescription("The template for nodeAction RemediationTemplate.")

@@ -88,44 +88,6 @@ class ReplacementTest extends UnattendedScenario {
     }
 
     @ParameterizedTest
-    @CsvSource({"POD_FROZEN, 3, 3, 10", "POD_FROZEN, 30, 28, 35", "POD_CUT_OFF, 3, 28, 35"})
-    void shortPatienceShortensTheWaitOnlyForAFrozenPod(LastingFault fault, int patience, int earliest, int latest) {
-        startWithQuickDetection(patience);
-        inject(fault, 0);
-
-        expectAfter(earliest);
-        expectAfter(latest - earliest, "evicted m0");
-        expectRecoveryWithin(90);
-    }
-
-    @Test
-    void shortPatienceSendsNoNewPodToALostNode() {
-        startWithQuickDetection(0);
-        node(0).powerOff();
-
-        expectRecoveryWithin(50);
-        expectAfter(0, "held n0", "evicted m0");
-    }
-
-    @Test
-    void frozenPodThatItsKubeletKillsDoesNotCostTheHardLease() {
-        startWithQuickDetection(3);
-        inject(LastingFault.POD_FROZEN, 0);
-
-        expectRecoveryWithin(25);
-    }
-
-    private void startWithQuickDetection(int patienceSeconds) {
-        start(new UnattendedJob.Shape(SimOwner.JOB_SET, 3, 1, 3, 1, false, false), 6);
-        job.group.edit("'detection':{'suspicionTimeoutMilliseconds':3000,'unresponsiveTimeoutMilliseconds':3000}");
-        job.group.editRemediation("'patienceSeconds':" + patienceSeconds);
-        world.run(2);
-        job.requestBurn(pod(1));
-        expectRecoveryWithin(30);
-        world.run(15);
-    }
-
-    @ParameterizedTest
     @CsvSource({"1, 1", "2, 0"})
     void lostNodeNeedsProbesFromItsOwnZoneOnlyIfAnotherMemberIsThere(int nodesInZone, int tainted) {
         start(UnattendedJob.Shape.of(SimOwner.JOB_SET, 4), 20);

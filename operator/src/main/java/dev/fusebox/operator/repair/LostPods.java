@@ -8,7 +8,6 @@ import dev.fusebox.operator.health.ladder.Attempt;
 import dev.fusebox.operator.health.ladder.HandOver;
 import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Fuse;
-import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.EvidenceRule;
 import dev.fusebox.operator.rules.Lease;
@@ -146,7 +145,7 @@ final class LostPods {
             return state.fuse() != Fuse.INTACT && (needsKubelet || cluster.isDeleted(pod.node()));
         }
         boolean leftOut = accused.contains(pod.uid()) || !holdsEpoch(pod);
-        return state.fuse() != Fuse.INTACT || (leftOut && (!pod.running() || staysSilent(pod)));
+        return state.fuse() != Fuse.INTACT || (leftOut && (!pod.running() || silence.hasLasted(pod, cluster.now())));
     }
 
     /** No fence ends a command without a witness. A recorded eviction shows that some leader has had one. */
@@ -180,7 +179,9 @@ final class LostPods {
         if (mostAreSilent && heard.stream().anyMatch(silence::isSilent)) {
             return Optional.of(Reason.SHARED_CAUSE);
         }
-        return staysSilent(pod) && !isTurnOfItsWitness(pod) ? Optional.empty() : Optional.of(Reason.PEERS_NOT_STABLE);
+        return silence.hasLasted(pod, cluster.now()) && !isTurnOfItsWitness(pod)
+                ? Optional.empty()
+                : Optional.of(Reason.PEERS_NOT_STABLE);
     }
 
     /** Of two pods that fail each other's probes, the one whose rank was replaced less often goes first. */
@@ -206,18 +207,7 @@ final class LostPods {
                 && ground != Ground.UNKILLABLE
                 && (cluster.hears(pod) || !isOff(pod))
                 && cluster.now().nanos() < group.fence().mayRunUntilNanos(pod.uid())
-                && (cluster.hears(pod)
-                        || !group.fence().coversForcedDeletion(pod.uid())
-                        || (ground.isOnLiveNode() && isKilledBeforeItsFenceEnds(pod)));
-    }
-
-    /** The kubelet's report then ends the fence early, but only while the pod exists. */
-    private boolean isKilledBeforeItsFenceEnds(PodFact pod) {
-        Moment now = cluster.now();
-        Instant fenceEnd =
-                now.wall().minusNanos(now.nanos()).plusNanos(group.fence().mayRunUntilNanos(pod.uid()));
-        return pod.command().deletion().stream()
-                .anyMatch(deletion -> deletion.deadline().isBefore(fenceEnd));
+                && (cluster.hears(pod) || !group.fence().coversForcedDeletion(pod.uid()));
     }
 
     private boolean outlivesItsDeletion(PodFact pod) {
@@ -243,10 +233,6 @@ final class LostPods {
         return cluster.agents().connection(pod.uid()).isPresent()
                 ? cluster.agents().supervisors(pod.uid()).of(state.key()).anyMatch(report -> report.getEpoch() > 0)
                 : state.incidents().stream().anyMatch(incident -> incident.at().isAfter(replaced));
-    }
-
-    private boolean staysSilent(PodFact pod) {
-        return silence.hasLasted(pod, group.spec().remediation(), cluster.now());
     }
 
     private boolean holdsEpoch(PodFact pod) {

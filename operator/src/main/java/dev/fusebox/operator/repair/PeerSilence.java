@@ -1,17 +1,13 @@
 package dev.fusebox.operator.repair;
 
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.input.ReceivedBurn;
 import dev.fusebox.operator.health.input.ReportedValues;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.rules.EvidenceRule;
 import dev.fusebox.proto.v1.GroupEpoch;
-import dev.fusebox.proto.v1.LostContact;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,9 +27,6 @@ final class PeerSilence {
 
     /** Since when the group has lacked an epoch while the operator has not heard the pod. */
     private Map<String, Long> unheardSinceNanos = Map.of();
-
-    /** The silent pods whose hosts still accepted connections at the verdict. */
-    private final Set<String> frozen = new HashSet<>();
 
     /** Takes the pods whose agents have run. */
     void update(GroupState state, List<PodFact> started, ClusterView cluster) {
@@ -89,14 +82,13 @@ final class PeerSilence {
             boolean staysSilent = pod.ending() && before.containsKey(uid);
             if (cluster.probes().reaches(asked, uid).map(reached -> !reached).orElse(staysSilent)) {
                 long known = before.getOrDefault(uid, cluster.now().nanos());
-                List<ReceivedBurn> burns = burnsAbout(uid, heard, state, cluster);
-                sinceNanos.put(uid, Math.min(known, lastHeardNanos(burns).orElse(known)));
-                if (!burns.isEmpty() && burns.stream().allMatch(PeerSilence::showsFreeze)) {
-                    frozen.add(uid);
-                }
+                sinceNanos.put(
+                        uid,
+                        Math.min(
+                                known,
+                                lastHeardNanos(uid, heard, state, cluster).orElse(known)));
             }
         }
-        frozen.retainAll(sinceNanos.keySet());
     }
 
     /** The silence of an agent begins anew when it first reaches the leader, because until then it was starting. */
@@ -110,8 +102,8 @@ final class PeerSilence {
         sinceNanos.replaceAll((uid, since) -> before.contains(uid) && !neverHeard.contains(uid) ? nowNanos : since);
     }
 
-    /** Returns the peers' recent reports that they have lost contact with the pod. */
-    private static List<ReceivedBurn> burnsAbout(
+    /** The probes of a frozen pod may begin only with its verdict, whose witnesses know when they last heard it. */
+    private static Optional<Long> lastHeardNanos(
             String uid, List<String> heard, GroupState state, ClusterView cluster) {
         return state.incidents().stream()
                 .filter(incident -> incident.subjects().contains(uid))
@@ -122,20 +114,9 @@ final class PeerSilence {
                 .flatMap(burnt -> heard.stream().flatMap(peer -> cluster.agents().burn(peer, burnt).stream()))
                 .filter(burn -> burn.report().hasLostContact()
                         && burn.report().getCause().getSubjectsList().contains(uid))
-                .filter(burn ->
-                        burn.notifiedNanos().filter(cluster.probes()::isFresh).isPresent())
-                .toList();
-    }
-
-    private static boolean showsFreeze(ReceivedBurn burn) {
-        return burn.report().getLostContact().getSymptom() == LostContact.Symptom.UNRESPONSIVE;
-    }
-
-    /** The probes of a frozen pod may begin only with its verdict, whose witnesses know when they last heard it. */
-    private static Optional<Long> lastHeardNanos(List<ReceivedBurn> burns) {
-        return burns.stream()
                 .flatMap(burn -> burn
                         .notifiedNanos()
+                        .filter(cluster.probes()::isFresh)
                         .flatMap(at -> ReportedValues.before(
                                 at, burn.report().getLostContact().getSilentMilliseconds()))
                         .stream())
@@ -155,11 +136,8 @@ final class PeerSilence {
         return sinceNanos.containsKey(pod.uid());
     }
 
-    /** Only a frozen pod may go sooner. Any other may have lost its node, on which its successor would land. */
-    boolean hasLasted(PodFact pod, RemediationPolicy policy, Moment now) {
-        long seconds = seconds(pod, now);
-        return seconds >= EvidenceRule.STEADY_SECONDS
-                || (frozen.contains(pod.uid()) && seconds >= policy.patienceSeconds());
+    boolean hasLasted(PodFact pod, Moment now) {
+        return seconds(pod, now) >= EvidenceRule.STEADY_SECONDS;
     }
 
     long seconds(PodFact pod, Moment now) {

@@ -13,7 +13,7 @@ public record Removal(Ground ground, RemovalId id, List<Reason> doubts) {
         SILENT_NODE("the job waits for %s, whose node does not renew its Lease"),
         DELETED_NODE("the job waits for %s, whose Node is deleted"),
         UNKILLABLE("the job waits for %s, whose command cannot be killed"),
-        NO_ANSWER("the job waits for %s, which does not answer its peers"),
+        NO_ANSWER("the job waits for %s, which has not answered its peers for 30 s"),
         LIFELESS_RESTART(
                 "the job has shown no sign of life since its restart in place, so %s may hold leftovers of the last start"),
         NO_OPERATOR("the job waits for %s, which has not reached the operator for 30 s"),

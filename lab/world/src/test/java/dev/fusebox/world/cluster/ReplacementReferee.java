@@ -25,7 +25,6 @@ public final class ReplacementReferee {
     private final Spells<SimNode> silent = new Spells<>(SILENT_NODE_SECONDS);
     private final Spells<SimPod> unanswering = new Spells<>(LOST_AGENT_SECONDS);
     private final Spells<SimPod> suspect = new Spells<>(0);
-    private final Spells<SimPod> frozen = new Spells<>(0);
     private final Set<SimPod> evictedAsLost = new HashSet<>();
     private final Spells<SimPod> lifeless = new Spells<>(0);
     private final Spells<SimGroup> allowed = new Spells<>(0);
@@ -45,13 +44,9 @@ public final class ReplacementReferee {
         }
 
         void sample(K key, boolean holds) {
-            sample(key, holds, leastSeconds);
-        }
-
-        void sample(K key, boolean holds, int seconds) {
             if (!holds) {
                 since.remove(key);
-            } else if (world.now() - since.computeIfAbsent(key, first -> world.now()) >= seconds) {
+            } else if (world.now() - since.computeIfAbsent(key, first -> world.now()) >= leastSeconds) {
                 lastedAt.put(key, world.now());
             }
         }
@@ -81,9 +76,6 @@ public final class ReplacementReferee {
         world.pods.forEach(pod -> unanswering.sample(pod, pod.agentStarts > 0 && (alone || !pod.isReachable())));
         world.pods.forEach(
                 pod -> unheard.sample(pod, pod.agentStarts > 0 && !pod.isReplaceable() && !pod.reachesOperator()));
-        int patienceSeconds = group.policy().patienceSeconds();
-        // The first sample may be a second late.
-        world.pods.forEach(pod -> frozen.sample(pod, pod.agentStarts > 0 && pod.isFrozen(), patienceSeconds - 1));
         allowed.sample(group, group.allowsActions());
     }
 
@@ -150,7 +142,6 @@ public final class ReplacementReferee {
 
     private boolean isLostOnLiveNode(SimPod pod) {
         return (unanswering.isRecent(pod) && suspect.isRecent(pod))
-                || frozen.isRecent(pod)
                 || unheard.isRecent(pod)
                 || job.unkillable.contains(pod);
     }

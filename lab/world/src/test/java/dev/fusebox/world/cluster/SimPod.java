@@ -235,10 +235,6 @@ public final class SimPod {
         application.crash();
     }
 
-    boolean isFrozen() {
-        return frozen;
-    }
-
     public void setFrozen(boolean now) {
         frozen = now;
         application.setFrozen(now);

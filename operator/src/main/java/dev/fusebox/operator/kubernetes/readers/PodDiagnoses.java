@@ -5,6 +5,8 @@ import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
+import io.fabric8.kubernetes.api.model.HTTPGetAction;
+import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.Probe;
@@ -31,6 +33,7 @@ final class PodDiagnoses {
 
     private static final int DEFAULT_FAILURE_THRESHOLD = 3;
     private static final int DEFAULT_PERIOD_SECONDS = 10;
+    private static final int AGENT_HEALTH_PORT = 7118;
     private static final int MAX_REASON = 200;
     private static final Pattern WAITING_REASON = Pattern.compile("[A-Za-z]{1,64}");
     private static final Set<String> PULL_ERRORS = Set.of("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull");
@@ -167,6 +170,7 @@ final class PodDiagnoses {
 
     private static Optional<PodDiagnosis> strictLivenessProbe(Container container) {
         return Optional.ofNullable(container.getLivenessProbe())
+                .filter(probe -> !asksAgent(probe))
                 .map(PodDiagnoses::toleratedSeconds)
                 .filter(seconds -> seconds < TOLERANT_PROBE_SECONDS && ContainersReader.isSupervised(container))
                 .map(seconds -> new PodDiagnosis(
@@ -175,6 +179,14 @@ final class PodDiagnoses {
                                 + " fusebox-run takes about " + seconds + " s, because the kubelet does not see that"
                                 + " restart; run a server without fusebox-run, or let the probe tolerate ten"
                                 + " minutes of failures"));
+    }
+
+    /** The agent answers while the program restarts. */
+    private static boolean asksAgent(Probe probe) {
+        HTTPGetAction request = probe.getHttpGet();
+        return request != null
+                && "/healthz".equals(request.getPath())
+                && new IntOrString(AGENT_HEALTH_PORT).equals(request.getPort());
     }
 
     private static long toleratedSeconds(Probe probe) {

@@ -194,6 +194,8 @@ class PodSetUpTest {
             fusebox-run | livenessProbe: {}                                        | 30
             fusebox-run | livenessProbe: {failureThreshold: 60, periodSeconds: 10} |
             fusebox-run | startupProbe: {}, readinessProbe: {}                     |
+            fusebox-run | livenessProbe: {httpGet: {path: /healthz, port: 7118}}   |
+            fusebox-run | livenessProbe: {httpGet: {path: /healthz, port: 8080}}   | 30
             python      | livenessProbe: {}                                        |
             """)
     void podIsWarnedOfALivenessProbeThatARestartByFuseboxRunWouldFail(
