@@ -68,7 +68,15 @@ SETUPS = [
     Setup(
         "fusebox-tuned",
         "Fusebox, tuned",
-        Settings(fusebox=True, sample="tuned.yaml", warm=True, liveness_probe=True, max_restarts=30, grace_seconds=1, forked_workers=True),
+        Settings(
+            fusebox=True,
+            sample="tuned.yaml",
+            warm=True,
+            liveness_probe=True,
+            max_restarts=30,
+            grace_seconds=1,
+            forked_workers=True,
+        ),
         {LOST_NODE: 25, FROZEN_POD: 3, HANG: 15},
     ),
     Setup("jobset", "JobSet", Settings(max_restarts=10), _WAITS_FOR_TIMEOUTS),
