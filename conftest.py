@@ -21,6 +21,13 @@ def pytest_configure():
     signal.signal(signal.SIGTERM, signal.default_int_handler)
 
 
+def pytest_runtest_logreport(report):
+    """A suite's log explains its failures only at its end, which can be an hour away."""
+    if report.failed and (folder := os.environ.get("REPORTS")):
+        with Path(folder, "failures").open("a") as file:
+            print(f"=== {report.nodeid}", report.longreprtext, *map("\n".join, report.sections), sep="\n", file=file)
+
+
 def pytest_addoption(parser):
     parser.addoption("--torch", default="", help="the version of PyTorch (that of tools/torch-environment)")
     group = parser.getgroup("the training job's faults and drains (testing/training, -m long)")

@@ -80,7 +80,8 @@ def pytest(name: str, folders: list[str], needs: set[str], options: str = "") ->
     tags = f"{'long' if _is_long(name) else 'not long'} and not measurement"
     files = " ".join(f"{folder}/test_*.py" for folder in folders)
     command = f"""[ $# -gt 0 ] || set -- {files}
-        tools/pytest --verbose --config-file=pytest.ini -m '{tags}' --junit-xml="$REPORTS/pytest.xml" {options} "$@"
+        tools/pytest --verbose -o console_output_style=times --config-file=pytest.ini -m '{tags}' \
+            --junit-xml="$REPORTS/pytest.xml" {options} "$@"
     """
     return Suite(
         name, command, frozenset({"python3-venv", *needs}), _pytest_ids, _deadline(name), folders=tuple(folders)

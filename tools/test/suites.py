@@ -1,5 +1,6 @@
 """The suites of ./fusebox test, with their folders and needs. tools/test/missing explains the needs."""
 
+import shlex
 from dataclasses import replace
 
 from commands import JAVA, go, junit, maven, pytest
@@ -16,6 +17,8 @@ NEW_CLUSTER = "./fusebox cluster down; ./fusebox cluster up"
 WITH_IMAGES = f"tools/launch/build-images; {NEW_CLUSTER}"
 ALL_BUILT = "target/images-built testing/demo/target/built"
 BUILD_RELEASES = "grep -v '^#' testing/compat/releases.tsv | cut -f 1 | xargs -I @ testing/compat/build @ --images"
+DOWNLOADS = f"""tools/launch/build-images; tools/test/build testing/e2e; {BUILD_RELEASES}; plugin/build; run/build
+    ./fusebox cluster build --controllers jobset,lws; tools/python-environment; tools/frameworks-packages"""
 
 MODULES = "operator agent core api identity client/java testing/sample testing/cluster/harness"
 SOURCES = "checks checks/chart checks/manual training/referees measure/jobset measure/rivals"
@@ -30,6 +33,12 @@ def testing(folders: str) -> list[str]:
 def on_new_cluster(name: str, folders: str, needs: set[str] = INSTALLED, options: str = "", nodes: int = 3) -> Suite:
     suite = pytest(name, testing(folders), needs, options)
     return replace(suite, command=f"{NEW_CLUSTER} --nodes={nodes}; {suite.command}")
+
+
+def on_second_cluster(suite: Suite) -> Suite:
+    """Lets a suite run beside one on the first cluster. What it would download is fetched first."""
+    inside = f'testing/cluster/second sh -ec {shlex.quote(suite.command)} "$0" "$@"'
+    return replace(suite, command=f"{DOWNLOADS}; {inside}")
 
 
 def in_idle_time(suite: Suite) -> Suite:
@@ -82,15 +91,17 @@ _SUITES = [
     pytest("long-browser", testing(PAGES), BROWSER),
     pytest("long-clients", testing(LOOPBACK), AGENT | BROWSER | HISTORY | {"curl", "openmpi-bin"}),
     pytest("long-embedded-cluster", testing("cluster/test"), CLUSTER),
-    junit("long-end-to-end", "testing/e2e", CLUSTER, WITH_IMAGES),
+    on_second_cluster(junit("long-end-to-end", "testing/e2e", CLUSTER, WITH_IMAGES)),
     on_new_cluster("long-installed", "checks/installed walkthrough", INSTALLED | HISTORY),
     # Jobs without Fusebox are only measured there.
     on_new_cluster("long-controllers", "controllers", options="--fusebox=with"),
     # Each kind of fault, drain and hiccup comes once or twice. The default numbers make a soak.
-    on_new_cluster("long-training", "training", INSTALLED | HISTORY, "--faults=18 --drains=1 --hiccups=1"),
+    on_second_cluster(
+        on_new_cluster("long-training", "training", INSTALLED | HISTORY, "--faults=18 --drains=1 --hiccups=1")
+    ),
     on_new_cluster("long-unattended", "unattended", options="--night-faults=7", nodes=11),
     pytest("long-oldest-kubernetes", testing("unattended/oldest"), INSTALLED | {"micromamba"}),
-    on_new_cluster("long-upgrade", "upgrade", INSTALLED | HISTORY),
+    on_second_cluster(on_new_cluster("long-upgrade", "upgrade", INSTALLED | HISTORY)),
 ]
 BY_NAME = {suite.name: suite for suite in _SUITES}
 # Making the images on the way saves a second build.

@@ -7,7 +7,7 @@ from runner import Runner, Suite
 
 @dataclass(frozen=True)
 class Stage:
-    """Its lanes run side by side, and a lane names suites that run in turn. Only one lane can have the cluster."""
+    """Its lanes run side by side, and a lane names suites that run in turn. Two lanes never share a cluster."""
 
     lanes: list[str]
     # Whether a failure ends the run after this stage.
@@ -35,16 +35,14 @@ RELEASE = [
     Stage(["build-images build-releases"], is_gate=True),
     Stage(
         [
-            "embedded-cluster long-embedded-cluster long-installed",
-            "long-modules long-browser long-fusebox-run long-clients",
-        ]
-    ),
-    Stage(
-        [
-            "long-oldest-kubernetes long-unattended long-upgrade long-end-to-end long-controllers long-training",
+            "long-browser embedded-cluster long-embedded-cluster long-installed"
+            " long-oldest-kubernetes long-controllers",
+            "long-modules long-fusebox-run long-clients long-upgrade long-end-to-end long-training",
             "long-seeds",
         ]
     ),
+    # Its jobs fill the machine, and have the timeouts that Fusebox ships.
+    Stage(["long-unattended"]),
 ]
 
 

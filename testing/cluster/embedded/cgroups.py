@@ -15,10 +15,10 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from .failure import Failure
-from .layout import Node
+from .layout import NAME, Node
 
 ROOT = Path("/sys/fs/cgroup")
-TREE = "fusebox"
+TREE = NAME
 CONTROL_PLANE = f"{TREE}/control-plane"
 FREEZE_SECONDS = 5
 # The whole cluster's share of a busy CPU, in units of one ordinary process (v1) or one service (v2): as much

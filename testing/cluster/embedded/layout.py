@@ -1,9 +1,11 @@
-"""Where everything is: folders, names and addresses. One cluster per machine, so most are constants."""
+"""Where everything is: folders, names and addresses. One cluster per network, so most are constants."""
 
 import os
 from dataclasses import dataclass
 from pathlib import Path
 
+# Names the cgroups and the lock, which no namespace separates. testing/cluster/second sets it.
+NAME = os.environ.get("FUSEBOX_CLUSTER") or "fusebox"
 BRIDGE = "fb0"
 # Its own: the first one that a bridge gets by itself changes with its ports.
 BRIDGE_HARDWARE_ADDRESS = "02:fb:00:00:00:01"
@@ -72,7 +74,7 @@ class Node:
 
     @property
     def cgroup(self) -> str:
-        return f"fusebox/{self.name}"
+        return f"{NAME}/{self.name}"
 
     def enter_network(self) -> list[str]:
         # Not `ip netns exec`: that remounts /sys, which hides the cgroups.

@@ -8,7 +8,7 @@ from typing import TextIO
 
 from . import progress
 from .failure import Failure
-from .layout import CACHE
+from .layout import CACHE, NAME
 
 WAIT_SECONDS = 1800
 
@@ -17,7 +17,7 @@ WAIT_SECONDS = 1800
 def exclusive() -> Iterator[None]:
     """Held until the process ends, also by a kill: the kernel lets go of it."""
     CACHE.mkdir(parents=True, exist_ok=True)
-    with open(CACHE / "cluster.lock", "w") as file:
+    with open(CACHE / f"{NAME}.lock", "w") as file:
         deadline = time.monotonic() + WAIT_SECONDS
         said = False
         while not _taken(file):
