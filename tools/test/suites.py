@@ -15,7 +15,7 @@ CLUSTER = NETWORKS | NODE | {"go", "busybox-static", "runc", "containernetworkin
 INSTALLED = CLUSTER | AGENT | BROWSER | {"curl", "jq"}
 NEW_CLUSTER = "./fusebox cluster down; ./fusebox cluster up"
 WITH_IMAGES = f"tools/launch/build-images; {NEW_CLUSTER}"
-ALL_BUILT = "target/images-built testing/demo/target/built"
+ALL_BUILT = "target/images-built testing/demo/target/built testing/compat/target/built"
 BUILD_RELEASES = "grep -v '^#' testing/compat/releases.tsv | cut -f 1 | xargs -I @ testing/compat/build @ --images"
 DOWNLOADS = f"""tools/launch/build-images; tools/test/build testing/e2e; {BUILD_RELEASES}; plugin/build; run/build
     ./fusebox cluster build --controllers jobset,lws; tools/python-environment; tools/frameworks-packages"""
@@ -47,6 +47,11 @@ def in_idle_time(suite: Suite) -> Suite:
     Linux may share that time among sessions first, and each suite has a session of its own.
     """
     return replace(suite, command=f"renice -n 19 -p $$; echo 19 >/proc/self/autogroup || true; {suite.command}")
+
+
+def with_priority(suite: Suite) -> Suite:
+    """For a suite that mostly waits, and whose agents have the default timeouts, which a busy neighbour would break."""
+    return replace(suite, command=f"renice -n -15 -p $$ && echo -15 >/proc/self/autogroup || true; {suite.command}")
 
 
 _SUITES = [
@@ -89,7 +94,8 @@ _SUITES = [
     in_idle_time(junit("long-seeds", "lab lab/world", set(), suffix="Test")),
     go("long-fusebox-run", "run", AGENT, "-run=BesideBusyLoops ./cmd/fusebox-run -long"),
     pytest("long-browser", testing(PAGES), BROWSER),
-    pytest("long-clients", testing(LOOPBACK), AGENT | BROWSER | HISTORY | {"curl", "openmpi-bin"}),
+    with_priority(pytest("long-clients", testing("compat checks/demo"), AGENT | BROWSER | HISTORY | {"curl"})),
+    pytest("long-loopback", testing("training/loopback"), AGENT | {"curl", "openmpi-bin"}),
     pytest("long-embedded-cluster", testing("cluster/test"), CLUSTER),
     on_second_cluster(junit("long-end-to-end", "testing/e2e", CLUSTER, WITH_IMAGES)),
     on_new_cluster("long-installed", "checks/installed walkthrough", INSTALLED | HISTORY),

@@ -37,7 +37,8 @@ RELEASE = [
         [
             "long-browser embedded-cluster long-embedded-cluster long-installed"
             " long-oldest-kubernetes long-controllers",
-            "long-modules long-fusebox-run long-clients long-upgrade long-end-to-end long-training",
+            "long-upgrade long-end-to-end long-training",
+            "long-modules long-fusebox-run long-loopback long-clients",
             "long-seeds",
         ]
     ),

@@ -5,7 +5,7 @@ import subprocess
 from dataclasses import dataclass, fields
 from pathlib import Path
 
-from embedded.layout import STATE
+from embedded.layout import NAME, STATE
 
 # The agent's own tests make network namespaces with this prefix, and may run at the same time.
 _AGENT_TESTS = "fbx-"
@@ -36,9 +36,7 @@ class Snapshot:
                 for line in Path("/proc/self/mountinfo").read_text().splitlines()
                 if f"/run/netns/{_AGENT_TESTS}" not in line
             ),
-            cgroups=frozenset(
-                path for path, _, _ in os.walk("/sys/fs/cgroup") if "fusebox" in path or "kubepods" in path
-            ),
+            cgroups=frozenset(path for path, _, _ in os.walk("/sys/fs/cgroup") if _is_this_clusters(Path(path))),
             processes=frozenset(_ours()),
             folders=frozenset(
                 path
@@ -58,6 +56,12 @@ class Snapshot:
             if difference:
                 added[field.name] = difference
         return added
+
+
+def _is_this_clusters(cgroup: Path) -> bool:
+    """A kubelet could also leave its cgroup outside the cluster's tree. Names such as fusebox-second are others'."""
+    parts = cgroup.parts
+    return NAME in parts or ("kubepods" in str(cgroup) and not any(part.startswith(f"{NAME}-") for part in parts))
 
 
 def _ours() -> list[str]:

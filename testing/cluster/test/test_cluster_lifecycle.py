@@ -94,9 +94,9 @@ def test_cluster_env_puts_a_working_kubectl_and_helm_on_the_path(running):
 
 
 @pytest.mark.long
-def test_up_and_down_refuse_another_state_folder_while_a_cluster_is_up(running, tmp_path):
+def test_up_and_down_refuse_another_state_folder_while_a_cluster_is_up(running):
     for verb in ("up", "down"):
-        done = running.attempt(verb, state=tmp_path / "elsewhere")
+        done = running.attempt(verb, state=STATE.with_name("fusebox-elsewhere"))
         assert_refused_in_one_line(done, f"FUSEBOX_STATE={STATE} ./fusebox cluster down")
     running.control("status")
 
