@@ -33,11 +33,13 @@ final class ControllerManager implements AutoCloseable {
     private static final Duration FIRST_LIST_TIMEOUT = Duration.ofSeconds(10);
 
     private final Operator operator;
+    private final GroupReconciler reconciler;
     private volatile boolean synced;
     private volatile Optional<String> fault = Optional.empty();
 
     /** Sets up the watches without starting them. An empty {@code namespaces} means all namespaces. */
     ControllerManager(KubernetesClient client, Set<String> namespaces, GroupReconciler reconciler) {
+        this.reconciler = reconciler;
         this.operator = new Operator(o -> o.withKubernetesClient(client)
                 .withCloseClientOnStop(false)
                 .withConcurrentReconciliationThreads(RECONCILE_THREADS)
@@ -102,6 +104,7 @@ final class ControllerManager implements AutoCloseable {
 
     @Override
     public void close() {
+        reconciler.watchEnds();
         operator.stop();
     }
 

@@ -31,8 +31,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
@@ -54,6 +56,7 @@ class ControllerManagerTest {
 
     private volatile Optional<GroupReconciler> reconciler = Optional.empty();
     private volatile boolean leads = true;
+    private volatile Runnable whenReconcileBegins = () -> {};
     private TestingApi api;
     private KubernetesClient client;
     private EventQueue events;
@@ -98,6 +101,7 @@ class ControllerManagerTest {
                 .walk(frames -> frames.skip(1).findFirst().orElseThrow());
         if (caller.getMethodName().equals("reconcile")) {
             reconcilesBegun.incrementAndGet();
+            whenReconcileBegins.run();
         }
         return leads;
     }
@@ -371,6 +375,27 @@ class ControllerManagerTest {
                         "2 of 2 members: 2 more pods (not created yet; if that lasts, look for FailedCreate events, as from a full quota)"));
         await(() -> stored("observedGeneration").isPresent());
         assertThat(stored("fuse")).isEmpty();
+    }
+
+    @Test
+    void groupThatIsReconciledWhileTheOperatorStopsIsNotTakenForDeleted() throws Exception {
+        group("generation: 1");
+        lead();
+        await(() -> mode(RemediationPolicy.Mode.ENFORCE));
+        CompletableFuture<Thread> reconciling = new CompletableFuture<>();
+        whenReconcileBegins = () -> {
+            CompletableFuture.runAsync(cluster::close).join();
+            Thread.interrupted();
+            reconciling.complete(Thread.currentThread());
+        };
+        groups.reconcileAll();
+        assertThat(reconciling.get(1, TimeUnit.MINUTES).join(Duration.ofMinutes(1)))
+                .isTrue();
+
+        // The hub handles this input after all that the reconciliation has queued.
+        hub.submit(new HubInput.GroupInvalid("shop/cart"));
+        await(() -> !mode(RemediationPolicy.Mode.ENFORCE));
+        assertThat(hub.hub().all()).hasSize(1);
     }
 
     @Test

@@ -66,6 +66,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
     private final Clock wall;
     private volatile Optional<EventSourceContext<FailureGroup>> watched = Optional.empty();
     private volatile Optional<Thread> cleanup = Optional.empty();
+    private volatile boolean watchHasEnded;
 
     /**
      * Creates a reconciler.
@@ -97,6 +98,11 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
         cleanup.ifPresent(Thread::interrupt);
         cleanup = watched.map(w -> new LegacyCleanup(w.getClient(), w.getPrimaryCache(), leads, hasTerm))
                 .map(Thread.ofVirtual().name("first-release")::start);
+    }
+
+    /** Must be called before the SDK stops, because that empties the cache although no group was deleted. */
+    public void watchEnds() {
+        watchHasEnded = true;
     }
 
     /** Queues every group for reconciliation, after a period in which nothing could be written. */
@@ -157,6 +163,9 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
                         wanted, Optional.ofNullable(group.getStatus()), context.getClient(), loop.nowNanos()));
         if (exists(group, context)) {
             return status;
+        }
+        if (watchHasEnded) {
+            return Optional.empty();
         }
         // The group was deleted, and the hub may have handled that before the call above added it again. A new
         // group of the same name may exist by now.
