@@ -18,7 +18,8 @@ WITH_IMAGES = f"tools/launch/build-images; {NEW_CLUSTER}"
 ALL_BUILT = "target/images-built testing/demo/target/built testing/compat/target/built"
 BUILD_RELEASES = "grep -v '^#' testing/compat/releases.tsv | cut -f 1 | xargs -I @ testing/compat/build @ --images"
 DOWNLOADS = f"""tools/launch/build-images; tools/test/build testing/e2e; {BUILD_RELEASES}; plugin/build; run/build
-    ./fusebox cluster build --controllers jobset,lws; tools/python-environment; tools/frameworks-packages"""
+    ./fusebox cluster build --controllers jobset,lws,trainjob,pytorchjob
+    tools/python-environment; tools/frameworks-packages"""
 
 MODULES = "operator agent core api identity client/java testing/sample testing/cluster/harness"
 SOURCES = "checks checks/chart checks/manual training/referees measure/jobset measure/rivals"
@@ -105,7 +106,7 @@ _SUITES = [
     on_second_cluster(
         on_new_cluster("long-training", "training", INSTALLED | HISTORY, "--faults=18 --drains=1 --hiccups=1")
     ),
-    on_new_cluster("long-unattended", "unattended", options="--night-faults=7", nodes=11),
+    on_second_cluster(on_new_cluster("long-unattended", "unattended", options="--night-faults=7", nodes=11)),
     pytest("long-oldest-kubernetes", testing("unattended/oldest"), INSTALLED | {"micromamba"}),
     on_second_cluster(on_new_cluster("long-upgrade", "upgrade", INSTALLED | HISTORY)),
 ]

@@ -35,15 +35,14 @@ RELEASE = [
     Stage(["build-images build-releases"], is_gate=True),
     Stage(
         [
-            "long-browser embedded-cluster long-embedded-cluster long-installed"
-            " long-oldest-kubernetes long-controllers",
-            "long-upgrade long-end-to-end long-training",
+            "long-browser long-installed long-controllers long-oldest-kubernetes"
+            " embedded-cluster long-embedded-cluster",
+            # Unattended jobs need most of the machine, so they run while the other lanes mostly wait.
+            "long-unattended long-upgrade long-end-to-end long-training",
             "long-modules long-fusebox-run long-loopback long-clients",
             "long-seeds",
         ]
     ),
-    # Its jobs fill the machine, and have the timeouts that Fusebox ships.
-    Stage(["long-unattended"]),
 ]
 
 
