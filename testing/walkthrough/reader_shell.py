@@ -16,11 +16,11 @@ COMMAND_SECONDS = 3600
 
 
 class ReaderShell:
-    def __init__(self, environment: Mapping[str, str], scratch: Path) -> None:
+    def __init__(self, environment: Mapping[str, str], scratch: Path, checkout: Path = ROOT) -> None:
         self._output = scratch / "output"
         self._bash = subprocess.Popen(
             ["bash"],
-            cwd=ROOT,
+            cwd=checkout,
             env=environment,
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,

@@ -8,7 +8,7 @@ from contextlib import closing
 from dataclasses import dataclass
 from pathlib import Path
 
-from page_blocks import Command, blocks
+from page_blocks import ROOT, Command, blocks
 from reader_shell import ReaderShell
 from varying_output import masked, matches
 
@@ -31,13 +31,17 @@ class Walkthrough:
     set_up: bool = False
     record: bool = False
     picture: Callable[[ReaderShell, str], None] | None = None
+    checkout: Path = ROOT
 
     def follow(self, page: Path) -> None:
         text = page.read_text(encoding="utf-8")
         skipped = {"not run"} if self.set_up else {"not run", "set-up"}
         remaining = [block for block in blocks(text) if block.marker not in skipped]
         changes: list[tuple[tuple[int, int], str]] = []
-        with tempfile.TemporaryDirectory() as scratch, closing(ReaderShell(self.environment, Path(scratch))) as shell:
+        with (
+            tempfile.TemporaryDirectory() as scratch,
+            closing(ReaderShell(self.environment, Path(scratch), self.checkout)) as shell,
+        ):
             try:
                 while remaining:
                     block = remaining.pop(0)
