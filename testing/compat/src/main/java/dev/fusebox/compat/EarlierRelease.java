@@ -294,12 +294,23 @@ final class EarlierRelease implements AutoCloseable {
     private void change(HasMetadata item, Map<String, Object> remediation) {
         SampleWorkload.setSpec(item, "remediation", remediation);
         SampleWorkload.allowHang(item);
+        makePatient(item);
         if (item instanceof Deployment deployment) {
             PodSpec pod = deployment.getSpec().getTemplate().getSpec();
             Stream.concat(pod.getContainers().stream(), pod.getInitContainers().stream())
                     .forEach(
                             container -> container.setImage(container.getImage().replaceFirst(":[^:]*$", ":" + tag)));
             requestCpuForAgent(pod);
+        }
+    }
+
+    /** A busy machine must burn no fuse. In the first release, only a longer interval delays the verdict Isolated. */
+    private static void makePatient(HasMetadata item) {
+        if (item instanceof GenericKubernetesResource group) {
+            Map<String, Object> detection = new HashMap<>(group.get("spec", "detection"));
+            detection.put("heartbeatIntervalMilliseconds", 1_000);
+            detection.put("suspicionTimeoutMilliseconds", 5_000);
+            SampleWorkload.setSpec(item, "detection", detection);
         }
     }
 
