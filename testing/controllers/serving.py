@@ -9,7 +9,7 @@ import steady_requests
 from driver import Json
 from driver.cluster import OPERATOR_NODE
 from driver.host import in_node
-from driver.manifests import one
+from driver.manifests import GROUP, one, pod_templates
 from driver.waiting import WAIT_SECONDS
 from sample_job import SampleJob
 from samples import PODS
@@ -28,10 +28,12 @@ class Serving:
         selector = f"kubernetes.io/service-name={self._service}"
         self._slices = job.watch("discovery.k8s.io/v1", "endpointslices", selector)
 
-    def submit(self, size: int = PODS, **spec: object) -> None:
+    def submit(self, size: int = PODS, profile: str = "", **spec: object) -> None:
         objects = self.job.sample.objects(python_image.WORKING, self.job.fusebox)
         one(objects, "LeaderWorkerSet")["spec"].update(spec)
         one(objects, "LeaderWorkerSet")["spec"]["leaderWorkerTemplate"]["size"] = size
+        for template in pod_templates(objects) if profile else []:
+            template["metadata"]["labels"][GROUP] = profile
         self.job.apply(objects)
 
     def patch(self, **spec: object) -> None:

@@ -6,7 +6,19 @@ import time
 
 import mixed_namespace
 import pytest
-from driver.manifests import GROUP, RUN, STAY, TRAINING, batch_job, job_set, pair_of, pod_templates
+from driver.manifests import (
+    FUSEBOX_API,
+    GROUP,
+    PATIENT,
+    RUN,
+    STAY,
+    TRAINING,
+    batch_job,
+    job_set,
+    manifest,
+    pair_of,
+    pod_templates,
+)
 from samples import PODS, SAMPLES
 from serving import Serving
 
@@ -79,7 +91,9 @@ class TestGroupsByLabel:
         job = bench.job("lws")
         serving = Serving(job)
         surge = {"type": "RollingUpdate", "rollingUpdateConfiguration": {"maxSurge": 1, "maxUnavailable": 0}}
-        serving.submit(size=2, rolloutStrategy=surge)
+        # Eight agents start at once, which can silence one of them for longer than the profile serving allows.
+        job.apply([manifest(FUSEBOX_API, "FailureGroupProfile", "patient", extends="serving", detection=PATIENT)])
+        serving.submit(size=2, profile="patient", rolloutStrategy=surge)
         serving.until_ready(1)
         began = time.time()
         for replicas in (5, 1):
