@@ -19,6 +19,7 @@ import dev.fusebox.harness.observe.SampleLog;
 import dev.fusebox.harness.trial.Trial;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,6 +30,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.awaitility.Awaitility;
 
 /** The sample's group in its own namespace, with a watch on its status. Closing it deletes the namespace. */
 final class TestGroup implements AutoCloseable {
@@ -70,12 +72,23 @@ final class TestGroup implements AutoCloseable {
         this.workload = new SampleWorkload(fixture.access().client(), fixture.root(), namespace, owner);
         // An earlier run may have left the namespace behind.
         workload.delete();
+        awaitReadyNodes(fixture);
         workload.apply(members, item -> {
             patient(item);
             change.accept(item);
         });
         this.watch = new GroupWatch(fixture.access().client(), namespace, SampleWorkload.NAME);
         this.view = new MemberView(fixture.access().client(), namespace);
+    }
+
+    /** Nodes return one by one after an earlier test's fault, and the first of them would get all pods. */
+    private static void awaitReadyNodes(ClusterFixture fixture) {
+        Awaitility.await("all nodes are ready")
+                .atMost(TIMEOUT)
+                .until(() -> fixture.access().client().nodes().list().getItems().stream()
+                        .allMatch(node -> Readiness.isNodeReady(node)
+                                && node.getSpec().getTaints().stream().noneMatch(taint -> taint.getKey()
+                                        .matches("node.kubernetes.io/(unreachable|not-ready)"))));
     }
 
     /** Adds the timeouts of the profile training, so that a busy machine burns no fuse. A kill still does at once. */
