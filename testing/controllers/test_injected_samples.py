@@ -7,8 +7,10 @@ import re
 from pathlib import Path
 
 import pytest
+import vllm_sample
 import yaml
 from driver import until
+from driver.manifests import one
 
 pytestmark = pytest.mark.long
 
@@ -36,10 +38,20 @@ def formed_pods(job):
     return groups == [("Intact", len(pods))] and all(each.get("started") for each in containers) and pods
 
 
+def file_of(sample, folder):
+    """The nodes have no image of vLLM, so one replica of its stand-in runs."""
+    if sample != "vllm.yaml":
+        return SAMPLES / sample
+    objects = vllm_sample.with_stand_in(0, folder)
+    one(objects, "LeaderWorkerSet")["spec"]["replicas"] = 1
+    (folder / sample).write_text(yaml.safe_dump_all(objects))
+    return folder / sample
+
+
 @pytest.mark.parametrize("sample", WORKLOADS)
-def test_pods_start_and_form_their_group_and_a_second_inject_changes_nothing(job, kubectl_fusebox, sample):
+def test_pods_start_and_form_their_group_and_a_second_inject_changes_nothing(job, kubectl_fusebox, sample, tmp_path):
     inject = [str(kubectl_fusebox), "inject", "-n", job.namespace, "-f"]
-    injected = job.cluster.output(*inject, str(SAMPLES / sample))
+    injected = job.cluster.output(*inject, str(file_of(sample, tmp_path)))
     assert job.cluster.output(*inject, "-", stdin=injected) == injected
 
     kinds = {each["kind"] for each in yaml.safe_load_all(injected)}
@@ -54,4 +66,4 @@ def test_pods_start_and_form_their_group_and_a_second_inject_changes_nothing(job
     for pod in until("the group to form", lambda: formed_pods(job)):
         assert [each["name"] for each in pod["spec"]["initContainers"]].count("fusebox-agent") == 1
         wrappers = str(pod["spec"]["containers"][0].get("command")).count("fusebox-run")
-        assert wrappers == (sample not in ("trainer.yaml", "service.yaml"))
+        assert wrappers == (sample not in ("trainer.yaml", "service.yaml", "vllm.yaml"))
