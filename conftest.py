@@ -2,7 +2,6 @@
 
 import functools
 import os
-import shutil
 import signal
 import subprocess
 from pathlib import Path
@@ -102,18 +101,12 @@ def helm():
 
 
 @pytest.fixture(scope="session")
-def promtool(root):
-    """The installed promtool, or Debian's, unpacked below target/. Installing that package would start a server."""
-    if installed := shutil.which("promtool"):
-        return installed
-    folder = root / "target/promtool"
-    if not (folder / "complete").exists():
-        folder.mkdir(parents=True, exist_ok=True)
-        unpack = "apt-get download prometheus && dpkg-deb -x prometheus_*.deb . && rm ./*.deb && touch complete"
-        if subprocess.run(["sh", "-c", unpack], cwd=folder, timeout=600).returncode != 0:
-            give_up = pytest.fail if os.environ.get("CI") == "true" else pytest.skip
-            give_up("promtool is missing, and apt-get could not download the package prometheus")
-    return folder / "usr/bin/promtool"
+def promtool():
+    try:
+        return tool("tools/promtool")
+    except subprocess.CalledProcessError:
+        give_up = pytest.fail if os.environ.get("CI") == "true" else pytest.skip
+        give_up("promtool is missing, and apt-get could not download the package prometheus")
 
 
 @pytest.fixture(scope="session")

@@ -17,9 +17,8 @@ NEW_CLUSTER = "./fusebox cluster down; ./fusebox cluster up"
 WITH_IMAGES = f"tools/launch/build-images; {NEW_CLUSTER}"
 ALL_BUILT = "target/images-built testing/demo/target/built testing/compat/target/built"
 BUILD_RELEASES = "grep -v '^#' testing/compat/releases.tsv | cut -f 1 | xargs -I @ testing/compat/build @ --images"
-DOWNLOADS = f"""tools/launch/build-images; tools/test/build testing/e2e; {BUILD_RELEASES}; plugin/build; run/build
-    ./fusebox cluster build --controllers jobset,lws,trainjob,pytorchjob
-    tools/python-environment; tools/frameworks-packages"""
+DOWNLOADS = "tools/launch/build-images; plugin/build; run/build; tools/python-environment; tools/torch-environment"
+BUILD_CLUSTER = "./fusebox cluster build"
 
 MODULES = "operator agent core api identity client/java testing/sample testing/cluster/harness"
 SOURCES = "checks checks/chart checks/manual training/referees measure/jobset measure/rivals"
@@ -36,10 +35,10 @@ def on_new_cluster(name: str, folders: str, needs: set[str] = INSTALLED, options
     return replace(suite, command=f"{NEW_CLUSTER} --nodes={nodes}; {suite.command}")
 
 
-def on_second_cluster(suite: Suite) -> Suite:
-    """Lets a suite run beside one on the first cluster. What it would download is fetched first."""
-    inside = f'testing/cluster/second sh -ec {shlex.quote(suite.command)} "$0" "$@"'
-    return replace(suite, command=f"{DOWNLOADS}; {inside}")
+def apart(suite: Suite, downloads: str) -> Suite:
+    """Gives a suite a cluster of its own. Nothing can be downloaded there, so the commands `downloads` run first."""
+    inside = f'testing/cluster/apart {suite.name} sh -ec {shlex.quote(suite.command)} "$0" "$@"'
+    return replace(suite, command=f"{DOWNLOADS}; {downloads}; {inside}")
 
 
 def in_idle_time(suite: Suite) -> Suite:
@@ -86,7 +85,7 @@ _SUITES = [
     junit("operator", "operator", CLUSTER, NEW_CLUSTER),
     junit("control-plane", "testing/measure/load", CLUSTER),
     junit("end-to-end", "testing/e2e", CLUSTER, WITH_IMAGES),
-    on_new_cluster("installed", "checks/installed controllers training walkthrough"),
+    on_new_cluster("installed", "checks/installed controllers controllers/servers training walkthrough"),
     on_new_cluster("unattended", "unattended unattended/oldest", nodes=8),
     on_new_cluster("upgrade", "upgrade", INSTALLED | HISTORY),
     maven("build-images", "-Pquick,extras,images pre-integration-test", ALL_BUILT),
@@ -98,17 +97,28 @@ _SUITES = [
     with_priority(pytest("long-clients", testing("compat checks/demo"), AGENT | BROWSER | HISTORY | {"curl"})),
     pytest("long-loopback", testing("training/loopback"), AGENT | {"curl", "openmpi-bin"}),
     pytest("long-embedded-cluster", testing("cluster/test"), CLUSTER),
-    on_second_cluster(junit("long-end-to-end", "testing/e2e", CLUSTER, WITH_IMAGES)),
+    junit("long-end-to-end", "testing/e2e", CLUSTER, WITH_IMAGES),
     on_new_cluster("long-installed", "checks/installed walkthrough", INSTALLED | HISTORY),
     # Jobs without Fusebox are only measured there.
-    on_new_cluster("long-controllers", "controllers", options="--fusebox=with"),
-    # Each kind of fault, drain and hiccup comes once or twice. The default numbers make a soak.
-    on_second_cluster(
-        on_new_cluster("long-training", "training", INSTALLED | HISTORY, "--faults=18 --drains=1 --hiccups=1")
+    apart(
+        on_new_cluster("long-controllers", "controllers", options="--fusebox=with"),
+        f"{BUILD_CLUSTER} --controllers all; tools/promtool",
     ),
-    on_second_cluster(on_new_cluster("long-unattended", "unattended", options="--night-faults=7", nodes=11)),
+    on_new_cluster("long-servers", "controllers/servers", options="--fusebox=with"),
+    # Each kind of fault, drain and hiccup comes once or twice. The default numbers make a soak.
+    apart(
+        on_new_cluster("long-training", "training", INSTALLED | HISTORY, "--faults=18 --drains=1 --hiccups=1"),
+        f"{BUILD_CLUSTER}; {BUILD_RELEASES}; tools/frameworks-packages",
+    ),
+    apart(
+        on_new_cluster("long-unattended", "unattended", options="--night-faults=7", nodes=11),
+        f"{BUILD_CLUSTER} --controllers jobset,lws,trainjob,pytorchjob",
+    ),
     pytest("long-oldest-kubernetes", testing("unattended/oldest"), INSTALLED | {"micromamba"}),
-    on_second_cluster(on_new_cluster("long-upgrade", "upgrade", INSTALLED | HISTORY)),
+    apart(
+        on_new_cluster("long-upgrade", "upgrade", INSTALLED | HISTORY),
+        f"{BUILD_CLUSTER}; {BUILD_RELEASES}; tools/test/build testing/compat",
+    ),
 ]
 BY_NAME = {suite.name: suite for suite in _SUITES}
 # Making the images on the way saves a second build.

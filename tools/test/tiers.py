@@ -7,7 +7,10 @@ from runner import Runner, Suite
 
 @dataclass(frozen=True)
 class Stage:
-    """Its lanes run side by side, and a lane names suites that run in turn. Two lanes never share a cluster."""
+    """Its lanes run side by side, and a lane names suites that run in turn.
+
+    Only one lane can have the machine's cluster. In the others, a suite needs a cluster apart.
+    """
 
     lanes: list[str]
     # Whether a failure ends the run after this stage.
@@ -35,11 +38,12 @@ RELEASE = [
     Stage(["build-images build-releases"], is_gate=True),
     Stage(
         [
-            "long-browser long-installed long-controllers long-oldest-kubernetes"
-            " embedded-cluster long-embedded-cluster",
+            # Servers have short timeouts, so they come last, when the machine is calmer.
+            "long-browser long-installed embedded-cluster long-embedded-cluster long-oldest-kubernetes"
+            " long-end-to-end long-servers",
             # Unattended jobs need most of the machine, so they run while the other lanes mostly wait.
-            "long-unattended long-upgrade long-end-to-end long-training",
-            "long-modules long-fusebox-run long-loopback long-clients",
+            "long-unattended long-controllers long-training",
+            "long-modules long-fusebox-run long-loopback long-clients long-upgrade",
             "long-seeds",
         ]
     ),

@@ -4,7 +4,7 @@ import os
 from dataclasses import dataclass
 from pathlib import Path
 
-# Names the cgroups and the lock, which no namespace separates. testing/cluster/second sets it.
+# Names the cgroups and the lock, which no namespace separates. testing/cluster/apart sets it.
 NAME = os.environ.get("FUSEBOX_CLUSTER") or "fusebox"
 BRIDGE = "fb0"
 # Its own: the first one that a bridge gets by itself changes with its ports.

@@ -59,7 +59,7 @@ class Snapshot:
 
 
 def _is_this_clusters(cgroup: Path) -> bool:
-    """A kubelet could also leave its cgroup outside the cluster's tree. Names such as fusebox-second are others'."""
+    """A kubelet could also leave its cgroup outside the cluster's tree. Names such as fusebox-x belong to others."""
     parts = cgroup.parts
     return NAME in parts or ("kubepods" in str(cgroup) and not any(part.startswith(f"{NAME}-") for part in parts))
 
