@@ -39,7 +39,9 @@ import java.util.stream.Stream;
  */
 final class EarlierRelease implements AutoCloseable {
     static final String MARKER = "fusebox.dev/cordoned-by";
-    static final int HOLDERS = 6;
+    /** One on each node. The first release can begin an epoch before it has all votes against a node's second pod. */
+    static final int HOLDERS = 3;
+
     static final int SPENDERS = 3;
 
     private static final String HOLDER_NAMESPACE = "upgrade-holder";
@@ -134,10 +136,10 @@ final class EarlierRelease implements AutoCloseable {
                 .filter(name -> !operators.contains(name))
                 .findFirst()
                 .orElseThrow(() -> new CommandFailure("operators run on all nodes"));
-        holder.workload()
-                .apply(
-                        HOLDERS,
-                        item -> change(item, Map.of("mode", "Enforce", "podAction", "None", "nodeAction", "Cordon")));
+        holder.workload().apply(HOLDERS, item -> {
+            change(item, Map.of("mode", "Enforce", "podAction", "None", "nodeAction", "Cordon"));
+            spread(item);
+        });
         // The first release takes an agent for failed that starts beside too many others.
         intact(holder, HOLDERS, 1);
         spender.workload().apply(SPENDERS, item -> {
@@ -157,6 +159,13 @@ final class EarlierRelease implements AutoCloseable {
     void awaitWarmUp() {
         Duration leads = Duration.between(old.operatorsSince(), Instant.now());
         Pause.sleep(LEADER_WARM_UP.minus(leads).isPositive() ? LEADER_WARM_UP.minus(leads) : Duration.ZERO);
+    }
+
+    private static void spread(HasMetadata item) {
+        if (item instanceof Deployment deployment) {
+            PodSpec pod = deployment.getSpec().getTemplate().getSpec();
+            pod.getTopologySpreadConstraints().forEach(constraint -> constraint.setWhenUnsatisfiable("DoNotSchedule"));
+        }
     }
 
     private static void avoid(HasMetadata item, String node) {
