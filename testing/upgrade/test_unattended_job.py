@@ -62,7 +62,11 @@ def marks(cluster, name):
     return annotations, [taint["key"] for taint in node["spec"].get("taints", [])]
 
 
-def test_job_bad_node_extending_profile_and_kept_group_outlast_an_upgrade_and_a_rollback(empty_cluster, cluster, job):
+# A release must pass this on the same code as its long tests.
+@pytest.mark.parametrize("tier", ["rest", pytest.param("release", marks=pytest.mark.long)])
+def test_job_bad_node_extending_profile_and_kept_group_outlast_an_upgrade_and_a_rollback(
+    empty_cluster, cluster, job, tier
+):
     def stored():
         objects = [*job.groups(), *job.items(FUSEBOX_API, "failuregroupprofiles")]
         why = json.loads(job.plugin("why", ended.name, "-o", "json"))
