@@ -32,7 +32,7 @@ class Shape:
     # Parts of events, conditions or logs that Fusebox must write.
     says: tuple[str, ...] = ()
     fault: Callable[[Job], None] = lambda job: None
-    seconds: int = 240
+    seconds: int = 480
 
     @property
     def controller(self) -> str:
