@@ -227,6 +227,7 @@ public final class RecoveryTracker {
         List<PodFact> placed = pods.stream()
                 .filter(pod -> runs && isNodeReady.test(pod.node()))
                 .toList();
+        clock.follow(PodUids.uids(pods));
         long seconds = clock.update(
                 runs,
                 PodUids.uids(

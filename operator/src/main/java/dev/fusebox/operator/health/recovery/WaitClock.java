@@ -3,6 +3,7 @@ package dev.fusebox.operator.health.recovery;
 import dev.fusebox.operator.health.ladder.HandOver;
 import dev.fusebox.operator.health.model.Since;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 
@@ -12,9 +13,19 @@ final class WaitClock {
     private Set<String> startingPods = Set.of();
     private Optional<Long> runsSinceNanos = Optional.empty();
     private Duration waited;
+    private Set<String> knownPods = Set.of();
 
     WaitClock(int storedMinutes) {
         waited = Duration.ofMinutes(storedMinutes);
+    }
+
+    /** Begins the wait anew if none of the group's pods is left: new pods for all are what a hand-over would bring. */
+    void follow(Set<String> pods) {
+        if (!knownPods.isEmpty() && Collections.disjoint(knownPods, pods)) {
+            waited = Duration.ZERO;
+            runsSinceNanos = Optional.empty();
+        }
+        knownPods = pods;
     }
 
     /**
