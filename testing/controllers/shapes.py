@@ -345,7 +345,8 @@ SLOW = {
         roles(job(pod("echo trains; once first-$me || exit 0; after cut; pause 600; exit 1")), failurePolicy=RESTARTS),
         "Completes",
         {"trains": 4},
-        says=("is unreachable on a live node",),
+        # The fence time does not count towards the operator's ten minutes, so the pod gives up first.
+        says=("Unreachable w-w-0-1", "This pod has waited for 600 s without reaching the operator"),
         fault=cut_rank_1,
         seconds=900,
     ),
