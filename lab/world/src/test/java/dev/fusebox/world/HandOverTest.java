@@ -2,7 +2,13 @@ package dev.fusebox.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.rules.Limits;
+import dev.fusebox.world.cluster.FailurePolicy;
+import dev.fusebox.world.cluster.SimOwner;
+import dev.fusebox.world.cluster.UnattendedJob;
+import dev.fusebox.world.cluster.World;
 import dev.fusebox.world.fault.LastingFault;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +46,24 @@ class HandOverTest extends UnattendedScenario {
         assertThat(job.job.handedOverAt).as(world::timeline).isZero();
 
         await(() -> job.job.handedOverAt > 0, 40);
+    }
+
+    @Test
+    void newPodsOfARestartedJobSetDoNotInheritTheWaitOfTheOldOnes() {
+        world = new World(1, 4, UnattendedJob.GRANTS);
+        world.run(Limits.WARM_UP_SECONDS);
+        FailurePolicy oneRestart = new FailurePolicy(false, 0, false, false, 1);
+        job = new UnattendedJob(world, UnattendedJob.Shape.of(SimOwner.RESTARTING_JOB_SET, 2), "training", oneRestart);
+        await(job::works, 60);
+        world.split(List.of(pod(1)));
+        pod(1).operatorBlocked = true;
+        job.workload.onScheduled.add(pod -> pod.operatorBlocked = pod.index() == 1);
+        await(() -> job.workload.restarts() == 1, 900);
+
+        world.run(180);
+        assertThat(job.workload.hasFailed()).as(world::timeline).isFalse();
+        pod(1).operatorBlocked = false;
+        expectRecoveryWithin(120);
     }
 
     @Test
