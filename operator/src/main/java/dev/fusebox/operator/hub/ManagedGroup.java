@@ -97,7 +97,8 @@ final class ManagedGroup {
         }
         controller.progressReported(report, nowNanos);
         boolean forecastChanges = protection.progressReported(report);
-        return progress.record(podUid, report, nowNanos) || forecastChanges;
+        ProgressReport meant = spec().groupReadiness() ? ProgressTracker.ofServer(report) : report;
+        return progress.record(podUid, meant, nowNanos) || forecastChanges;
     }
 
     long lifelessPauses() {

@@ -23,6 +23,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which pods concern a group: those that it selects, or selected once. */
 class ManagedGroupTest {
@@ -98,6 +100,26 @@ class ManagedGroupTest {
         there(other("a"));
         Case open = new Case("a", "cart-a", "n1", "Unreachable", 2, 4, 9_000, 1, 0, Instant.EPOCH, false, List.of());
         assertThat(group(open).pods(facts)).extracting(PodFact::uid).containsExactly("a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0, PROGRESSING", "true, 5000, NO_MEMBER_NAMED", "false, 0, NO_MEMBER_NAMED"})
+    void longPauseIsShownUnlessTheGroupIsAServerWithoutASignOfAHang(
+            boolean server, long hangMillis, ProgressReport.State shown) {
+        there(pod("a"));
+        ManagedGroup group = group();
+        group.updateSpec(server ? new TestingSpec().groupReadiness().spec() : CART, List.of());
+        ProgressReport pause = ProgressReport.newBuilder()
+                .setGroupEpoch(GroupEpoch.newBuilder().setEpoch(1))
+                .setState(ProgressReport.State.NO_MEMBER_NAMED)
+                .setHangMilliseconds(hangMillis)
+                .build();
+
+        group.onProgress("a", pause, 0);
+        group.controller().evaluate(group.pods(facts), Set.of(), 0, Instant.EPOCH);
+        group.publishIfDue(group.state().orElseThrow(), 0);
+
+        assertThat(group.published().orElseThrow().progress().getState()).isEqualTo(shown);
     }
 
     @Test

@@ -63,6 +63,16 @@ public final class ProgressTracker {
         return report.getState() == ProgressReport.State.MEMBER_HANGS || report.getHangMilliseconds() > 0;
     }
 
+    /**
+     * Returns the report for a server, which is idle if it pauses without a sign of a hang. An agent knows that its pod
+     * serves only under fusebox-run.
+     */
+    public static ProgressReport ofServer(ProgressReport report) {
+        return report.getState() == ProgressReport.State.NO_MEMBER_NAMED && !showsHang(report)
+                ? report.toBuilder().setState(ProgressReport.State.PROGRESSING).build()
+                : report;
+    }
+
     private boolean isCurrent(EpochState life, long nowNanos) {
         return life.fuse() == Fuse.INTACT
                 && life.epoch() == latest.getGroupEpoch().getEpoch()
