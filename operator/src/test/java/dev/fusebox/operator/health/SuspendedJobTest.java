@@ -88,6 +88,18 @@ class SuspendedJobTest {
                 .doesNotContain("FuseBurnt");
     }
 
+    @ParameterizedTest
+    @MethodSource("burnsByTheFirstDeletion")
+    void deletedJobLeavesNoIncidentIfTheOperatorStallsBeforeItLearnsOfTheDeletion(Consumer<FailingEpoch> burn) {
+        deliver(List.of(deleted(0), burn));
+        assertThat(status.incidents).hasSize(1);
+
+        cluster.nowNanos += 12_000_000_000L;
+        deliver(List.of(e -> cluster.controller.workload(WorkloadState.FINISHED)));
+
+        assertThat(status.incidents).isEmpty();
+    }
+
     static Stream<List<Consumer<FailingEpoch>>> incidents() {
         return Stream.of(
                 List.of(burnsByVerdict(0, VerdictKind.UNREACHABLE)),
@@ -101,7 +113,7 @@ class SuspendedJobTest {
                                 .evicted()
                                 .fact()),
                         ALL_SAVE),
-                List.of(deleted(0), deleted(1), ALL_SAVE, e -> e.cluster.run(10_000)),
+                List.of(deleted(0), deleted(1), ALL_SAVE, e -> e.cluster.run(4_990), e -> e.cluster.run(5_000)),
                 List.of(
                         e -> e.cluster.controller.spec(
                                 new TestingSpec().manual("").spec()),

@@ -33,6 +33,9 @@ public final class IncidentTracker {
     /** A controller that suspends a job deletes its pods within this time of the burn that the first one causes. */
     private static final long STOP_NANOS = 10_000_000_000L;
 
+    /** The hub evaluates each group at least this often, unless the operator stalls. */
+    private static final long ROUND_NANOS = 5_000_000_000L;
+
     private final CurrentEpoch epoch;
     private final AgentStates agentStates;
     private final TimeLostTracker timeLost;
@@ -51,6 +54,11 @@ public final class IncidentTracker {
 
     /** Whether the stored first error may be that of an earlier run. It then counts for nothing in this one. */
     private boolean errorMayBeInherited;
+
+    private Optional<Long> weighedNanos = Optional.empty();
+
+    /** For how long the operator has stalled since the newest incident. It has learnt of no stop in that time. */
+    private long stalledNanos;
 
     /** Restores the newest incident from a stored status. */
     public IncidentTracker(
@@ -112,6 +120,8 @@ public final class IncidentTracker {
         run = Optional.of(IncidentRun.of(now.pods().all()));
         runIsOver = false;
         errorMayBeInherited = false;
+        weighedNanos = Optional.empty();
+        stalledNanos = 0;
         addBurns(incident, now);
         timeLost.awaitsProgressSince()
                 .map(since -> Duration.between(since, now.wall()).toMillis())
@@ -167,8 +177,10 @@ public final class IncidentTracker {
         if (runIsOver || workload == WorkloadState.SUSPENDED) {
             timeLost.runEnded();
         }
+        weighedNanos.ifPresent(last -> stalledNanos += Math.max(0, now.nowNanos() - last - ROUND_NANOS));
+        weighedNanos = Optional.of(now.nowNanos());
         // The whole job was stopped. Under reform Manual the group waits for a person, who needs the incident.
-        if (epoch.spec().reformsAutomatically() && now.nowNanos() - epoch.burntNanos() <= STOP_NANOS) {
+        if (epoch.spec().reformsAutomatically() && now.nowNanos() - epoch.burntNanos() - stalledNanos <= STOP_NANOS) {
             of(epoch.number())
                     .filter(OpenIncident::mayFollowDeletion)
                     .ifPresent(incident -> incident.withdrawIfStopped(workload));
