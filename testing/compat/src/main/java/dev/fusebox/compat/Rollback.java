@@ -2,12 +2,15 @@ package dev.fusebox.compat;
 
 import dev.fusebox.harness.cluster.Chart;
 import dev.fusebox.harness.cluster.ClusterAccess;
+import dev.fusebox.harness.cluster.MemberPod;
 import dev.fusebox.harness.cluster.SampleWorkload;
 import dev.fusebox.harness.command.Pause;
+import dev.fusebox.harness.observe.GroupState;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -22,7 +25,8 @@ record Rollback(ClusterAccess access, EarlierRelease earlier, PrintStream out) {
         EarlierRelease.Group group = earlier.holder();
         awaitOperators("the end of the earlier operators", false);
         Pause.sleep(REPLICAS_ARE_LISTED);
-        burnAndRecover();
+        List<MemberPod> pods = group.workload().pods();
+        burnAndReplace(pods.getFirst());
         EarlierRelease.await("a timeline and a run time in the status", () -> newStatusFields() == 2);
         setNewFields("0", "900", "true");
         setNewFields("null", "null", "null");
@@ -35,7 +39,7 @@ record Rollback(ClusterAccess access, EarlierRelease earlier, PrintStream out) {
                 "a status of the earlier release",
                 () -> isStatusCurrent() && group.newest().isIntact(EarlierRelease.HOLDERS));
         long epochAfter = group.newest().epoch();
-        burnAndRecover();
+        burnAndReplace(pods.getLast());
         int keptFields = definitionHasTimelines() ? 2 : 0;
         boolean passed = epochAfter == epoch && operatorRestarts() == 0 && newStatusFields() == keptFields;
         out.printf(
@@ -49,13 +53,18 @@ record Rollback(ClusterAccess access, EarlierRelease earlier, PrintStream out) {
         EarlierRelease.await(what, () -> operators().allMatch(pod -> earlier.runsIn(pod) == ofEarlierRelease));
     }
 
-    private void burnAndRecover() {
+    /** A deletion alone would not do: up to 0.2.0, an agent can miss it even under onLeave: Burn. */
+    private void burnAndReplace(MemberPod pod) {
         EarlierRelease.Group group = earlier.holder();
-        patch("{\"spec\":{\"onLeave\":\"Burn\"}}");
         EarlierRelease.await(
                 "a whole group", () -> isStatusCurrent() && group.newest().isIntact(EarlierRelease.HOLDERS));
         long epoch = group.newest().epoch();
-        group.workload().deletePod(group.workload().pods().getFirst().name());
+        group.workload().hang(pod);
+        EarlierRelease.await("a burn", () -> {
+            GroupState state = group.newest();
+            return state.epoch() > epoch || state.fuse().equals(GroupState.BURNT);
+        });
+        group.workload().deletePod(pod.name());
         EarlierRelease.intact(group, EarlierRelease.HOLDERS, epoch + 1);
     }
 
