@@ -33,9 +33,6 @@ public final class IncidentTracker {
     /** A controller that suspends a job deletes its pods within this time of the burn that the first one causes. */
     private static final long STOP_NANOS = 10_000_000_000L;
 
-    /** The hub evaluates each group at least this often, unless the operator stalls. */
-    private static final long ROUND_NANOS = 5_000_000_000L;
-
     private final CurrentEpoch epoch;
     private final AgentStates agentStates;
     private final TimeLostTracker timeLost;
@@ -177,7 +174,8 @@ public final class IncidentTracker {
         if (runIsOver || workload == WorkloadState.SUSPENDED) {
             timeLost.runEnded();
         }
-        weighedNanos.ifPresent(last -> stalledNanos += Math.max(0, now.nowNanos() - last - ROUND_NANOS));
+        // A gap between two evaluations uses at most half the time for a stop. Only a stall makes a longer one.
+        weighedNanos.ifPresent(last -> stalledNanos += Math.max(0, now.nowNanos() - last - STOP_NANOS / 2));
         weighedNanos = Optional.of(now.nowNanos());
         // The whole job was stopped. Under reform Manual the group waits for a person, who needs the incident.
         if (epoch.spec().reformsAutomatically() && now.nowNanos() - epoch.burntNanos() - stalledNanos <= STOP_NANOS) {
