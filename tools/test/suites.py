@@ -19,6 +19,7 @@ ALL_BUILT = "target/images-built testing/demo/target/built testing/compat/target
 BUILD_RELEASES = "grep -v '^#' testing/compat/releases.tsv | cut -f 1 | xargs -I @ testing/compat/build @ --images"
 DOWNLOADS = "tools/launch/build-images; plugin/build; run/build; tools/python-environment; tools/torch-environment"
 BUILD_CLUSTER = "./fusebox cluster build"
+ENVIRONMENTS = "tools/frameworks-packages; tools/vllm-environment; tools/oldest-kubernetes"
 
 MODULES = "operator agent core api identity client/java testing/sample testing/cluster/harness"
 SOURCES = "checks checks/chart checks/manual training/referees measure/jobset measure/rivals"
@@ -90,6 +91,8 @@ _SUITES = [
     on_new_cluster("upgrade", "upgrade", INSTALLED | HISTORY),
     maven("build-images", "-Pquick,extras,images pre-integration-test", ALL_BUILT),
     Suite("build-releases", BUILD_RELEASES, frozenset(AGENT | HISTORY), has_tests=False),
+    Suite("build-controllers", f"{BUILD_CLUSTER} --controllers all", frozenset(CLUSTER), has_tests=False),
+    Suite("downloads", f"{DOWNLOADS}; {ENVIRONMENTS}", frozenset(AGENT | NODE | {"micromamba"}), has_tests=False),
     junit("long-modules", "core operator", set(), suffix="Test"),
     in_idle_time(junit("long-seeds", "lab lab/world", set(), suffix="Test")),
     go("long-fusebox-run", "run", AGENT, "-run=BesideBusyLoops ./cmd/fusebox-run -long"),

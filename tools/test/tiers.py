@@ -34,8 +34,8 @@ REST = [
     Stage(["six-agents unattended end-to-end installed", "images"]),
 ]
 RELEASE = [
-    # Two lanes must not build the same thing at once.
-    Stage(["build-images build-releases"], is_gate=True),
+    # A build beside the tests would starve their agents, and one of the cluster holds the lock that each fault needs.
+    Stage(["build-images build-releases downloads", "build-controllers"], is_gate=True),
     Stage(
         [
             # Servers have short timeouts, so they come last, when the machine is calmer.
