@@ -140,7 +140,9 @@ def other_controllers(bed: Testbed) -> None:
         with ExitStack() as frozen:
             for job, began in [(job, frozen.enter_context(faults.frozen_pod(bed, job, 1))) for job in jobs]:
                 bed.report("frozen pod", job.kind, f"{job.recovery_seconds(began):.1f} s")
-    bed.release("node4")
+    # On a busy machine, four replacements can starve each other, and their node is then held as bad too.
+    for node in _NIGHT_NODES:
+        bed.release(node)
 
 
 def hiccups(bed: Testbed) -> None:
