@@ -18,7 +18,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 ---
 # The sidecar of this release, as a patch for a workload's pod template. The operator does not read this ConfigMap.
 apiVersion: v1
@@ -30,7 +30,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 data:
   # What kubectl fusebox inject needs besides the patches below.
   inject.yaml: |
@@ -87,7 +87,7 @@ data:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            image: fusebox/agent:0.5.0
+            image: fusebox/agent:0.6.0
             imagePullPolicy: Never
             lifecycle:
               preStop:
@@ -198,7 +198,7 @@ data:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            image: fusebox/agent:0.5.0
+            image: fusebox/agent:0.6.0
             imagePullPolicy: Never
             lifecycle:
               preStop:
@@ -291,7 +291,7 @@ data:
           initContainers:
           # A native sidecar: it starts before the application and stops after it.
           - name: fusebox-agent
-            image: fusebox/agent:0.5.0
+            image: fusebox/agent:0.6.0
             imagePullPolicy: Never
             restartPolicy: Always
             # Kubernetes >= 1.36: the agent's exit code 88 makes the kubelet restart all containers of this pod in place,
@@ -374,7 +374,7 @@ metadata:
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
   name: failuregroupprofiles.fusebox.dev
 spec:
   group: fusebox.dev
@@ -940,7 +940,7 @@ metadata:
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
   name: failuregroups.fusebox.dev
 spec:
   group: fusebox.dev
@@ -2526,7 +2526,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 rules:
 - apiGroups: [fusebox.dev]
   resources: [failuregroups]
@@ -2588,7 +2588,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 rules:
 # Verifies the agents' tokens.
 - apiGroups: [authentication.k8s.io]
@@ -2607,7 +2607,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 rules:
 - apiGroups: [""]
   resources: [nodes]
@@ -2627,7 +2627,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
 - apiGroups: [fusebox.dev]
@@ -2642,7 +2642,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
@@ -2658,7 +2658,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -2676,7 +2676,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -2694,7 +2694,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -2713,7 +2713,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
@@ -2740,7 +2740,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
@@ -2755,7 +2755,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -2774,7 +2774,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -2793,7 +2793,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 spec:
   selector:
     app.kubernetes.io/name: fusebox-operator
@@ -2812,7 +2812,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 spec:
   replicas: 2
   strategy:
@@ -2828,7 +2828,7 @@ spec:
         app.kubernetes.io/name: fusebox-operator
         app.kubernetes.io/instance: fusebox
         app.kubernetes.io/part-of: fusebox
-        app.kubernetes.io/version: "0.5.0"
+        app.kubernetes.io/version: "0.6.0"
       annotations:
         kubectl.kubernetes.io/default-container: operator
         prometheus.io/scrape: "true"
@@ -2839,7 +2839,7 @@ spec:
       terminationGracePeriodSeconds: 15
       containers:
       - name: operator
-        image: fusebox/operator:0.5.0
+        image: fusebox/operator:0.6.0
         imagePullPolicy: Never
         args:
         - --trust-domain=cluster.local
@@ -2912,7 +2912,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 spec:
   priorityLevelConfiguration: {name: leader-election}
   matchingPrecedence: 200
@@ -2937,7 +2937,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 spec:
   failurePolicy: Ignore
   matchConstraints:
@@ -3009,7 +3009,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 spec:
   policyName: fusebox-operator-fusebox-system-warnings
   validationActions: [Warn]
