@@ -1884,6 +1884,32 @@ spec:
                         type: object
                       maxItems: 24
                       type: array
+                    votes:
+                      description: The observers' votes against those pods. At most
+                        16. Absent if no observer voted.
+                      items:
+                        properties:
+                          member:
+                            description: Name of the pod that the vote is against.
+                            maxLength: 253
+                            type: string
+                          node:
+                            description: Node of the observer.
+                            maxLength: 253
+                            type: string
+                          observer:
+                            description: Name of the pod that voted.
+                            maxLength: 253
+                            type: string
+                          phiMilli:
+                            description: The observer's suspicion level when it voted,
+                              in thousandths. At most 300000.
+                            maximum: 300000
+                            minimum: 0
+                            type: integer
+                        type: object
+                      maxItems: 16
+                      type: array
                   required:
                   - id
                   type: object

@@ -36,6 +36,10 @@ public final class IncidentStatus {
     @JsonPropertyDescription("The pods that the cause is about. At most 8.")
     public List<Member> members;
 
+    @Size(max = 16)
+    @JsonPropertyDescription("The observers' votes against those pods. At most 16. Absent if no observer voted.")
+    public List<Vote> votes;
+
     @Size(max = 24)
     @JsonPropertyDescription("What was observed from the failure to the first step after it, in the order of time.")
     public List<Point> timeline;
@@ -120,6 +124,27 @@ public final class IncidentStatus {
         @Size(max = 253)
         @JsonPropertyDescription("Node of the pod.")
         public String node;
+    }
+
+    /** One observer's vote against a pod that an incident is about. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public static final class Vote {
+        @Size(max = 253)
+        @JsonPropertyDescription("Name of the pod that the vote is against.")
+        public String member;
+
+        @Size(max = 253)
+        @JsonPropertyDescription("Name of the pod that voted.")
+        public String observer;
+
+        @Size(max = 253)
+        @JsonPropertyDescription("Node of the observer.")
+        public String node;
+
+        @Min(0)
+        @Max(300_000)
+        @JsonPropertyDescription("The observer's suspicion level when it voted, in thousandths. At most 300000.")
+        public Integer phiMilli;
     }
 
     /** One point of a timeline. */

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,10 +61,10 @@ public final class MixedReplicas {
         if (readers != Images.ALIKE) {
             return likeStored(status, stored);
         }
-        // Without any answer, only a stored fence shows that the replicas and the definition know it.
-        return latest.isEmpty() && stored.map(known -> known.fence).isEmpty()
-                ? Release.V0_5.removeFrom(status)
-                : status;
+        // Without any answer, only stored fields show that the replicas and the definition know their release.
+        return latest.isPresent()
+                ? status
+                : without(status, Release.V0_5, release -> stored.filter(release::isIn).isEmpty());
     }
 
     /** Every replica reads the stored fields already, and to remove them would erase the group's history. */
@@ -71,12 +72,18 @@ public final class MixedReplicas {
         if (stored.filter(Release::anyIsIn).isEmpty()) {
             return Release.V0_3.removeFrom(status);
         }
-        return Stream.of(Release.values())
-                .skip(1)
-                .filter(release -> release.isIn(status) && !release.isKeptIn(stored.orElseThrow()))
-                .findFirst()
-                .map(release -> release.removeFrom(status))
-                .orElse(status);
+        return without(status, Release.V0_4, release -> !release.isKeptIn(stored.orElseThrow()));
+    }
+
+    /** Returns the status without the fields of each release from {@code first} on that is withheld. */
+    private static FailureGroupStatus without(FailureGroupStatus status, Release first, Predicate<Release> withheld) {
+        FailureGroupStatus rest = status;
+        for (Release release : Release.values()) {
+            if (release.compareTo(first) >= 0 && release.isIn(status) && withheld.test(release)) {
+                rest = release.removeOwnFrom(rest);
+            }
+        }
+        return rest;
     }
 
     /** A restart waits for the write of its epoch, which gets no further request if the fields are stored already. */

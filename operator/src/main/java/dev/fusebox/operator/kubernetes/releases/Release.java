@@ -4,7 +4,6 @@ import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -22,9 +21,13 @@ enum Release {
                     + " status.timeLost.measuredInterruptions status.timeLost.remainder"
                     + " status.timeLost.ongoing.awaitsProgress",
             "status.hang.seconds"),
-    V0_5(5, false, "status.fence status.recovery", "");
+    V0_5(5, false, "status.fence status.recovery", ""),
+    V0_6(6, true, "status.incidents.votes", "");
 
     private static final Pattern PATH = Pattern.compile("\\b(spec|status)(\\.\\w+)+");
+
+    /** The index or key that the API server puts into the path of a list's item. */
+    private static final Pattern ITEM = Pattern.compile("(?<=\\w)\\[[^\\[\\]]*](?=\\.)");
 
     private final int minor;
     private final boolean keptOnceStored;
@@ -54,14 +57,7 @@ enum Release {
 
     /** Returns the oldest release of which a text names a field. A path that the table lacks counts as one of 0.4.0. */
     static Release oldestNamedIn(String text) {
-        // The API server puts an index or a key into the path of an incident's field, so only its end is compared.
-        String ends = V0_3.paths()
-                .map(path -> path.substring(path.lastIndexOf('.') + 1))
-                .collect(Collectors.joining("|"));
-        if (Pattern.compile("\\.(" + ends + ")\\b").matcher(text).find()) {
-            return V0_3;
-        }
-        return PATH.matcher(text)
+        return PATH.matcher(ITEM.matcher(text).replaceAll(""))
                 .results()
                 .map(path -> of(path.group()).orElse(V0_4))
                 .min(Comparator.naturalOrder())
@@ -91,6 +87,11 @@ enum Release {
         return StatusFields.without(
                 status,
                 Stream.of(values()).filter(other -> other.minor >= minor).flatMap(Release::paths));
+    }
+
+    /** Returns the status without the fields of this release. */
+    FailureGroupStatus removeOwnFrom(FailureGroupStatus status) {
+        return StatusFields.without(status, paths());
     }
 
     /** Returns whether a version, or the tag of an image, names an earlier release. */

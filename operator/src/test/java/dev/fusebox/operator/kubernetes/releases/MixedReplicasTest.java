@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.api.v1alpha1.FenceStatus;
 import dev.fusebox.api.v1alpha1.HangStatus;
+import dev.fusebox.api.v1alpha1.IncidentStatus;
 import dev.fusebox.api.v1alpha1.ProblemStatus;
 import dev.fusebox.api.v1alpha1.ProtectionStatus;
 import dev.fusebox.api.v1alpha1.RunTimeStatus;
@@ -122,6 +123,69 @@ class MixedReplicasTest {
 
         assertThat(List.of(underOlderDefinition, besideOlderReplica))
                 .allMatch(written -> written.fence == null && written.protection != null);
+    }
+
+    @Test
+    void firstVotesWaitForTheLastReplicaOfThePreviousRelease() throws IOException {
+        replica("a", "operator:0.6.0", "Running", "0.6.0");
+        replica("b", "operator:0.5.0", "Running", "0.5.0");
+        FailureGroupStatus status = withVotes();
+
+        assertThat(replicas.protect(status, Optional.of(withHistory()), client, 0))
+                .usingRecursiveComparison()
+                .isEqualTo(withHistory());
+        replica("b", "operator:0.5.0", "Succeeded", "0.5.0");
+        assertThat(replicas.protect(status, Optional.of(withHistory()), client, 10_000_000_000L))
+                .isSameAs(status);
+    }
+
+    @Test
+    void storedVotesOutlastAnUpgradeThatRemovesTheFence() throws IOException {
+        replica("a", "operator:0.6.0", "Running", "0.6.0");
+        replica("b", "operator:0.7.0", "Running", "0.7.0");
+        FailureGroupStatus status = withVotes();
+        status.fence = new FenceStatus();
+
+        assertThat(replicas.protect(status, Optional.of(status), client, 0))
+                .usingRecursiveComparison()
+                .isEqualTo(withVotes());
+    }
+
+    @Test
+    void burnBeforeAnyAnswerKeepsStoredVotesButBeginsNone() {
+        FailureGroupStatus burnt = withVotes();
+        burnt.fuse = FailureGroupStatus.FuseState.Burnt;
+        burnt.fence = new FenceStatus();
+        FailureGroupStatus stored = withHistory();
+        stored.fence = burnt.fence;
+
+        FailureGroupStatus first = replicas.protect(burnt, Optional.of(stored), client, 0);
+        FailureGroupStatus later = replicas.protect(burnt, Optional.of(withVotes()), client, 0);
+
+        assertThat(first.incidents.getFirst().votes).isNull();
+        assertThat(first.fence).isNotNull();
+        assertThat(later.incidents.getFirst().votes).hasSize(1);
+        assertThat(later.fence).isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"[0].votes, true", "[id=\"1-1\"].votes, true", "[0].timeline, false", "[id=\"1-1\"].how, false"})
+    void refusedFieldOfAnIncidentCostsOnlyItsReleaseAndLaterOnes(String field, boolean keepsEarlier) {
+        FailureGroupStatus status = withVotes();
+        status.protection = new ProtectionStatus();
+        replicas.writeFailed(new IOException(".status.incidents" + field + ": field not declared in schema"), 0);
+
+        FailureGroupStatus written = replicas.protect(status, Optional.of(status), client, 0);
+
+        assertThat(written.incidents.getFirst().votes).isNull();
+        assertThat(written.incidents.getFirst().timeline != null).isEqualTo(keepsEarlier);
+        assertThat(written.protection != null).isEqualTo(keepsEarlier);
+    }
+
+    private static FailureGroupStatus withVotes() {
+        FailureGroupStatus status = withHistory();
+        status.incidents.getFirst().votes = List.of(new IncidentStatus.Vote());
+        return status;
     }
 
     @Test
