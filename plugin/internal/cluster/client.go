@@ -3,6 +3,7 @@ package cluster
 
 import (
 	"context"
+	"net/http"
 	"time"
 
 	"k8s.io/client-go/discovery"
@@ -17,6 +18,8 @@ type Client struct {
 	Dynamic   dynamic.Interface
 	Core      corev1.CoreV1Interface
 	Discovery discovery.DiscoveryInterface
+	// agents follows no redirect, because a pod writes its answers, and could have the user's credentials sent elsewhere.
+	agents corev1.CoreV1Interface
 }
 
 // New makes no request.
@@ -33,6 +36,11 @@ func New(config *rest.Config) (*Client, error) {
 		return nil, err
 	}
 	if client.Core, err = corev1.NewForConfigAndClient(config, connection); err != nil {
+		return nil, err
+	}
+	proxy := *connection
+	proxy.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	if client.agents, err = corev1.NewForConfigAndClient(config, &proxy); err != nil {
 		return nil, err
 	}
 	client.Discovery, err = discovery.NewDiscoveryClientForConfigAndClient(config, connection)

@@ -52,11 +52,11 @@ func (c *Client) Raw(ctx context.Context, path string) ([]byte, error) {
 	return c.Discovery.RESTClient().Get().AbsPath(path).DoRaw(ctx)
 }
 
-// Metrics reads an agent's metrics through the API server. A frozen agent never answers, so the wait is short.
-func (c *Client) Metrics(ctx context.Context, namespace, pod string) ([]byte, error) {
+// AskAgent reads a path of an agent's health port through the API server. A frozen agent never answers, so the wait is short.
+func (c *Client) AskAgent(ctx context.Context, namespace, pod, path string) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
-	return c.Core.Pods(namespace).ProxyGet("", pod, "7118", "metrics", nil).DoRaw(ctx)
+	return c.agents.Pods(namespace).ProxyGet("", pod, "7118", path, nil).DoRaw(ctx)
 }
 
 // PatchPauses sends a patch that changes a group's pauses.

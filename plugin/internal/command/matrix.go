@@ -32,12 +32,15 @@ type matrixRow struct {
 	// Sees counts the members by their state.
 	Sees  map[string]int `json:"sees,omitempty"`
 	Error string         `json:"error,omitempty"`
+	observerView
+	// viewFault says why an agent that has answered shows no phi.
+	viewFault string
 }
 
 func newMatrix(s *session) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "matrix GROUP",
-		Short: "Show how many members each agent sees as healthy, suspected and failed, and the broken links",
+		Short: "Show how many members each agent sees as healthy, suspected and failed, the broken links, and each observer's phi",
 		Args:  oneGroup,
 	}
 	format := addOutputFlag(cmd)
@@ -58,12 +61,15 @@ func newMatrix(s *session) *cobra.Command {
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
+		if note := missingViews(rows); note != "" {
+			s.note("%s", note)
+		}
 		return format.print(s.Out, matrix{rows, group.Condition("LinksHealthy").Message, s.view(selected.scope).Width})
 	})
 }
 
 func askAgent(ctx context.Context, client *cluster.Client, group *summary.Group, pod string) matrixRow {
-	metrics, err := client.Metrics(ctx, group.Namespace, pod)
+	metrics, err := client.AskAgent(ctx, group.Namespace, pod, "metrics")
 	if apierrors.IsForbidden(err) {
 		return matrixRow{Pod: pod, Error: "your account may not get pods/proxy"}
 	} else if err != nil {
@@ -76,7 +82,9 @@ func askAgent(ctx context.Context, client *cluster.Client, group *summary.Group,
 			sees[strings.ToLower(match[1])] += int(count)
 		}
 	}
-	return matrixRow{Pod: pod, Sees: sees}
+	row := matrixRow{Pod: pod, Sees: sees}
+	row.observerView, row.viewFault = askView(ctx, client, group, pod)
+	return row
 }
 
 func (m matrix) Text() string {
@@ -89,8 +97,9 @@ func (m matrix) Text() string {
 		}
 		rows = append(rows, []string{agent.Pod, seen})
 	}
-	if m.Links == "" {
-		return terminal.Table(rows)
+	text := terminal.Table(rows)
+	if m.Links != "" {
+		text += terminal.Sentence(m.Links, m.width)
 	}
-	return terminal.Table(rows) + terminal.Sentence(m.Links, m.width)
+	return text + m.phiText()
 }

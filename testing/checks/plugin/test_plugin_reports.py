@@ -1,5 +1,7 @@
 """kubectl fusebox cost, why, matrix, check and version."""
 
+import json
+
 import pytest
 from plugin_selectors import PODS, SELECTORS
 
@@ -50,6 +52,60 @@ def test_matrix_counts_only_the_members_of_the_named_group_and_marks_a_silent_ag
         'fusebox_group_members{group="a/second",state="healthy"} 9\n'
     )
     assert fake.rows("matrix", "a/first") == ["answers 4 0 1", "silent its agent does not answer"]
+
+
+def add_observer(cluster, pod, *subjects):
+    """An agent that sees those subjects in a/first, each as name, phi, state and link, and another in a/second."""
+    seen = [dict(zip(("name", "phi", "state", "link"), subject, strict=True)) for subject in subjects]
+    groups = [
+        {"group": "a/second", "detector": "Ping", "threshold": 1, "subjects": [{"name": "other", "phi": 7}]},
+        {"group": "a/first", "detector": "PhiAccrual", "threshold": 8.0, "subjects": seen},
+    ]
+    cluster.add("pods", f"a/{pod}")
+    cluster.state["metrics"][f"a/{pod}"] = 'fusebox_group_members{group="a/first",state="healthy"} 2\n'
+    cluster.state["views"][f"a/{pod}"] = {"groups": groups}
+    return seen
+
+
+def test_matrix_shows_the_phi_of_each_observer_by_member_below_the_counts(program):
+    add_observer(program, "web-0", ("web-2", 300, "Failed", "Unresponsive"), ("web-1", 0.004, "Healthy", "Direct"))
+    add_observer(program, "web-1", ("web-0", 0.31, "Healthy", "Direct"), ("web-2", 12.5, "Suspected", "Silent"))
+    assert program.output("matrix", "a/first").splitlines() == [
+        "SEEN BY   HEALTHY   SUSPECT   FAILED",
+        "web-0           2         0        0",
+        "web-1           2         0        0",
+        "",
+        "MEMBER   OBSERVER      PHI   STATE       LINK",
+        "web-0    web-1        0.31   Healthy     Direct",
+        "web-1    web-0        0.00   Healthy     Direct",
+        "web-2    web-0      300.00   Failed      Unresponsive",
+        "web-2    web-1       12.50   Suspected   Silent",
+        "Phi is an observer's level of suspicion, from the detector PhiAccrual. At 8, the observer probes the member.",
+    ]
+
+
+def test_matrix_as_json_has_the_subjects_of_each_agent_beside_its_counts(program):
+    subjects = add_observer(program, "web-0", ("web-1", 0, "Healthy", "Direct"))
+    sees = {"healthy": 2, "suspected": 0, "failed": 0}
+    assert json.loads(program.output("matrix", "a/first", "-o", "json"))["agents"] == [
+        {"pod": "web-0", "sees": sees, "detector": "PhiAccrual", "threshold": 8, "subjects": subjects}
+    ]
+
+
+@pytest.mark.parametrize(
+    ("answer", "reason"), [(404, "is older than 0.3.0"), (429, "gave no view"), ("no JSON", "gave no view")]
+)
+def test_matrix_keeps_the_counts_of_an_agent_without_a_view_and_says_why(program, answer, reason):
+    add_observer(program, "web-0")
+    program.state["views"]["a/web-0"] = answer
+    done = program.run("matrix", "a/first")
+    assert (done.returncode, done.stdout.split()[-4:]) == (0, ["web-0", "2", "0", "0"])
+    assert f"the phi that web-0 sees is left out: its agent {reason}" in done.stderr
+
+
+def test_matrix_prints_no_control_character_of_a_view(program):
+    add_observer(program, "web-0", ("web-1\nforged\33[2J", 1, "Healthy\33", "Direct\r"))
+    assert program.rows("matrix", "a/first")[3] == "web-1 forged[2J web-0 1.00 Healthy Direct"
 
 
 def test_matrix_names_the_missing_right_when_the_proxy_to_pods_is_forbidden(fake):
