@@ -1722,7 +1722,7 @@ spec:
                 items:
                   properties:
                     action:
-                      description: The repair, or None. Newest incident only.
+                      description: The repair, or None.
                       maxLength: 63
                       type: string
                     at:
@@ -1827,7 +1827,7 @@ spec:
                       type: string
                     podUIDs:
                       description: UIDs of the pods that the cause is about. At most
-                        32. Newest incident only.
+                        32.
                       items:
                         maxLength: 63
                         type: string

@@ -11,6 +11,7 @@ import (
 type incident struct {
 	At, Message, Cause, How string
 	Members                 []struct{ Name, Node string }
+	Votes                   []vote
 	Epoch                   int64
 	LastStep, ResumedStep   *int64
 	Timeline                []point
@@ -18,6 +19,11 @@ type incident struct {
 		Pod, ErrorLines string
 		ExitCode, Step  int64
 	}
+}
+
+type vote struct {
+	Member, Observer, Node string
+	PhiMilli               int64
 }
 
 type point struct {
@@ -50,7 +56,7 @@ func (i incident) text(attempts []attempt, width int) string {
 	if lines[0] == "" {
 		lines = []string{lines[2], lines[1]}
 	}
-	for _, line := range lines {
+	for _, line := range append(lines, i.votes()...) {
 		if lead+line != "" {
 			text, lead = text+terminal.Sentence(lead+line, width), ""
 		}
@@ -78,4 +84,24 @@ func (i incident) text(attempts []attempt, width int) string {
 		text += "\n"
 	}
 	return text
+}
+
+// votes returns one sentence for each member that observers voted against.
+func (i incident) votes() []string {
+	var sentences []string
+	for _, member := range i.Members {
+		var observers []string
+		for _, v := range i.Votes {
+			if v.Member == member.Name {
+				observers = append(observers, fmt.Sprintf("%s on %s (phi %.1f)", v.Observer, v.Node, float64(v.PhiMilli)/1000))
+			}
+		}
+		if len(observers) > 0 {
+			sentences = append(sentences, "Votes against "+member.Name+": "+strings.Join(observers, ", ")+".")
+		}
+	}
+	if len(sentences) > 0 && i.How == "Killed" {
+		sentences[len(sentences)-1] += " After a broken connection, an observer does not wait for phi to rise."
+	}
+	return sentences
 }

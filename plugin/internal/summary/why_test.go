@@ -38,6 +38,8 @@ func TestIncidentBeginsWithWhatHappenedAndWhatFuseboxDid(t *testing.T) {
 		{crashed, `"next": "AnotherNode"`, "train-1 crashed on node6.\nFusebox asked for a pod on another node"},
 		{`"how": "Hung"`, `"next": "HandOver", "end": "Failed", "streak": 5`, "The job hung.\nThe job had failed 5 times"},
 		{`"how": "CutOff", "members": [{"name": "a", "node": "n"}, {"name": "b", "node": "n"}]`, `"streak": 0`, "a and b on n were cut off"},
+		{`"how": "Killed", ` + one + `, "votes": [{"member": "train-1", "observer": "a", "node": "n"}]`, `"streak": 0`,
+			"train-1 was killed on node6.\nSignal\nVotes against train-1: a on n (phi 0.0). After a broken connection"},
 		{`"how": "Unclear", ` + one, `"next": "NewPod"`, "Signal\nFusebox asked for a new pod"},
 	} {
 		var group Group
@@ -48,6 +50,21 @@ func TestIncidentBeginsWithWhatHappenedAndWhatFuseboxDid(t *testing.T) {
 		if got := NewWhy(group, nil, View{}).Text(); !strings.Contains(got, "epoch 2: "+c.want) {
 			t.Errorf("got %q, want %q", got, c.want)
 		}
+	}
+}
+
+func TestIncidentNamesTheVotesAgainstEachMemberInOneSentence(t *testing.T) {
+	const status = `{"incidents": [{"cause": "Unreachable", "members": [{"name": "a"}, {"name": "b"}, {"name": "c"}], "votes": [
+		{"member": "a", "observer": "x", "node": "n1", "phiMilli": 300000},
+		{"member": "b", "observer": "x", "node": "n1", "phiMilli": 0},
+		{"member": "a", "observer": "y", "node": "n2", "phiMilli": 9260}]}]}`
+	var group Group
+	if err := json.Unmarshal([]byte(status), &group.Status); err != nil {
+		t.Fatal(err)
+	}
+	const want = "Unreachable\nVotes against a: x on n1 (phi 300.0), y on n2 (phi 9.3).\nVotes against b: x on n1 (phi 0.0).\n\n"
+	if got := NewWhy(group, nil, View{}).Text(); !strings.Contains(got, want) {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
 

@@ -66,7 +66,7 @@ public final class IncidentStatus {
     public String origin;
 
     @Size(max = 32)
-    @JsonPropertyDescription("UIDs of the pods that the cause is about. At most 32. Newest incident only.")
+    @JsonPropertyDescription("UIDs of the pods that the cause is about. At most 32.")
     public List<@Size(max = 63) String> podUIDs;
 
     @Min(0)
@@ -81,7 +81,7 @@ public final class IncidentStatus {
     public Integer detectionMilliseconds;
 
     @Size(max = 63)
-    @JsonPropertyDescription("The repair, or None. Newest incident only.")
+    @JsonPropertyDescription("The repair, or None.")
     public String action;
 
     @Size(max = 63)

@@ -15,16 +15,18 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Composes the incidents of a status, each with a sentence that explains the burn. The newest also has its figures,
- * from which the next leader continues. The sentences of older ones no longer change.
+ * from which the next leader continues. An older one changes only when it gets its first repair.
  */
 final class IncidentComposer {
     private static final int MAX_INCIDENTS = 5;
     private static final int MAX_PODS = 32;
     private static final int MAX_MESSAGE_LENGTH = 640;
     private static final String NO_ACTION = "None";
+    private static final String NO_REPAIR = " No repair was made";
 
     private IncidentComposer() {}
 
@@ -35,20 +37,27 @@ final class IncidentComposer {
         }
         Incident burn = state.incidents().get(0);
         String id = burn.epoch() + "-1";
-        if (burn.withdrawn()) {
-            return known.stream().filter(i -> !i.id.equals(id)).toList();
-        }
         Optional<IncidentStatus> existing =
                 known.stream().filter(i -> i.id.equals(id)).findFirst();
-        return Stream.concat(
-                        Stream.of(newest(id, burn, state, existing)),
+        Optional<IncidentStatus> newest = burn.withdrawn() ? Optional.empty() : Optional.of(newest(id, burn));
+        List<IncidentStatus> incidents = Stream.concat(
+                        newest.stream(),
                         known.stream().filter(i -> !i.id.equals(id)).map(IncidentComposer::earlier))
                 .limit(MAX_INCIDENTS)
                 .toList();
+        IncidentRepairs repairs =
+                new IncidentRepairs(incidents, state.remediation().done());
+        for (IncidentStatus incident : incidents) {
+            if (incident.id.equals(id)) {
+                addOutcome(incident, repairs.of(incident), forbidden(burn, state), existing);
+            } else if (NO_ACTION.equals(incident.action)) {
+                repairs.of(incident).ifPresent(done -> addLateRepair(incident, done));
+            }
+        }
+        return incidents;
     }
 
-    private static IncidentStatus newest(
-            String id, Incident burn, GroupState state, Optional<IncidentStatus> existing) {
+    private static IncidentStatus newest(String id, Incident burn) {
         IncidentStatus incident = new IncidentStatus();
         incident.id = id;
         incident.epoch = burn.epoch();
@@ -61,31 +70,40 @@ final class IncidentComposer {
         incident.notifiedMembers = burn.notifiedMembers();
         incident.replacingPods = burn.replacingPods() ? true : null;
         incident.detectionMilliseconds = burn.detectionMilliseconds().orElse(null);
-        Optional<RemediationView.Done> done = state.remediation().done().stream()
-                .filter(d -> d.epoch() == burn.epoch())
-                .findFirst();
-        incident.action = done.map(RemediationView.Done::action)
-                .or(() -> existing.map(s -> s.action))
-                .orElse(NO_ACTION);
-        // The result of a completed action takes precedence over a rule that blocks further ones.
-        incident.result = done.map(RemediationView.Done::result)
-                .or(() -> existing.filter(s -> !NO_ACTION.equals(s.action)).map(s -> s.result))
-                .or(() -> forbidden(burn, state))
-                .or(() -> existing.map(s -> s.result))
-                .orElse(null);
-        incident.message = withNote(sentence(incident), burn, state, existing);
         return incident;
     }
 
-    /** A new leader does not know the note, and keeps a stored message that goes on after the same sentences. */
-    private static String withNote(
-            String sentences, Incident burn, GroupState state, Optional<IncidentStatus> existing) {
-        String message = state.remediation().done().stream()
-                .filter(done -> done.epoch() == burn.epoch() && !done.note().isEmpty())
-                .findFirst()
-                .map(done -> sentences + " " + done.note())
+    /** A completed action takes precedence over a rule that blocks further ones. */
+    private static void addOutcome(
+            IncidentStatus incident,
+            Optional<RemediationView.Done> done,
+            Optional<String> forbidden,
+            Optional<IncidentStatus> existing) {
+        incident.action = done.map(RemediationView.Done::action)
+                .or(() -> existing.map(s -> s.action))
+                .orElse(NO_ACTION);
+        incident.result = done.map(RemediationView.Done::result)
+                .or(() -> forbidden.filter(reason -> NO_ACTION.equals(incident.action)))
+                .or(() -> existing.map(s -> s.result))
+                .orElse(null);
+        String sentences = sentence(incident);
+        // A new leader does not know the note, and keeps a stored message that goes on after the same sentences.
+        incident.message = done.filter(repair -> !repair.note().isEmpty())
+                .map(repair -> withNote(sentences, repair.note()))
                 .or(() -> existing.map(stored -> stored.message).filter(stored -> stored.startsWith(sentences)))
-                .orElse(sentences);
+                .orElseGet(() -> withNote(sentences, ""));
+    }
+
+    /** An older incident has its figures only in its message, so only the last sentence is replaced. */
+    private static void addLateRepair(IncidentStatus incident, RemediationView.Done done) {
+        int end = incident.message.lastIndexOf(NO_REPAIR);
+        String kept = end < 0 ? incident.message : incident.message.substring(0, end);
+        incident.action = done.action();
+        incident.message = withNote(kept + repair(done.action(), done.result()), done.note());
+    }
+
+    private static String withNote(String sentences, String note) {
+        String message = note.isEmpty() ? sentences : sentences + " " + note;
         return message.substring(0, Math.min(message.length(), MAX_MESSAGE_LENGTH));
     }
 
@@ -93,6 +111,9 @@ final class IncidentComposer {
         incident.how = details.how();
         incident.members =
                 details.members().stream().map(IncidentComposer::member).toList();
+        incident.votes = details.votes().isEmpty()
+                ? null
+                : details.votes().stream().map(IncidentComposer::vote).toList();
         incident.timeline =
                 details.timeline().stream().map(IncidentComposer::point).toList();
         incident.lastStep = details.lastStep().orElse(null);
@@ -103,6 +124,15 @@ final class IncidentComposer {
         IncidentStatus.Member status = new IncidentStatus.Member();
         status.name = member.name();
         status.node = member.node();
+        return status;
+    }
+
+    private static IncidentStatus.Vote vote(IncidentDetails.Vote vote) {
+        IncidentStatus.Vote status = new IncidentStatus.Vote();
+        status.member = vote.member();
+        status.observer = vote.observer().name();
+        status.node = vote.observer().node();
+        status.phiMilli = vote.phiMilli();
         return status;
     }
 
@@ -133,18 +163,22 @@ final class IncidentComposer {
         incident.cause = burn.cause;
         incident.how = burn.how;
         incident.members = burn.members;
+        incident.votes = burn.votes;
         incident.timeline = burn.timeline;
         incident.lastStep = burn.lastStep;
         incident.resumedStep = burn.resumedStep;
         incident.firstError = burn.firstError;
+        incident.podUIDs = burn.podUIDs;
+        incident.action = burn.action;
         incident.message = burn.message == null ? sentence(burn) : burn.message;
         return incident;
     }
 
-    /** Returns the reason that blocks the repair of the epoch's first open case. */
+    /** Returns the reason that blocks the repair of the first open case of the epoch, or of one of its pods. */
     private static Optional<String> forbidden(Incident burn, GroupState state) {
         List<String> uids = state.toJudge().stream()
-                .filter(c -> c.epoch() == burn.epoch())
+                .filter(c -> c.epoch() == burn.epoch()
+                        || (c.epoch() < burn.epoch() && burn.subjects().contains(c.uid())))
                 .map(Case::uid)
                 .toList();
         return state.remediation()
@@ -163,10 +197,12 @@ final class IncidentComposer {
                 ? ""
                 : " " + burn.notifiedMembers + (burn.notifiedMembers == 1 ? " member was" : " members were")
                         + " notified" + soon + ".";
-        String done = burn.action == null || NO_ACTION.equals(burn.action)
-                ? "No repair was made"
-                : "The repair was " + burn.action;
-        return burnt(burn.cause) + notified + " " + done + (burn.result == null ? "." : " (" + burn.result + ").");
+        return burnt(burn.cause) + notified + repair(burn.action, burn.result);
+    }
+
+    private static String repair(@Nullable String action, @Nullable String result) {
+        String done = action == null || NO_ACTION.equals(action) ? NO_REPAIR : " The repair was " + action;
+        return done + (result == null ? "." : " (" + result + ").");
     }
 
     /** Returns the sentence that names the cause of a burn. */

@@ -93,6 +93,10 @@ final class Groups {
         return with(state.minMembers(), burnt.incidents(), state);
     }
 
+    static GroupState after(Incident burn, GroupState state) {
+        return with(state.minMembers(), List.of(burn), state);
+    }
+
     static GroupState wanting(int minMembers, GroupState state) {
         return with(minMembers, state.incidents(), state);
     }

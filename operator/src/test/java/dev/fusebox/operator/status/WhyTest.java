@@ -162,7 +162,7 @@ class WhyTest {
             assertThat(earlier.message)
                     .isEqualTo(
                             "The fuse burnt: Unreachable pod-a. 2 members were notified, a median of 430 ms after the first suspicion. No repair was made.");
-            assertThat(earlier.podUIDs).isNull();
+            assertThat(earlier.podUIDs).containsExactly("a");
             assertThat(earlier.notifiedMembers).isNull();
         });
     }

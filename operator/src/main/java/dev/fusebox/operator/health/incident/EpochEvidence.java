@@ -36,6 +36,8 @@ final class EpochEvidence {
     /** What each observer saw of an unreachable subject, by subject. */
     final Map<String, Map<String, LostContact.Symptom>> symptoms = new HashMap<>();
 
+    final EpochVotes votes = new EpochVotes();
+
     final Set<String> isolated = new HashSet<>();
     Optional<Hang> hang = Optional.empty();
     Optional<CauseRule.NamedHang> namedHang = Optional.empty();

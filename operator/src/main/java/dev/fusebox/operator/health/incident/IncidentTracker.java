@@ -155,6 +155,9 @@ public final class IncidentTracker {
             current.addVerdicts(epoch.suspicions(now.candidates()), now.nowNanos());
             GroupEpoch burnt = epoch.groupEpoch();
             members.forEach(uid -> agentStates.members(uid, burnt).forEach(report -> current.add(uid, report)));
+            members.forEach(uid -> agentStates.votes(uid, burnt).stream()
+                    .filter(vote -> current.members.containsKey(vote.getSubject()))
+                    .forEach(vote -> current.votes.add(uid, vote)));
         }
         newest.ifPresent(incident -> addBurns(incident, now));
         // The exits and evictions that a step of the ladder brings about are no cause.

@@ -8,10 +8,12 @@ import dev.fusebox.proto.ReleasedPhrases;
 import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.FirstError;
 import dev.fusebox.proto.v1.GroupReport;
+import dev.fusebox.proto.v1.VerdictKind;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +22,8 @@ import java.util.stream.Stream;
  */
 final class OpenIncident {
     private static final int MAX_NAMED = 8;
+    private static final Set<VerdictKind> BY_SILENCE =
+            Set.of(VerdictKind.UNREACHABLE, VerdictKind.LINK_DEGRADED, VerdictKind.ISOLATED);
 
     final long epoch;
     final Cause burn;
@@ -170,11 +174,33 @@ final class OpenIncident {
     }
 
     private IncidentDetails details(Optional<Long> lastStep) {
-        List<IncidentDetails.Member> members = explanation.members().stream()
+        List<IncidentDetails.Member> members = named().stream()
                 .flatMap(uid -> Stream.ofNullable(evidence.names.get(uid)))
+                .toList();
+        return new IncidentDetails(
+                explanation.how().word(), members, votes(members), timeline.points(), lastStep, resumedStep);
+    }
+
+    private List<String> named() {
+        return explanation.members().stream()
+                .filter(evidence.names::containsKey)
                 .limit(MAX_NAMED)
                 .toList();
-        return new IncidentDetails(explanation.how().word(), members, timeline.points(), lastStep, resumedStep);
+    }
+
+    /**
+     * Stored votes stay, because the last leader had more reports. When the member did not fail by silence, votes are
+     * left out, because they come from its restart or its end, and are behind no verdict.
+     */
+    private List<IncidentDetails.Vote> votes(List<IncidentDetails.Member> members) {
+        List<IncidentDetails.Vote> kept = stored.flatMap(Incident::details).stream()
+                .flatMap(old -> old.votes().stream())
+                .filter(vote ->
+                        members.stream().anyMatch(member -> member.name().equals(vote.member())))
+                .toList();
+        return kept.isEmpty() && BY_SILENCE.contains(explanation.cause().getVerdict())
+                ? evidence.votes.against(named(), evidence.names)
+                : kept;
     }
 
     private IncidentDetails continued(IncidentDetails old) {
@@ -185,6 +211,7 @@ final class OpenIncident {
                 .orElse(old.how());
         return explanation.revises()
                 ? details(old.lastStep())
-                : new IncidentDetails(how, old.members(), timeline.points(), old.lastStep(), resumedStep);
+                : new IncidentDetails(
+                        how, old.members(), votes(old.members()), timeline.points(), old.lastStep(), resumedStep);
     }
 }

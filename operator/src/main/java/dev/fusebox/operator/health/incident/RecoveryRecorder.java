@@ -37,7 +37,7 @@ public record RecoveryRecorder(
     /** Adds the stages that were reached since the last call. */
     public void observe(Evaluation now, RemediationView remediation) {
         if (epoch.phase() != GroupPhase.TAKING_OVER) {
-            incidents.ofThisRun().ifPresent(incident -> observe(incident.timeline, incident.epoch, now, remediation));
+            incidents.ofThisRun().ifPresent(incident -> observe(incident, now, remediation));
         }
         incidents.ofThisRun().filter(open -> open.epoch < epoch.number()).ifPresent(this::addFirstProgress);
     }
@@ -52,15 +52,16 @@ public record RecoveryRecorder(
         incident.timeline.noLaterThan(TimelineEvent.COMMANDS_STARTED, TimelineEvent.FIRST_PROGRESS);
     }
 
-    private void observe(Timeline timeline, long newestEpoch, Evaluation now, RemediationView remediation) {
+    private void observe(OpenIncident incident, Evaluation now, RemediationView remediation) {
+        Timeline timeline = incident.timeline;
         long nowNanos = now.nowNanos();
-        boolean later = epoch.number() > newestEpoch;
+        boolean later = epoch.number() > incident.epoch;
         boolean intact = later && epoch.fuse() == Fuse.INTACT;
         if (!later) {
             timeline.watch(TimelineEvent.COMMANDS_ENDED, () -> haveCommandsEnded(now), nowNanos);
         }
         if (!timeline.has(TimelineEvent.INTACT)) {
-            timeline.watch(TimelineEvent.REPAIRED, () -> isRepaired(newestEpoch, remediation), nowNanos);
+            timeline.watch(TimelineEvent.REPAIRED, () -> isRepaired(incident, remediation), nowNanos);
         }
         timeline.watch(TimelineEvent.NEXT_EPOCH, () -> later, nowNanos);
         timeline.watch(TimelineEvent.INTACT, () -> intact, nowNanos);
@@ -69,9 +70,11 @@ public record RecoveryRecorder(
         timeline.watch(TimelineEvent.COMMANDS_STARTED, () -> intact && haveCommandsStarted(now), nowNanos);
     }
 
-    private static boolean isRepaired(long newestEpoch, RemediationView remediation) {
+    private static boolean isRepaired(OpenIncident incident, RemediationView remediation) {
+        List<String> pods = incident.explanation.cause().getSubjectsList();
         return remediation.done().stream()
-                .anyMatch(done -> done.epoch() == newestEpoch && done.result().equals("Done"));
+                .filter(done -> done.follows(incident.epoch, pods, incident.at))
+                .anyMatch(done -> done.result().equals("Done"));
     }
 
     /** A lost member cannot report the end of its command, so only those count that have not been declared failed. */

@@ -101,10 +101,15 @@ public record RemediationView(
      * An action that ended.
      *
      * @param caseUid pod UID of the case it was about
-     * @param epoch of the case, which is the epoch of its incident
+     * @param epoch of the case, which is the epoch of its first incident
      * @param action its name
      * @param result how it ended, one CamelCase word
      * @param note whole sentences for the incident's message, or empty
      */
-    public record Done(String caseUid, long epoch, String action, String result, Instant at, String note) {}
+    public record Done(String caseUid, long epoch, String action, String result, Instant at, String note) {
+        /** Returns whether the case began with that burn, or was open when its pod caused that burn. */
+        public boolean follows(long burntEpoch, List<String> podUids, Instant burntAt) {
+            return burntEpoch == epoch || (burntEpoch > epoch && podUids.contains(caseUid) && !at.isBefore(burntAt));
+        }
+    }
 }

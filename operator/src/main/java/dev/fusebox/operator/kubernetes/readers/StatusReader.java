@@ -132,11 +132,19 @@ public final class StatusReader {
                 members.stream()
                         .map(m -> new IncidentDetails.Member(text(m.name), text(m.node)))
                         .toList(),
+                stored.votes == null
+                        ? List.of()
+                        : stored.votes.stream().map(StatusReader::vote).toList(),
                 stored.timeline.stream()
                         .map(p -> new IncidentDetails.Point(text(p.event), number(p.milliseconds)))
                         .toList(),
                 Optional.ofNullable(stored.lastStep),
                 Optional.ofNullable(stored.resumedStep)));
+    }
+
+    private static IncidentDetails.Vote vote(IncidentStatus.Vote stored) {
+        IncidentDetails.Member observer = new IncidentDetails.Member(text(stored.observer), text(stored.node));
+        return new IncidentDetails.Vote(text(stored.member), observer, number(stored.phiMilli));
     }
 
     private static FirstError firstError(long epoch, FirstErrorStatus stored) {

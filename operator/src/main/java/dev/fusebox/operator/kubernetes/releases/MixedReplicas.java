@@ -64,7 +64,8 @@ public final class MixedReplicas {
         // Without any answer, only stored fields show that the replicas and the definition know their release.
         return latest.isPresent()
                 ? status
-                : without(status, Release.V0_5, release -> stored.filter(release::isIn).isEmpty());
+                : without(status, Release.V0_5, release -> stored.filter(release::isIn)
+                        .isEmpty());
     }
 
     /** Every replica reads the stored fields already, and to remove them would erase the group's history. */
