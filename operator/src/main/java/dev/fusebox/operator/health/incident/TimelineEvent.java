@@ -3,7 +3,7 @@ package dev.fusebox.operator.health.incident;
 import dev.fusebox.operator.rules.Reason;
 
 /** The points of an incident's timeline, in their usual order. docs/reference/incidents.md explains them. */
-enum TimelineEvent {
+public enum TimelineEvent {
     LAST_PROGRESS,
     LAST_HEARD,
     COMMAND_FAILED,
@@ -23,7 +23,7 @@ enum TimelineEvent {
     private final String word = Reason.camelCase(name());
 
     /** Returns the event's name in the status. */
-    String word() {
+    public String word() {
         return word;
     }
 }
