@@ -257,7 +257,7 @@ class ControllerManagerTest {
         burnt("u1", "annotations: {fusebox.dev/resume: looked-at-it}", "epoch: 3, fuse: Burnt");
         await(
                 () -> waitsFor(
-                        "2 of 2 members: 2 more pods (not created yet; if that lasts, look for FailedCreate events, as from a full quota)"));
+                        "2 of 2 members: 2 more pods (no pod matches the selector; compare it with the pods' labels, or look for FailedCreate events)"));
     }
 
     @Test
@@ -353,7 +353,7 @@ class ControllerManagerTest {
         burnt("u2", "", "");
         await(
                 () -> waitsFor(
-                        "2 of 2 members: 2 more pods (not created yet; if that lasts, look for FailedCreate events, as from a full quota)"));
+                        "2 of 2 members: 2 more pods (no pod matches the selector; compare it with the pods' labels, or look for FailedCreate events)"));
         await(() -> stored("observedGeneration").isPresent());
         assertThat(stored("fuse")).isEmpty();
     }
@@ -372,7 +372,7 @@ class ControllerManagerTest {
         lead();
         await(
                 () -> waitsFor(
-                        "2 of 2 members: 2 more pods (not created yet; if that lasts, look for FailedCreate events, as from a full quota)"));
+                        "2 of 2 members: 2 more pods (no pod matches the selector; compare it with the pods' labels, or look for FailedCreate events)"));
         await(() -> stored("observedGeneration").isPresent());
         assertThat(stored("fuse")).isEmpty();
     }

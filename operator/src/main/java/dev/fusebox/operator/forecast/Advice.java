@@ -11,6 +11,10 @@ import java.util.Optional;
 /** The changes that a forecast recommends. Each is one line of the plugin's output. */
 final class Advice {
     static final String ADD_AGENT = "Label each pod template fusebox.dev/group, and replace the pods.";
+    static final String INJECT = "Label the pod template fusebox.dev/inject: \"true\", and replace the pods.";
+    static final String CHECK_APPLICATION = "Set detection.application, so that the agent checks the server.";
+    static final String ENFORCE = "Set remediation.mode to Enforce.";
+    static final String FORCE_DELETE = "Set remediation.forceDelete, if it is safe that a cut-off server runs twice.";
     static final String NAME_CONTAINER =
             "Name that container in the annotation kubectl.kubernetes.io/default-container.";
     static final String NOTIFY = "Set fate to Notify.";
@@ -29,7 +33,7 @@ final class Advice {
     /** Returns how to get every command under fusebox-run. A server with readiness is better left to its own probes. */
     static String wrap(GroupSpec spec, SetUp setUp) {
         CommandFact command = setUp.weakest().command();
-        if (command.rules().watchedOnly() || isClusteredService(spec, setUp)) {
+        if (command.rules().watchedOnly()) {
             return "";
         }
         if (command.aside()) {
@@ -73,17 +77,9 @@ final class Advice {
                             + (spec.controllerRanks() ? "a profile." : "the group."));
         }
         if (policy.mode() != RemediationPolicy.Mode.ENFORCE) {
-            return "Set remediation.mode to Enforce.";
+            return ENFORCE;
         }
         return spec.reformsAutomatically() ? obstacle.map(Advice::against).orElse("") : REFORM;
-    }
-
-    /** The members of such a hand-written group outlive each other, so a restart of all would do harm. */
-    private static boolean isClusteredService(GroupSpec spec, SetUp setUp) {
-        return !spec.controllerRanks()
-                && setUp.isServer()
-                && !setUp.isSupervised()
-                && !spec.remediation().replace();
     }
 
     private static String against(Reason obstacle) {

@@ -56,6 +56,11 @@ record Evictions(Optional<WorkloadGap> refusal, Optional<Consequence> doubt) {
                 : doubtful("A PodDisruptionBudget may refuse the eviction, depending on which pods are ready.", "");
     }
 
+    /** Returns whether the budgets are known to let one pod go, even a ready one. */
+    boolean allowed() {
+        return equals(ALLOWED);
+    }
+
     Optional<Reason> obstacle() {
         return refusal.map(any -> Reason.PDB_BLOCKED);
     }

@@ -3,6 +3,7 @@ package dev.fusebox.operator.forecast;
 import dev.fusebox.api.v1alpha1.HangSpec;
 import dev.fusebox.operator.forecast.SetUp.Spare;
 import dev.fusebox.operator.forecast.SetUp.Wrapping;
+import dev.fusebox.operator.health.model.Protection.BlockedRepair;
 import dev.fusebox.operator.health.model.Protection.Fault;
 import dev.fusebox.operator.health.model.Protection.Forecast;
 import dev.fusebox.operator.health.model.Protection.Outcome;
@@ -29,9 +30,12 @@ import java.util.stream.Stream;
  * its real {@linkplain Rehearsal rules}. A promise needs an observation, and is unknown without it. Pure.
  */
 record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
+    static final String NEVER = "never";
+    static final String CHECK_NOT_PASSED =
+            "The application check counts only after a success, which not every pod has reported.";
+
     private static final String AT_ONCE = "at once";
     private static final String SOON = "within seconds";
-    private static final String NEVER = "never";
     private static final String UNKNOWN = "unknown";
 
     private static final Consequence NO_AGENT =
@@ -47,7 +51,21 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
 
     /** Returns one forecast for each fault, in their order. */
     List<Forecast> all() {
-        return Stream.of(Fault.values()).map(this::of).map(this::onceStarted).toList();
+        ServiceForecaster service = new ServiceForecaster(this, spec, setUp, repairs());
+        return Stream.of(Fault.values())
+                .map(fault -> setUp.isClusteredService(spec) ? service.of(fault) : of(fault))
+                .map(this::onceStarted)
+                .toList();
+    }
+
+    /** Returns the repairs that a service asks for in vain. A group that cannot form has another problem first. */
+    List<BlockedRepair> blockedRepairs() {
+        boolean forms = setUp.wrapping() != Wrapping.NO_AGENT && setUp.pods() >= spec.minMembers();
+        return setUp.isClusteredService(spec) && forms ? repairs().blocked() : List.of();
+    }
+
+    private Repairs repairs() {
+        return new Repairs(spec, setUp, rules);
     }
 
     private Forecast onceStarted(Forecast forecast) {
@@ -57,7 +75,8 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
                 : forecast;
     }
 
-    private Forecast of(Fault fault) {
+    /** Returns the forecast for a job. */
+    Forecast of(Fault fault) {
         if (setUp.wrapping() == Wrapping.NO_AGENT) {
             return NO_AGENT.of(fault, NEVER);
         }
@@ -95,7 +114,7 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
     }
 
     /** Returns what follows a burn after which all pods still answer. */
-    private Consequence burn() {
+    Consequence burn() {
         if (spec.fate() == Fate.NONE) {
             return NO_BURN;
         }
@@ -169,7 +188,7 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
                 .map(check -> new HangLimit(
                         (long) check.getPeriodMilliseconds() * check.getFailureThreshold(),
                         setUp.reported().checksPassed(),
-                        "The application check counts only after a success, which not every pod has reported."));
+                        CHECK_NOT_PASSED));
         return Stream.of(ofRanks, Stream.of(fixed), ofCheck)
                 .flatMap(each -> each)
                 .filter(limit -> limit.millis() > 0);

@@ -37,6 +37,7 @@ public final class ProtectionTracker {
     private List<String> versions = List.of();
     private Optional<Forecaster> forecaster = Optional.empty();
     private List<Protection.Forecast> forecasts = List.of();
+    private List<Protection.BlockedRepair> blockedRepairs = List.of();
 
     /**
      * What the operator knows beyond a group's state.
@@ -68,10 +69,12 @@ public final class ProtectionTracker {
             setUp = Optional.of(SetUp.of(spec, state, around));
             versions = versions(state, around.agents());
         }
+        setUp.ifPresent(known -> forecast(spec, state, known, around));
         return setUp.map(known -> new Protection(
                         known.containers(),
                         versions,
-                        forecasts(spec, state, known, around),
+                        forecasts,
+                        blockedRepairs,
                         gaps(spec, known),
                         weaknesses(spec, known),
                         known.reported().watchesRanks() || work.ranks(),
@@ -94,7 +97,7 @@ public final class ProtectionTracker {
                 .toList();
     }
 
-    private List<Protection.Forecast> forecasts(GroupSpec spec, GroupState state, SetUp known, Surroundings around) {
+    private void forecast(GroupSpec spec, GroupState state, SetUp known, Surroundings around) {
         Rehearsal rules = new Rehearsal(
                 spec,
                 known.weakest(),
@@ -109,8 +112,8 @@ public final class ProtectionTracker {
         if (forecaster.filter(current::equals).isEmpty()) {
             forecaster = Optional.of(current);
             forecasts = current.all();
+            blockedRepairs = current.blockedRepairs();
         }
-        return forecasts;
     }
 
     /** A limit on replacements is no gap for a group that asks for none. It still shapes the forecast. */

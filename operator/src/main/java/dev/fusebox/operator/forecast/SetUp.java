@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
  *
  * @param weakest the pod for which the rules allow least
  * @param node the node of that pod; empty if the operator does not watch nodes
+ * @param pods the number of pods with an agent, or of all if none has one
  * @param nodes the number of nodes, with one for each pod that has none yet
  * @param graceSeconds the shortest grace period of a pod
  * @param devicesUnwatched whether a container with devices can crash without a burn
@@ -32,6 +33,7 @@ record SetUp(
         PodFact weakest,
         Optional<NodeFact> node,
         boolean hasWorkers,
+        int pods,
         int nodes,
         Spare spare,
         Wrapping wrapping,
@@ -83,6 +85,7 @@ record SetUp(
                         ? Optional.empty()
                         : facts.node(weakest.node()).or(SetUp::anyWorker),
                 facts.nodes().stream().anyMatch(node -> !node.controlPlane()),
+                pods.size(),
                 byNode.size(),
                 spare(pods.size() - state.minMembers(), Collections.max(byNode.values())),
                 members.isEmpty() ? Wrapping.NO_AGENT : wrapping(members, agents, state.key()),
@@ -120,6 +123,14 @@ record SetUp(
     /** Returns whether the commands are meant to run for ever. */
     boolean isServer() {
         return !weakest.containers().mayFinish();
+    }
+
+    /** Returns whether these are servers in a hand-written group, whose members outlive each other. */
+    boolean isClusteredService(GroupSpec spec) {
+        return !spec.controllerRanks()
+                && isServer()
+                && !isSupervised()
+                && !spec.remediation().replace();
     }
 
     /** The weights follow the number of repairs that each obstacle blocks. */

@@ -36,6 +36,8 @@ public record Rehearsal(
 
     /** The fault. */
     public enum Scene {
+        /** The node is well, and the pod's agent reports that the application has crashed or hangs. */
+        FAILED_APPLICATION,
         /** The node is well, and only the pod's peers see that it does not answer. */
         FROZEN_POD,
         /** The node's Lease has expired. */
@@ -72,6 +74,11 @@ public record Rehearsal(
         return ask(scene, Step.POD);
     }
 
+    /** Returns what podAction would come to. A restart that cannot be made in place is an eviction. */
+    public Action.Kind podAction(Scene scene) {
+        return situation(scene, Step.POD).action().kind();
+    }
+
     /** Returns what blocks nodeAction. */
     public Optional<Reason> againstNodeAction(Scene scene) {
         return ask(scene, Step.NODE);
@@ -87,8 +94,12 @@ public record Rehearsal(
     }
 
     private Optional<Reason> ask(Scene scene, Step step) {
+        return ask(situation(scene, step));
+    }
+
+    private RepairSituation situation(Scene scene, Step step) {
         Limits limits = new Limits(otherNodes + 1, 1, LONG_AGO_SECONDS, otherNodes, otherNodes, cluster());
-        return ask(new RepairSituation(
+        return new RepairSituation(
                 step == Step.NODE,
                 1,
                 evidence(scene),
@@ -97,7 +108,7 @@ public record Rehearsal(
                 history(),
                 podAt(step),
                 nodeAt(scene, step),
-                EPOCH));
+                EPOCH);
     }
 
     private Optional<Reason> ask(Scene scene, Step step, Removal removal) {
@@ -132,7 +143,7 @@ public record Rehearsal(
         Evidence.SelfReport own =
                 switch (scene) {
                     case FROZEN_POD, LOST_NODE -> Evidence.SelfReport.NOTHING;
-                    case BAD_NODE -> Evidence.SelfReport.FAILED;
+                    case FAILED_APPLICATION, BAD_NODE -> Evidence.SelfReport.FAILED;
                     case SURVIVOR -> Evidence.SelfReport.BURNT;
                 };
         return new Evidence(

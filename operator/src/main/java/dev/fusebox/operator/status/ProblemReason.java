@@ -13,6 +13,7 @@ final class ProblemReason {
     static final String READINESS_NOT_APPLIED = "ReadinessNotApplied";
     static final String ENDS_AT_REPLACEMENT = "EndsAtReplacement";
     static final String PODS_NOT_REPLACEABLE = "PodsNotReplaceable";
+    static final String REPAIR_NOT_APPLIED = "RepairNotApplied";
     static final String LIVENESS_PROBE = "LivenessProbe";
     static final String RESTARTS_COUNTED = "RestartsCounted";
     static final String NO_RESTART_RULE = "NoRestartRule";

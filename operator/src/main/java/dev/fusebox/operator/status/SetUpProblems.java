@@ -2,13 +2,19 @@ package dev.fusebox.operator.status;
 
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.model.Protection;
+import dev.fusebox.operator.health.model.Protection.BlockedRepair;
 import dev.fusebox.operator.roster.PodDiagnosis;
 import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.Unattended;
 import dev.fusebox.operator.roster.WorkloadGap;
+import dev.fusebox.operator.rules.Reason;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -16,12 +22,20 @@ import java.util.stream.Stream;
  * stay the same while pods are replaced. Pure.
  */
 final class SetUpProblems {
+    /** The rules that only a changed setting satisfies. The others depend on pods, nodes and budgets, which change. */
+    private static final Set<Reason> ABOUT_SETTINGS = Set.of(
+            Reason.MODE_OBSERVE,
+            Reason.NO_ACTION_CONFIGURED,
+            Reason.NODE_ACTIONS_NOT_ALLOWED,
+            Reason.PEERS_ONLY_NEVER_DELETE);
+
     private SetUpProblems() {}
 
     static Stream<Problem> of(GroupState state) {
         Protection protection = state.protection();
         return Stream.of(
                         ofPolicy(state.remediation().policy()),
+                        ofRepairs(state),
                         ofPods(state),
                         steppedAside(state).stream(),
                         ignoredOptions(protection).stream(),
@@ -48,6 +62,25 @@ final class SetUpProblems {
                         "Run kubectl fusebox resume."))
                 .filter(any -> !policy.pauseRequests().isEmpty());
         return Stream.concat(withheld.stream(), paused.stream());
+    }
+
+    /** Returns one problem for each rule. A pause and a stall are listed already. */
+    private static Stream<Problem> ofRepairs(GroupState state) {
+        Optional<String> stall = state.remediation().stall().map(shown -> ConditionReason.of(shown.kind()));
+        Map<Reason, String> settings = state.protection().blockedRepairs().stream()
+                .filter(blocked -> blocked.rule() != Reason.PAUSED
+                        && !stall.equals(Optional.of(blocked.rule().text())))
+                .collect(Collectors.toMap(
+                        BlockedRepair::rule, BlockedRepair::setting, (a, b) -> a + " and " + b, TreeMap::new));
+        return settings.entrySet().stream()
+                .map(same -> new Problem(
+                        ProblemReason.REPAIR_NOT_APPLIED,
+                        ABOUT_SETTINGS.contains(same.getKey()),
+                        "",
+                        "The spec asks for " + same.getValue() + ", which will not happen. The rule "
+                                + same.getKey().text() + " says: "
+                                + same.getKey().message() + ".",
+                        ""));
     }
 
     private static Stream<Problem> ofPods(GroupState state) {

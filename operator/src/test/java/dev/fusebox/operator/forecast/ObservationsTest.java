@@ -7,11 +7,9 @@ import dev.fusebox.operator.health.model.Protection.Fault;
 import dev.fusebox.operator.health.model.Protection.Outcome;
 import dev.fusebox.operator.health.model.Protection.Weakness;
 import dev.fusebox.operator.kubernetes.readers.BudgetReader;
-import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.DisruptionBudget;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RunOptions;
-import dev.fusebox.operator.roster.TestingSpec;
 import dev.fusebox.proto.v1.ProgressReport;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
@@ -106,13 +104,5 @@ class ObservationsTest {
         assertThat(job.protection().weaknesses()).containsOnly(Weakness.QUICK_TIMEOUTS);
         job.allPods(pod -> pod.containers(PodFact.Containers.RUNNING));
         assertThat(job.protection().weaknesses()).isEmpty();
-    }
-
-    @Test
-    void serviceInAHandWrittenGroupIsNotToldToWrapItsCommand() {
-        TestingJob service = new TestingJob().running().withoutSight();
-        service.spec = new TestingSpec().minMembers(3);
-        service.allPods(pod -> pod.containers(PodFact.Containers.RUNNING).command(CommandFact.PLAIN));
-        assertThat(service.forecasts()).allMatch(forecast -> forecast.improve().isEmpty());
     }
 }

@@ -89,11 +89,17 @@ class FormingTest {
     void formingGroupCountsThePodsThatDoNotExistYet() {
         assertThat(cluster(2, 4).attachAll().run(100).waitingFor())
                 .isEqualTo(
-                        "2 of 4 members: 2 more pods (not created yet; if that lasts, look for FailedCreate events, as from a full quota)");
+                        "2 of 4 members: 2 more pods (not created yet; if that lasts, compare minMembers with the workload's size, or look for FailedCreate events)");
         assertThat(cluster(2, 3).run(100).waitingFor())
                 .isEqualTo(
                         "3 of 3 members: cart-0, cart-1" + NEVER_CONNECTED
-                                + " and 1 more pod (not created yet; if that lasts, look for FailedCreate events, as from a full quota)");
+                                + " and 1 more pod (not created yet; if that lasts, compare minMembers with the workload's size, or look for FailedCreate events)");
+    }
+
+    @Test
+    void groupWithoutPodsPointsAtItsSelector() {
+        assertThat(cluster(0, 2).run(100).waitingFor())
+                .startsWith("2 of 2 members: 2 more pods (no pod matches the selector;");
     }
 
     @Test

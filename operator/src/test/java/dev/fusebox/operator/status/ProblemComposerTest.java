@@ -10,6 +10,7 @@ import dev.fusebox.api.v1alpha1.ProblemStatus;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Protection;
+import dev.fusebox.operator.health.model.Protection.BlockedRepair;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.roster.PodDiagnosis.Kind;
@@ -190,8 +191,8 @@ class ProblemComposerTest {
         List<WorkloadGap> gaps = Stream.of(WorkloadGap.Kind.values())
                 .map(kind -> new WorkloadGap(kind, "Why."))
                 .toList();
-        Protection protection =
-                new Protection(List.of(), List.of(), List.of(), gaps, Set.of(Protection.Weakness.values()), false, "");
+        Protection protection = new Protection(
+                List.of(), List.of(), List.of(), List.of(), gaps, Set.of(Protection.Weakness.values()), false, "");
         assertThat(problems(HEALTHY.with(protection)))
                 .containsExactly(
                         "Error EndsAtReplacement",
@@ -208,6 +209,41 @@ class ProblemComposerTest {
                         "Warning QuickTimeouts");
     }
 
+    private static GroupState blocking(GroupState state, BlockedRepair... repairs) {
+        return state.with(
+                new Protection(List.of(), List.of(), List.of(), List.of(repairs), List.of(), Set.of(), false, ""));
+    }
+
+    @Test
+    void settingsThatOneRuleBlocksAreOneProblemWithItsMessage() {
+        GroupState state = blocking(
+                HEALTHY,
+                new BlockedRepair("nodeAction Cordon", Reason.MODE_OBSERVE),
+                new BlockedRepair("podAction Evict", Reason.MODE_OBSERVE));
+        assertThat(problems(state)).containsExactly("Error RepairNotApplied");
+        assertThat(first(state).problems.getFirst().message)
+                .contains("nodeAction Cordon and podAction Evict", Reason.MODE_OBSERVE.message());
+    }
+
+    @Test
+    void repairThatThePlacementOfPodsBlocksIsOnlyAWarning() {
+        assertThat(problems(blocking(HEALTHY, new BlockedRepair("nodeAction Cordon", Reason.NO_QUORUM))))
+                .containsExactly("Warning RepairNotApplied");
+    }
+
+    @Test
+    void repairThatAPauseOrAStallBlocksIsNotListedTwice() {
+        RemediationView.Stall stall = new RemediationView.Stall(RemediationView.Stall.Kind.RIGHTS_MISSING, "Why.");
+        RemediationView view = RemediationView.EMPTY.under(
+                new TestingPolicy(Mode.ENFORCE).paused("upgrade").policy(),
+                Stalls.NONE.with(Stalls.Source.RIGHTS, () -> Optional.of(stall)));
+        GroupState state = blocking(
+                under(view),
+                new BlockedRepair("nodeAction Cordon", Reason.RIGHTS_MISSING),
+                new BlockedRepair("podAction Evict", Reason.PAUSED));
+        assertThat(problems(state)).containsExactly("Error RightsMissing", "Warning Paused");
+    }
+
     @Test
     void invalidSpecIsTheOnlyProblem() {
         FailureGroupStatus status = InvalidSpec.status("wrong", 9, Optional.empty(), Groups.LATE);
@@ -219,8 +255,8 @@ class ProblemComposerTest {
     void newLeaderKeepsTheStoredForecastUntilItSeesAPodOrTheSpecChanges() {
         Protection.Forecast crash =
                 new Protection.Forecast(Protection.Fault.CRASH, Protection.Outcome.RESTART, "at once", "So.", "");
-        FailureGroupStatus stored = first(HEALTHY.with(
-                new Protection(List.of("train"), List.of("0.4.0"), List.of(crash), List.of(), Set.of(), false, "")));
+        FailureGroupStatus stored = first(HEALTHY.with(new Protection(
+                List.of("train"), List.of("0.4.0"), List.of(crash), List.of(), List.of(), Set.of(), false, "")));
         assertThat(Groups.next(HEALTHY, stored).protection)
                 .usingRecursiveComparison()
                 .isEqualTo(stored.protection);
@@ -241,8 +277,8 @@ class ProblemComposerTest {
 
     @Test
     void ignoredOptionIsAnErrorAndGivesOneEventWithItsRemedy() {
-        GroupState state = HEALTHY.with(
-                new Protection(List.of(), List.of(), List.of(), List.of(), Set.of(), false, "--save-within=90"));
+        GroupState state = HEALTHY.with(new Protection(
+                List.of(), List.of(), List.of(), List.of(), List.of(), Set.of(), false, "--save-within=90"));
         assertThat(problems(state)).containsExactly("Error OptionIgnored");
         assertThat(EventComposer.between(Optional.of(first(HEALTHY)), first(state)))
                 .singleElement()
@@ -254,7 +290,7 @@ class ProblemComposerTest {
     @Test
     void watchRanksIsAdvisedOnlyToAJobWithoutIt() {
         GroupState watched =
-                HEALTHY.with(new Protection(List.of(), List.of(), List.of(), List.of(), Set.of(), true, ""));
+                HEALTHY.with(new Protection(List.of(), List.of(), List.of(), List.of(), List.of(), Set.of(), true, ""));
         assertThat(ProgressComposer.condition(HEALTHY).message()).contains("--watch-ranks");
         assertThat(ProgressComposer.condition(watched).message()).doesNotContain("--watch-ranks");
     }

@@ -32,7 +32,9 @@ public final class WaitReason {
     private static final long HELD_UP_NANOS = 300_000_000_000L;
 
     private static final String NOT_CREATED =
-            "not created yet; if that lasts, look for FailedCreate events, as from a full quota";
+            "not created yet; if that lasts, compare minMembers with the workload's size, or look for FailedCreate events";
+    private static final String NONE_SELECTED =
+            "no pod matches the selector; compare it with the pods' labels, or look for FailedCreate events";
 
     private final PodAbsence absence;
     private String what = "";
@@ -96,7 +98,9 @@ public final class WaitReason {
             names.putAll(byReason(absent, pod -> absence.fromNextEpoch(pod, next.eligibility())));
         }
         if (uncreated > 0) {
-            names.put(NOT_CREATED, List.of(uncreated + (uncreated == 1 ? " more pod" : " more pods")));
+            names.put(
+                    selected.isEmpty() ? NONE_SELECTED : NOT_CREATED,
+                    List.of(uncreated + (uncreated == 1 ? " more pod" : " more pods")));
         }
         if (!atBarrier.isEmpty()) {
             on("", names);

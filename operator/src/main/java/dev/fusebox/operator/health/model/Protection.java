@@ -1,6 +1,7 @@
 package dev.fusebox.operator.health.model;
 
 import dev.fusebox.operator.roster.WorkloadGap;
+import dev.fusebox.operator.rules.Reason;
 import java.util.List;
 import java.util.Set;
 
@@ -8,6 +9,7 @@ import java.util.Set;
  * What each kind of fault would do to a group's job.
  *
  * @param forecasts one for each {@link Fault}, in that order; empty until the group has had a pod
+ * @param blockedRepairs what the spec of a service asks for, and the rules allow after no fault
  * @param gaps the settings of the workload that defeat what the group's spec asks for
  * @param weaknesses what else keeps the spec from its full effect
  * @param watchesRanks whether the supervisors report {@code --watch-ranks}
@@ -17,6 +19,7 @@ public record Protection(
         List<String> wrappedContainers,
         List<String> agentVersions,
         List<Forecast> forecasts,
+        List<BlockedRepair> blockedRepairs,
         List<WorkloadGap> gaps,
         Set<Weakness> weaknesses,
         boolean watchesRanks,
@@ -24,11 +27,18 @@ public record Protection(
 
     /** The protection of a group whose pods this leader has not seen. */
     public static final Protection UNKNOWN =
-            new Protection(List.of(), List.of(), List.of(), List.of(), Set.of(), false, "");
+            new Protection(List.of(), List.of(), List.of(), List.of(), List.of(), Set.of(), false, "");
 
     public Protection withoutForecasts() {
         return new Protection(
-                wrappedContainers, agentVersions, List.of(), gaps, weaknesses, watchesRanks, ignoredOptions);
+                wrappedContainers,
+                agentVersions,
+                List.of(),
+                blockedRepairs,
+                gaps,
+                weaknesses,
+                watchesRanks,
+                ignoredOptions);
     }
 
     /** The kinds of fault. The names are public. */
@@ -73,6 +83,9 @@ public record Protection(
         /** A job's profile has the timeouts of a server. */
         QUICK_TIMEOUTS
     }
+
+    /** A setting of the spec, such as "nodeAction Cordon", with the rule that keeps it from any effect. */
+    public record BlockedRepair(String setting, Reason rule) {}
 
     /**
      * The forecast for one fault.

@@ -1,0 +1,107 @@
+package dev.fusebox.operator.forecast;
+
+import dev.fusebox.operator.forecast.SetUp.Wrapping;
+import dev.fusebox.operator.health.model.Protection.Fault;
+import dev.fusebox.operator.health.model.Protection.Forecast;
+import dev.fusebox.operator.health.model.Protection.Outcome;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.proto.v1.Fate;
+
+/**
+ * Says what each fault would do to a clustered service: first to the other members, and then by {@link Repairs} to the
+ * failed one. A fault is noticed as in a job. Pure.
+ */
+record ServiceForecaster(Forecaster job, GroupSpec spec, SetUp setUp, Repairs repairs) {
+    private static final Consequence NO_AGENT =
+            new Consequence(Outcome.UNNOTICED, "No pod has an agent, so Fusebox does nothing.", Advice.INJECT);
+    private static final Consequence TOO_FEW =
+            new Consequence(Outcome.UNNOTICED, "The group cannot form, because it has fewer members than minMembers.");
+    private static final Consequence UNCHECKED_HANG = new Consequence(
+            Outcome.REPORT,
+            "It is reported if the traffic shows it. Without an application check, podAction does not apply.",
+            Advice.CHECK_APPLICATION);
+    private static final Consequence ONE_NODE = new Consequence(
+            Outcome.REPORT, "All pods share that node, so no member is left to confirm its loss.", Advice.SPREAD);
+    private static final Consequence UNSEEN_BAD_NODE =
+            new Consequence(Outcome.UNNOTICED, "Without remediation.nodeConditions, only the pod counts as failed.");
+
+    Forecast of(Fault fault) {
+        if (setUp.wrapping() == Wrapping.NO_AGENT) {
+            return NO_AGENT.of(fault, Forecaster.NEVER);
+        }
+        if (setUp.pods() < spec.minMembers()) {
+            return TOO_FEW.of(fault, Forecaster.NEVER);
+        }
+        Forecast ofJob = job.of(fault);
+        return switch (fault) {
+            case CRASH -> setUp.devicesUnwatched() ? ofJob : crash().of(fault, ofJob.noticed());
+            case HANG -> hang(ofJob);
+            case FROZEN_POD -> withoutMember().then(repairs.frozenPod()).of(fault, ofJob.noticed());
+            case LOST_NODE ->
+                (setUp.nodes() == 1 ? ONE_NODE : withoutMember().then(repairs.lostNode())).of(fault, ofJob.noticed());
+            case BAD_NODE ->
+                spec.remediation().nodeConditions().isEmpty()
+                        ? UNSEEN_BAD_NODE.of(fault, Forecaster.NEVER)
+                        : withoutMember().then(repairs.badNode()).of(fault, "by nodeConditions");
+            case DRAIN ->
+                notified().and("The rest is up to the pod's controller.").of(fault, ofJob.noticed());
+        };
+    }
+
+    /** Only the agent's own report of a failed application leads to podAction. Peers still reach such a pod. */
+    private Consequence crash() {
+        Consequence burn = burn();
+        if (burn.outcome().recovers()) {
+            return burn;
+        }
+        Consequence restarted = burn.and("The kubelet restarts the container.");
+        if (spec.application().isEmpty()) {
+            return restarted.then(new Consequence(
+                    Outcome.REPORT,
+                    "Without an application check or a lifeline, podAction does not apply.",
+                    Advice.CHECK_APPLICATION));
+        }
+        return restarted.then(
+                setUp.reported().checksPassed()
+                        ? repairs.crash()
+                        : Consequence.unknown(Forecaster.CHECK_NOT_PASSED, ""));
+    }
+
+    private Forecast hang(Forecast ofJob) {
+        if (spec.application().isPresent() && setUp.reported().checksPassed()) {
+            Consequence burn = burn();
+            return (burn.outcome().recovers() ? burn : burn.then(repairs.hang())).of(Fault.HANG, ofJob.noticed());
+        }
+        return switch (ofJob.outcome()) {
+            case UNKNOWN -> ofJob;
+            case REPORT -> UNCHECKED_HANG.of(Fault.HANG, ofJob.noticed());
+            default -> burn().of(Fault.HANG, ofJob.noticed());
+        };
+    }
+
+    /** Returns what the fate does to the members after a burn. */
+    private Consequence burn() {
+        Consequence ofJob = job.burn();
+        return switch (ofJob.outcome()) {
+            case RESTART -> new Consequence(Outcome.RESTART, "The members restart in place.");
+            case REPLACE -> new Consequence(Outcome.REPLACE, "Fusebox evicts the other members.");
+            case UNKNOWN -> ofJob;
+            default -> notified();
+        };
+    }
+
+    /** A restart of the other members does not bring back a member that is silent. */
+    private Consequence withoutMember() {
+        Consequence burn = burn();
+        return burn.outcome().recovers() ? new Consequence(Outcome.NOTIFY, burn.follows()) : burn;
+    }
+
+    private Consequence notified() {
+        if (spec.fate() == Fate.NONE) {
+            return new Consequence(Outcome.REPORT, "Under fate None, only the status shows it.");
+        }
+        return new Consequence(
+                Outcome.NOTIFY,
+                spec.groupReadiness() ? "The pods leave their Service." : "The other members are notified.");
+    }
+}
