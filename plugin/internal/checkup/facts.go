@@ -47,8 +47,10 @@ type Facts struct {
 	// Templates and Findings are those of the workload's manifest.
 	Templates []corev1.PodTemplateSpec
 	Findings  []summary.Problem
-	Pods      []corev1.Pod
-	HasPods   Answer
+	// HasOwnGroup says whether a hand-written group may select the pods of the templates.
+	HasOwnGroup bool
+	Pods        []corev1.Pod
+	HasPods     Answer
 	// Events are those on objects of the workload's name.
 	Events []corev1.Event
 	// Injects says whether a new labelled pod gets the agent in this namespace.

@@ -57,6 +57,10 @@ func (r Report) setUpText(f forecast) string {
 		return row("group", "none")
 	}
 	wrapped, agents := "none, so Fusebox restarts no program", "none has connected"
+	if f.Profile == "" {
+		// The podAction of a hand-written group restarts a program without a wrapper.
+		wrapped = "none"
+	}
 	if !slices.ContainsFunc(f.Faults, func(fault summary.Fault) bool { return fault.Outcome != unknown.Outcome }) {
 		wrapped, agents = "unknown", "unknown"
 	}

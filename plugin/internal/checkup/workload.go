@@ -67,6 +67,8 @@ func (f Facts) whyNoGroup() []summary.Problem {
 		return one(summary.Warning, "Suspended", "The workload is suspended, and a group is created only for pods.", again)
 	case f.HasPods == NotKnown:
 		return nil
+	case f.HasPods == No && f.HasOwnGroup:
+		return one(summary.Warning, "NoPods", "The workload has no pod, so its FailureGroup has no member.", again)
 	case f.HasPods == No && (f.asksForGroup() || f.namespaceLabel(groupLabel) != ""):
 		return one(summary.Warning, "NoPods", "The workload has no pod, and a group is created only for pods.",
 			again+" kubectl describe shows what keeps them from being created.")
@@ -88,6 +90,9 @@ func (f Facts) whyNoGroup() []summary.Problem {
 			"Label its pod template fusebox.dev/group. It then gets a group, or an event that says why not.")
 	case f.Workload == nil && f.HasPods == No:
 		return nil
+	case f.asksForAgent() && (f.Kind == "StatefulSet" || f.Kind == "Deployment"):
+		return one(summary.Warning, "NoGroup", "The workload's pods ask for an agent, but no FailureGroup selects them.",
+			"Write a FailureGroup whose selector matches their labels.")
 	default:
 		return one(summary.Warning, "NoGroup", "No FailureGroup selects the workload's pods, and its pod template asks for none.",
 			"Label the pod template of a job of two or more pods fusebox.dev/group=training and fusebox.dev/run=torchrun, "+

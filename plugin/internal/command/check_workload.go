@@ -88,7 +88,7 @@ func (r *workloadReader) identify(ctx context.Context, scope cluster.Scope) erro
 	if len(groups) > 0 {
 		r.facts.Namespace, r.facts.Kind, r.facts.Name = groups[0].GetNamespace(), "FailureGroup", groups[0].GetName()
 		var single bool
-		if r.workload, single = r.client.WorkloadOfGroup(ctx, &groups[0]); !single {
+		if r.workload, single = r.client.WorkloadOfGroup(ctx, &groups[0]); !single && !r.findNamesake(ctx) {
 			r.unknown("Mistakes in the manifest", errors.New("the group's pods show no single workload; use check -f FILE"))
 		}
 		return nil
@@ -102,6 +102,23 @@ func (r *workloadReader) identify(ctx context.Context, scope cluster.Scope) erro
 		return cmp.Or(r.ended, err)
 	}
 	return nil
+}
+
+// findNamesake takes the workload that has the name of a group without pods, because the selector may be wrong.
+func (r *workloadReader) findNamesake(ctx context.Context) bool {
+	if !selectsNoPod(r.groups[0].Object) {
+		return false
+	}
+	found, err := r.client.Identify(ctx, cluster.Workload{Namespace: r.facts.Namespace, Name: r.facts.Name})
+	if err == nil {
+		r.workload = found
+	}
+	return err == nil
+}
+
+func selectsNoPod(group manifest.Object) bool {
+	selected, _, _ := unstructured.NestedInt64(group, "status", "members", "selected")
+	return selected == 0
 }
 
 func (r *workloadReader) readWorkload(ctx context.Context) (err error) {
@@ -187,13 +204,29 @@ func (r *workloadReader) lint(ctx context.Context) {
 	for _, preview := range inject.Previews(r.object.Object, settings, around.Namespace) {
 		r.facts.Templates = append(r.facts.Templates, preview.PodTemplateSpec)
 	}
-	for _, f := range lint.Object(r.object.Object, around) {
+	r.facts.HasOwnGroup = lint.HasOwnGroup(r.object.Object, around)
+	findings := lint.Object(r.object.Object, around)
+	for _, each := range around.Neighbours {
+		if ofGroup := lint.Group(each, r.object.Object, around); len(ofGroup) > 0 && r.selectsNoOtherPod(ctx, each) {
+			findings = append(findings, ofGroup...)
+		}
+	}
+	for _, f := range findings {
 		if f.Role != "" && len(r.facts.Templates) > 1 {
 			f.Message = "Template " + f.Role + ": " + f.Message
 		}
 		r.facts.Findings = append(r.facts.Findings,
 			summary.Problem{Reason: string(f.Reason), Severity: string(f.Severity), Message: f.Message, Remedy: f.Remedy})
 	}
+}
+
+// selectsNoOtherPod says whether the group can be judged by this workload alone.
+func (r *workloadReader) selectsNoOtherPod(ctx context.Context, group manifest.Object) bool {
+	if selectsNoPod(group) {
+		return true
+	}
+	workload, single := r.client.WorkloadOfGroup(ctx, &unstructured.Unstructured{Object: group})
+	return single && workload == r.workload
 }
 
 func (r *workloadReader) installedSettings(ctx context.Context) (*inject.Settings, error) {
@@ -212,7 +245,7 @@ func (r *workloadReader) neighbours(ctx context.Context) []manifest.Object {
 		r.unknown("The profiles of the namespace", refused(err, "list them"))
 	}
 	groups := r.groups
-	if len(r.facts.Pods) == 0 {
+	if len(r.facts.Pods) == 0 || len(groups) == 0 {
 		// The search for the workload's groups has just read this list, and would have failed at an error.
 		groups, _ = r.client.List(ctx, cluster.GroupResource, r.facts.Namespace, "")
 	}

@@ -46,6 +46,7 @@ const (
 	PodsNotReplaceable        Reason = "PodsNotReplaceable"
 	QuickTimeouts             Reason = "QuickTimeouts"
 	ReadinessNotApplied       Reason = "ReadinessNotApplied"
+	RepairNotApplied          Reason = "RepairNotApplied"
 	RestartsWithoutRetry      Reason = "RestartsWithoutRetry"
 	SteppedAside              Reason = "SteppedAside"
 )
@@ -56,10 +57,12 @@ const (
 	InitContainerWaits Reason = "InitContainerWaits"
 	InvalidObject      Reason = "InvalidObject"
 	InvalidOption      Reason = "InvalidOption"
+	MinMembersTooHigh  Reason = "MinMembersTooHigh"
 	MisplacedLabel     Reason = "MisplacedLabel"
 	MistypedKey        Reason = "MistypedKey"
 	MistypedValue      Reason = "MistypedValue"
 	ScriptHidesCrash   Reason = "ScriptHidesCrash"
+	SelectorMismatch   Reason = "SelectorMismatch"
 	Unreadable         Reason = "Unreadable"
 )
 

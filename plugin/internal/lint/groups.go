@@ -59,8 +59,7 @@ func (l *linter) asksForReplacements(pod *inject.Preview) bool {
 // hasOwnGroup says whether a hand-written group may select the pods, and so take the place of a created one.
 func (l *linter) hasOwnGroup(pod *inject.Preview) bool {
 	for _, each := range l.Neighbours {
-		if each["kind"] == "FailureGroup" && field[string](each, "metadata", "labels", "fusebox.dev/profile") == "" &&
-			l.maySelect(field[manifest.Object](each, "spec", "selector"), pod) {
+		if isOwnGroup(each) && l.maySelect(selectorOf(each), pod) {
 			l.skip("size, start order and retry policy, because the FailureGroup " + nameOf(each) + " may select these pods")
 			return true
 		}
@@ -68,17 +67,22 @@ func (l *linter) hasOwnGroup(pod *inject.Preview) bool {
 	return false
 }
 
-func (l *linter) maySelect(written manifest.Object, pod *inject.Preview) bool {
+// selectorOf selects nothing for a group whose selector is empty or invalid.
+func selectorOf(group manifest.Object) labels.Selector {
 	var typed metav1.LabelSelector
-	if runtime.DefaultUnstructuredConverter.FromUnstructured(written, &typed) != nil {
-		return false
+	if runtime.DefaultUnstructuredConverter.FromUnstructured(field[manifest.Object](group, "spec", "selector"), &typed) != nil {
+		return labels.Nothing()
 	}
 	selector, err := metav1.LabelSelectorAsSelector(&typed)
 	if err != nil || selector.Empty() {
-		return false
+		return labels.Nothing()
 	}
-	terms, _ := selector.Requirements()
-	return !slices.ContainsFunc(terms, func(term labels.Requirement) bool { return !l.mayMeet(term, pod) })
+	return selector
+}
+
+func (l *linter) maySelect(selector labels.Selector, pod *inject.Preview) bool {
+	terms, selects := selector.Requirements()
+	return selects && !slices.ContainsFunc(terms, func(term labels.Requirement) bool { return !l.mayMeet(term, pod) })
 }
 
 func (l *linter) mayMeet(term labels.Requirement, pod *inject.Preview) bool {

@@ -22,6 +22,9 @@ func TestSharedManifestsSamplesAndManualHaveExactlyTheExpectedFindings(t *testin
 			around := Surroundings{Settings: settings}
 			for _, each := range sources {
 				around.Neighbours = append(around.Neighbours, each.Object)
+				if each.Object["kind"] == "Namespace" {
+					around.Namespace = each.Object
+				}
 			}
 			for _, object := range around.Neighbours {
 				var got []string

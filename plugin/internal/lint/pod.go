@@ -47,7 +47,11 @@ func (l *linter) checkPod(pod *inject.Preview) {
 
 func (l *linter) checkWithoutAgent(pod *inject.Preview) {
 	// The label may only be misspelt or misplaced.
-	if !has(pod.Labels, runLabel) || pod.Labels[injectLabel] == "false" || l.found(MisplacedLabel, MistypedKey, MistypedValue) {
+	if l.found(MisplacedLabel, MistypedKey, MistypedValue) {
+		return
+	}
+	if !has(pod.Labels, runLabel) || pod.Labels[injectLabel] == "false" {
+		l.checkAgentForOwnGroup(pod)
 		return
 	}
 	severity, condition := Error, ""

@@ -15,7 +15,7 @@ type Source struct {
 
 // Report is the result for the objects of some files.
 type Report struct {
-	// Objects are the workloads, and any other object with a finding. OtherObjects counts the rest.
+	// Objects are the workloads, and any other object with a finding or an open question. OtherObjects counts the rest.
 	Objects      []Checked `json:"objects"`
 	OtherObjects int       `json:"otherObjects"`
 	Errors       int       `json:"errors"`
@@ -45,7 +45,7 @@ type Template struct {
 	Wrapped string `json:"wrapped,omitempty"`
 }
 
-// Files checks objects together: the Namespaces, profiles and groups among them count for the others.
+// Files checks objects together: the Namespaces, profiles, groups and workloads among them count for the others.
 // An object that names no namespace is in the given one, which can be empty.
 func Files(sources []Source, settings *inject.Settings, namespace string) Report {
 	namespaceOf := func(object manifest.Object) string {
@@ -60,16 +60,24 @@ func Files(sources []Source, settings *inject.Settings, namespace string) Report
 			neighbours[namespaceOf(each.Object)] = append(neighbours[namespaceOf(each.Object)], each.Object)
 		}
 	}
-	report := Report{Objects: []Checked{}}
-	for _, each := range sources {
+	linters, workloads := make([]*linter, len(sources)), map[string][]*linter{}
+	for i, each := range sources {
 		name := namespaceOf(each.Object)
-		report.add(each.File, run(each.Object, Surroundings{settings, namespaces[name], neighbours[name]}))
+		linters[i] = run(each.Object, Surroundings{settings, namespaces[name], neighbours[name]})
+		if len(linters[i].pods) > 0 {
+			workloads[name] = append(workloads[name], linters[i])
+		}
+	}
+	report := Report{Objects: []Checked{}}
+	for i, each := range sources {
+		linters[i].checkOwnGroup(workloads[namespaceOf(each.Object)])
+		report.add(each.File, linters[i])
 	}
 	return report
 }
 
 func (r *Report) add(file string, l *linter) {
-	if len(l.pods)+len(l.findings) == 0 && l.kind() != "TrainJob" {
+	if len(l.pods)+len(l.findings)+len(l.notChecked) == 0 && l.kind() != "TrainJob" {
 		r.OtherObjects++
 		return
 	}

@@ -22,6 +22,9 @@ PROTECTION = {
 }
 CHART = {"app.kubernetes.io/name": "fusebox-operator"}
 DEFAULTS = Path(__file__).resolve().parents[3] / "plugin/internal/inject/defaults.yaml"
+INJECTED = {"app": "store", "fusebox.dev/inject": "true"}
+GROUP_DEFAULTS = {"minMembers": 2, "remediation": {"mode": "Observe", "podAction": "Restart", "nodeAction": "None"}}
+NOTIFIES = {"faults": [{"fault": fault, "outcome": "Notify"} for fault in FAULTS]}
 
 
 def template(labels, **container):
@@ -264,3 +267,87 @@ def test_workload_that_does_not_exist_gets_one_line(ml, name):
 def test_bare_check_tests_injection_by_a_dry_run_and_keeps_its_exit_code(ml, state, line):
     ml.program.state |= state
     assert line in ml.program.output("check", "-n", "ml")
+
+
+class Service(Namespace):
+    """A service with hand-written groups. Their status has no problem, so each one is the plugin's own."""
+
+    def __init__(self, program, kind):
+        super().__init__(program)
+        self.kind, self.name, self.objects = kind, f"{kind}/store", [self.object]
+
+    def workload(self, name="store", replicas=3, labels=INJECTED):
+        template = {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "server", "image": "store"}]}}
+        spec = {"replicas": replicas, "template": template}
+        self.objects.append(self.program.add(f"{self.kind}s", f"ml/{name}", spec=spec))
+        owner = ("StatefulSet", name) if self.kind == "statefulset" else ("ReplicaSet", f"{name}-5d41")
+        for index in range(replicas):
+            pod = self.program.add("pods", f"ml/{name}-{index}", labels | {"pod-template-hash": "5d41"})
+            pod["metadata"]["ownerReferences"] = [{"apiVersion": "apps/v1", "kind": owner[0], "name": owner[1]}]
+            pod["spec"] = {"initContainers": [{"name": "fusebox-agent"}] if labels == INJECTED else []}
+
+    def own_group(self, name="store", app="store", **spec):
+        spec = {"selector": {"matchLabels": {"app": app}}, **GROUP_DEFAULTS, **spec}
+        selected = sum(pod["metadata"]["labels"]["app"] == app for pod in self.program.state["pods"])
+        status = {"members": {"selected": selected}, "protection": NOTIFIES}
+        group = self.program.add("failuregroups", f"ml/{name}", spec=spec, status=status)
+        self.objects.append({key: group[key] for key in ("apiVersion", "kind", "metadata", "spec")})
+
+    def check_files(self):
+        """The exit code, and the reasons of the findings."""
+        text = "\n---\n".join(map(json.dumps, self.objects))
+        print(self.program.run("check", "-f", "-", stdin=text).stdout)
+        done = self.program.run("check", "-f", "-", "-o", "json", stdin=text)
+        objects = json.loads(done.stdout)["objects"]
+        return done.returncode, [finding["reason"] for each in objects for finding in each["findings"]]
+
+
+@pytest.fixture(params=["statefulset", "deployment"])
+def store(program, request):
+    return Service(program, request.param)
+
+
+@pytest.mark.parametrize(
+    ("workload", "group", "reasons"),
+    [
+        ({}, {}, []),
+        ({"replicas": 1}, {}, []),
+        ({}, {"app": "stor"}, ["SelectorMismatch"]),
+        ({}, {"minMembers": 4}, ["MinMembersTooHigh"]),
+        ({}, {"remediation": {"podAction": "Evict", "nodeAction": "Cordon"}}, ["RepairNotApplied"]),
+        ({"labels": {"app": "store"}}, {}, ["AgentMissing"]),
+    ],
+)
+def test_mistake_is_the_same_error_in_the_files_and_on_the_cluster(store, workload, group, reasons):
+    store.workload(**workload)
+    store.own_group(**group)
+    expected = (1 if reasons else 0, reasons)
+    assert store.check_files() == expected
+    assert store.check(store.name)[:2] == expected
+    assert store.check("store")[:2] == expected
+    text = store.text(store.name)
+    assert not [word for word in ("torchrun", "fusebox.dev/group", "quota") if word in text]
+
+
+def test_group_over_two_workloads_is_not_judged_by_one_of_them(store):
+    store.workload()
+    store.workload("arbiter", replicas=2)
+    store.own_group(minMembers=5)
+    assert store.check_files() == (0, [])
+    assert store.check(store.name)[:2] == (0, [])
+
+
+def test_service_without_replicas_keeps_its_group(store):
+    store.workload(replicas=0)
+    store.own_group()
+    assert store.check_files() == (0, [])
+    assert store.check(store.name)[:2] == (0, ["NoPods"])
+
+
+def test_service_without_a_group_is_told_to_write_one_whatever_other_groups_ask(store):
+    store.workload()
+    store.workload("cache", labels=INJECTED | {"app": "cache"})
+    store.own_group("cache", "cache", remediation={"podAction": "Evict"})
+    exit_code, reasons, report = store.check(store.name)
+    assert (exit_code, reasons) == (0, ["NoGroup"])
+    assert report["problems"][0]["remedy"].startswith("Write a FailureGroup")
