@@ -737,10 +737,11 @@ spec:
                     - type: integer
                     - type: string
                     default: 25%
-                    description: No repair begins while more members are unhealthy.
-                      Those of one node count as one, unless every node has some.
-                      1 to 1000, or 1% to 100% of the members, rounded down and at
-                      least 1.
+                    description: No repair begins while more members are unhealthy,
+                      except that of an unready member which has hung for ten minutes
+                      beside a healthy one. Starting members do not count. Those of
+                      one node count as one, unless every node has some. 1 to 1000,
+                      or 1% to 100% of the members, rounded down and at least 1.
                     maxLength: 4
                     maximum: 1000
                     minimum: 1
@@ -798,8 +799,9 @@ spec:
                     default: 30
                     description: How long the kubelet gets to restart a failed pod's
                       containers before Fusebox acts. Starts over with each container
-                      start. The kubelet's back-off is waited for until the third
-                      restart. 0 to 3600 s.
+                      start, and begins only when a startup probe has no time left.
+                      The kubelet's back-off is waited for until the third restart.
+                      0 to 3600 s.
                     maximum: 3600
                     minimum: 0
                     type: integer
@@ -808,8 +810,8 @@ spec:
                       containers in place (see fate for side effects), and falls back
                       to Evict if the agent does not answer, its container has no
                       restart rule, the node has one of nodeConditions, or a device
-                      of the pod is unhealthy. Evict respects PodDisruptionBudgets;
-                      Delete does not.
+                      of the pod is unhealthy. Evict and the Restart of a ready pod
+                      respect PodDisruptionBudgets; Delete does not.
                     enum:
                     - Delete
                     - Evict
@@ -1266,7 +1268,8 @@ spec:
                 default: 2
                 description: Number of ready members that an epoch needs to begin.
                   Above 2, that many are also enough for the condition Ready; at 2,
-                  it needs every selected pod. 2 to 1000.
+                  it needs every selected pod, and a workload that wants one replica
+                  forms an epoch alone. 2 to 1000.
                 maximum: 1000
                 minimum: 2
                 type: integer
@@ -1338,10 +1341,11 @@ spec:
                     - type: integer
                     - type: string
                     default: 25%
-                    description: No repair begins while more members are unhealthy.
-                      Those of one node count as one, unless every node has some.
-                      1 to 1000, or 1% to 100% of the members, rounded down and at
-                      least 1.
+                    description: No repair begins while more members are unhealthy,
+                      except that of an unready member which has hung for ten minutes
+                      beside a healthy one. Starting members do not count. Those of
+                      one node count as one, unless every node has some. 1 to 1000,
+                      or 1% to 100% of the members, rounded down and at least 1.
                     maxLength: 4
                     maximum: 1000
                     minimum: 1
@@ -1402,8 +1406,9 @@ spec:
                     default: 30
                     description: How long the kubelet gets to restart a failed pod's
                       containers before Fusebox acts. Starts over with each container
-                      start. The kubelet's back-off is waited for until the third
-                      restart. 0 to 3600 s.
+                      start, and begins only when a startup probe has no time left.
+                      The kubelet's back-off is waited for until the third restart.
+                      0 to 3600 s.
                     maximum: 3600
                     minimum: 0
                     type: integer
@@ -1424,8 +1429,8 @@ spec:
                       containers in place (see fate for side effects), and falls back
                       to Evict if the agent does not answer, its container has no
                       restart rule, the node has one of nodeConditions, or a device
-                      of the pod is unhealthy. Evict respects PodDisruptionBudgets;
-                      Delete does not.
+                      of the pod is unhealthy. Evict and the Restart of a ready pod
+                      respect PodDisruptionBudgets; Delete does not.
                     enum:
                     - Delete
                     - Evict
@@ -2567,10 +2572,14 @@ rules:
 - apiGroups: [events.k8s.io]
   resources: [events]
   verbs: [create, patch]
-# The forecast promises no eviction that a budget would refuse.
+# A restart in place takes no ready pod that a budget needs, and the forecast promises no eviction that one would refuse.
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
   verbs: [list]
+# The replicas that a service wants. Only a list finds a workload that wants none.
+- apiGroups: [apps]
+  resources: [statefulsets, deployments]
+  verbs: [get, list]
 # Publishes the CA certificates with which agents verify the operator. Server-side apply needs both verbs.
 - apiGroups: [""]
   resources: [configmaps]
@@ -2589,9 +2598,6 @@ rules:
 # The sizes of workloads.
 - apiGroups: [batch]
   resources: [jobs]
-  verbs: [get]
-- apiGroups: [apps]
-  resources: [statefulsets]
   verbs: [get]
 - apiGroups: [jobset.x-k8s.io]
   resources: [jobsets]

@@ -13,10 +13,14 @@
 - apiGroups: [events.k8s.io]
   resources: [events]
   verbs: [create, patch]
-# The forecast promises no eviction that a budget would refuse.
+# A restart in place takes no ready pod that a budget needs, and the forecast promises no eviction that one would refuse.
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
   verbs: [list]
+# The replicas that a service wants. Only a list finds a workload that wants none.
+- apiGroups: [apps]
+  resources: [statefulsets, deployments]
+  verbs: [get, list]
 # Publishes the CA certificates with which agents verify the operator. Server-side apply needs both verbs.
 - apiGroups: [""]
   resources: [configmaps]
@@ -36,9 +40,6 @@
 # The sizes of workloads.
 - apiGroups: [batch]
   resources: [jobs]
-  verbs: [get]
-- apiGroups: [apps]
-  resources: [statefulsets]
   verbs: [get]
 - apiGroups: [jobset.x-k8s.io]
   resources: [jobsets]

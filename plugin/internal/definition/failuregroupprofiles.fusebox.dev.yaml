@@ -415,10 +415,12 @@ spec:
                     - type: "integer"
                     - type: "string"
                     default: "25%"
-                    description: "No repair begins while more members are unhealthy.\
-                      \ Those of one node count as one, unless every node has some.\
-                      \ 1 to 1000, or 1% to 100% of the members, rounded down and\
-                      \ at least 1."
+                    description: "No repair begins while more members are unhealthy,\
+                      \ except that of an unready member which has hung for ten minutes\
+                      \ beside a healthy one. Starting members do not count. Those\
+                      \ of one node count as one, unless every node has some. 1 to\
+                      \ 1000, or 1% to 100% of the members, rounded down and at least\
+                      \ 1."
                     maxLength: 4
                     maximum: 1000.0
                     minimum: 1.0
@@ -476,8 +478,9 @@ spec:
                     default: 30
                     description: "How long the kubelet gets to restart a failed pod's\
                       \ containers before Fusebox acts. Starts over with each container\
-                      \ start. The kubelet's back-off is waited for until the third\
-                      \ restart. 0 to 3600 s."
+                      \ start, and begins only when a startup probe has no time left.\
+                      \ The kubelet's back-off is waited for until the third restart.\
+                      \ 0 to 3600 s."
                     maximum: 3600.0
                     minimum: 0.0
                     type: "integer"
@@ -486,8 +489,8 @@ spec:
                       \ containers in place (see fate for side effects), and falls\
                       \ back to Evict if the agent does not answer, its container\
                       \ has no restart rule, the node has one of nodeConditions, or\
-                      \ a device of the pod is unhealthy. Evict respects PodDisruptionBudgets;\
-                      \ Delete does not."
+                      \ a device of the pod is unhealthy. Evict and the Restart of\
+                      \ a ready pod respect PodDisruptionBudgets; Delete does not."
                     enum:
                     - "Delete"
                     - "Evict"

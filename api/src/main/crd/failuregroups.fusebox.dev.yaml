@@ -330,7 +330,8 @@ spec:
                 default: 2
                 description: "Number of ready members that an epoch needs to begin.\
                   \ Above 2, that many are also enough for the condition Ready; at\
-                  \ 2, it needs every selected pod. 2 to 1000."
+                  \ 2, it needs every selected pod, and a workload that wants one\
+                  \ replica forms an epoch alone. 2 to 1000."
                 maximum: 1000.0
                 minimum: 2.0
                 type: "integer"
@@ -402,10 +403,12 @@ spec:
                     - type: "integer"
                     - type: "string"
                     default: "25%"
-                    description: "No repair begins while more members are unhealthy.\
-                      \ Those of one node count as one, unless every node has some.\
-                      \ 1 to 1000, or 1% to 100% of the members, rounded down and\
-                      \ at least 1."
+                    description: "No repair begins while more members are unhealthy,\
+                      \ except that of an unready member which has hung for ten minutes\
+                      \ beside a healthy one. Starting members do not count. Those\
+                      \ of one node count as one, unless every node has some. 1 to\
+                      \ 1000, or 1% to 100% of the members, rounded down and at least\
+                      \ 1."
                     maxLength: 4
                     maximum: 1000.0
                     minimum: 1.0
@@ -466,8 +469,9 @@ spec:
                     default: 30
                     description: "How long the kubelet gets to restart a failed pod's\
                       \ containers before Fusebox acts. Starts over with each container\
-                      \ start. The kubelet's back-off is waited for until the third\
-                      \ restart. 0 to 3600 s."
+                      \ start, and begins only when a startup probe has no time left.\
+                      \ The kubelet's back-off is waited for until the third restart.\
+                      \ 0 to 3600 s."
                     maximum: 3600.0
                     minimum: 0.0
                     type: "integer"
@@ -488,8 +492,8 @@ spec:
                       \ containers in place (see fate for side effects), and falls\
                       \ back to Evict if the agent does not answer, its container\
                       \ has no restart rule, the node has one of nodeConditions, or\
-                      \ a device of the pod is unhealthy. Evict respects PodDisruptionBudgets;\
-                      \ Delete does not."
+                      \ a device of the pod is unhealthy. Evict and the Restart of\
+                      \ a ready pod respect PodDisruptionBudgets; Delete does not."
                     enum:
                     - "Delete"
                     - "Evict"

@@ -11,6 +11,7 @@ const ABOUT_MEMBERS = [
   "Forming",
   "TooFewMembers",
   "MembersMissing",
+  "MembersStarting",
   "Incomplete",
   "SchedulingGated",
   "NoPodsSelected",

@@ -124,8 +124,10 @@ public final class PodLifecycle
 
     /** Returns what the operator learns about the supervisors and checks that watch the application. */
     public SupervisorReports supervisorReports() {
-        SupervisorReports reports = supervision.reports();
-        return checks.allArmed() ? reports.toBuilder().setChecksPassed(true).build() : reports;
+        return supervision.reports().toBuilder()
+                .setChecksPassed(checks.allArmed())
+                .setChecksPending(checks.pending())
+                .build();
     }
 
     public Supervision supervision() {
@@ -181,6 +183,8 @@ public final class PodLifecycle
     public void rules(PodRules rules) {
         restarts.rules(rules);
         checks.rules(rules);
+        // The operator must learn of a new check before it counts this member as healthy.
+        operator.ifPresent(OperatorLink::reportChanges);
     }
 
     @Override

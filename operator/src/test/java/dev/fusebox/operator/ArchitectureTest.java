@@ -21,6 +21,7 @@ class ArchitectureTest {
     /** The types of health whose methods change nothing, and Since, of which the planner has its own instances. */
     private static final Set<String> SAFE_TYPES = Set.of(
             "Attempt",
+            "Availability",
             "Case",
             "Fence",
             "GroupState",

@@ -76,7 +76,12 @@ public final class ApplicationChecks {
 
     /** Returns whether there are checks, and a failure of each would count. */
     public boolean allArmed() {
-        return armed() && running.values().stream().allMatch(r -> r.failures.armed());
+        return armed() && !pending();
+    }
+
+    /** Returns whether a check has yet to succeed. */
+    public boolean pending() {
+        return running.values().stream().anyMatch(r -> !r.failures.armed());
     }
 
     public long succeeded() {

@@ -36,7 +36,7 @@ public final class FailureGroupSpec {
     @Max(1000)
     @Default("2")
     @JsonPropertyDescription(
-            "Number of ready members that an epoch needs to begin. Above 2, that many are also enough for the condition Ready; at 2, it needs every selected pod. 2 to 1000.")
+            "Number of ready members that an epoch needs to begin. Above 2, that many are also enough for the condition Ready; at 2, it needs every selected pod, and a workload that wants one replica forms an epoch alone. 2 to 1000.")
     public Integer minMembers = 2;
 
     @Default("{}")

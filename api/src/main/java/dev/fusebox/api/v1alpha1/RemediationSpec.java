@@ -34,7 +34,7 @@ public final class RemediationSpec {
 
     @Default("\"Restart\"")
     @JsonPropertyDescription(
-            "The repair of a failed pod. Restart restarts its containers in place (see fate for side effects), and falls back to Evict if the agent does not answer, its container has no restart rule, the node has one of nodeConditions, or a device of the pod is unhealthy. Evict respects PodDisruptionBudgets; Delete does not.")
+            "The repair of a failed pod. Restart restarts its containers in place (see fate for side effects), and falls back to Evict if the agent does not answer, its container has no restart rule, the node has one of nodeConditions, or a device of the pod is unhealthy. Evict and the Restart of a ready pod respect PodDisruptionBudgets; Delete does not.")
     public PodAction podAction = PodAction.Restart;
 
     // Has no default, because operators up to 0.2.0 exit when they read a field that they do not know.
@@ -55,7 +55,7 @@ public final class RemediationSpec {
     @Max(3_600)
     @Default("30")
     @JsonPropertyDescription(
-            "How long the kubelet gets to restart a failed pod's containers before Fusebox acts. Starts over with each container start. The kubelet's back-off is waited for until the third restart. 0 to 3600 s.")
+            "How long the kubelet gets to restart a failed pod's containers before Fusebox acts. Starts over with each container start, and begins only when a startup probe has no time left. The kubelet's back-off is waited for until the third restart. 0 to 3600 s.")
     public Integer patienceSeconds = 30;
 
     @JsonPropertyDescription("The template for nodeAction RemediationTemplate.")
@@ -68,7 +68,7 @@ public final class RemediationSpec {
 
     @Default("\"25%\"")
     @JsonPropertyDescription(
-            "No repair begins while more members are unhealthy. Those of one node count as one, unless every node has some. 1 to 1000, or 1% to 100% of the members, rounded down and at least 1.")
+            "No repair begins while more members are unhealthy, except that of an unready member which has hung for ten minutes beside a healthy one. Starting members do not count. Those of one node count as one, unless every node has some. 1 to 1000, or 1% to 100% of the members, rounded down and at least 1.")
     public IntOrString maxUnhealthy = new IntOrString("25%");
 
     @Min(0)

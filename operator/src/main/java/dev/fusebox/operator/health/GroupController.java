@@ -26,6 +26,7 @@ import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.recovery.RecoveryTracker;
+import dev.fusebox.operator.health.start.AvailabilityTracker;
 import dev.fusebox.operator.health.suspicion.MissingMember;
 import dev.fusebox.operator.health.suspicion.OpenFailureCases;
 import dev.fusebox.operator.health.suspicion.SuspicionAggregator;
@@ -44,6 +45,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -75,6 +77,7 @@ public final class GroupController {
     private RemediationView remediation = RemediationView.EMPTY;
     private WorkloadState workload = WorkloadState.UNKNOWN;
     private Function<String, NodeState> nodes = node -> NodeState.NOT_READY;
+    private OptionalInt wanted = OptionalInt.empty();
     private boolean leading = true;
     /** The messages of which the fence has yet to learn. */
     private List<AgentPush> sent = List.of();
@@ -109,7 +112,9 @@ public final class GroupController {
         this.lifeless = new LifelessRestarts(epoch, incidents, attempts);
         this.ladder = new RecoveryTracker(epoch, incidents, attempts, lifeless);
         this.wrapped = new WrappedCommands(epoch, agentStates, barrier, ladder);
-        this.stateBuilder = new GroupStateBuilder(epoch, formation.waiting(), cases, incidents, wrapped, lifeless);
+        AvailabilityTracker availability = new AvailabilityTracker(agentStates, stored.degraded(), stored.incidents());
+        this.stateBuilder =
+                new GroupStateBuilder(epoch, formation.waiting(), cases, incidents, wrapped, lifeless, availability);
     }
 
     /**
@@ -121,7 +126,7 @@ public final class GroupController {
      * @return the messages to send, in order
      */
     public List<AgentPush> evaluate(Collection<PodFact> all, Set<String> nodesGone, long nowNanos, Instant wall) {
-        GroupPods pods = GroupPods.of(all, epoch.spec(), agentStates);
+        GroupPods pods = GroupPods.of(all, epoch.spec(), agentStates, wanted);
         Evaluation now = Evaluation.of(pods, nodesGone, nowNanos, wall);
         identifyEpoch(now);
         observeFailures(now);
@@ -241,6 +246,11 @@ public final class GroupController {
 
     public void workload(WorkloadState newest) {
         workload = newest;
+    }
+
+    /** Sets the replicas that the group's workloads want, if they are known. */
+    public void wanted(OptionalInt replicas) {
+        wanted = replicas;
     }
 
     /** Sets the source of the nodes' states, by name. */

@@ -3,6 +3,7 @@ package dev.fusebox.operator.health;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.ladder.History;
+import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
@@ -42,6 +43,7 @@ import java.util.stream.Stream;
  * @param progress whether the application makes progress; an empty report if that is unknown
  * @param protection what each kind of fault would do
  * @param fence what the next leader needs to know of the commands
+ * @param availability the members that are starting, and the pods that a failure has cost
  */
 public record GroupState(
         String key,
@@ -67,7 +69,8 @@ public record GroupState(
         ProgressReport progress,
         Protection protection,
         Optional<StoredFence> fence,
-        History history) {
+        History history,
+        Availability availability) {
 
     /** Returns a copy with that progress. */
     public GroupState with(ProgressReport known) {
@@ -109,7 +112,8 @@ public record GroupState(
                 known,
                 forecast,
                 toStore,
-                attempts);
+                attempts,
+                availability);
     }
 
     /** Returns all cases that may need a repair: open cases first, then replacements. */
@@ -134,7 +138,7 @@ public record GroupState(
         return nothingAgainstIt() && !isComplete();
     }
 
-    /** Returns whether time alone cannot change the group: it is intact and complete, with no suspicion or case. */
+    /** Returns whether time alone cannot change the group: it is intact and complete, with no suspicion, case or start. */
     public boolean atRest() {
         return nothingAgainstIt() && isComplete();
     }
@@ -144,10 +148,14 @@ public record GroupState(
     }
 
     private boolean nothingAgainstIt() {
-        return fuse == Fuse.INTACT && missing.isEmpty() && suspicions.isEmpty() && cases.isEmpty();
+        return fuse == Fuse.INTACT
+                && missing.isEmpty()
+                && suspicions.isEmpty()
+                && cases.isEmpty()
+                && availability.startups().isEmpty();
     }
 
-    /** Returns the number of roster members that are present, not missing, and have no open case. */
+    /** Returns the number of roster members that are present, not missing or starting, and have no open case. */
     public int healthy() {
         return healthyMembers().size();
     }
@@ -157,7 +165,10 @@ public record GroupState(
         Set<String> against = faulty();
         return fuse == Fuse.NONE
                 ? Set.of()
-                : present.stream().filter(uid -> !against.contains(uid)).collect(Collectors.toSet());
+                : present.stream()
+                        .filter(uid -> !against.contains(uid)
+                                && !availability.startups().containsKey(uid))
+                        .collect(Collectors.toSet());
     }
 
     /** Returns the epoch and fuse. */

@@ -8,17 +8,20 @@ import dev.fusebox.operator.health.epoch.EpochMembers;
 import dev.fusebox.operator.health.epoch.EpochReports;
 import dev.fusebox.operator.health.epoch.GroupPhase;
 import dev.fusebox.operator.health.epoch.WaitReason;
+import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.IncidentTracker;
 import dev.fusebox.operator.health.incident.LifelessRestarts;
 import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.ladder.History;
+import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.health.model.Stalls.Source;
+import dev.fusebox.operator.health.start.AvailabilityTracker;
 import dev.fusebox.operator.health.suspicion.MissingMember;
 import dev.fusebox.operator.health.suspicion.OpenFailureCases;
 import dev.fusebox.operator.health.suspicion.SuspicionAggregator;
@@ -40,6 +43,7 @@ final class GroupStateBuilder {
     private final WrappedCommands wrapped;
     private final LifelessRestarts lifeless;
 
+    private final AvailabilityTracker availability;
     private final UnreplacedPods unreplacedPods = new UnreplacedPods();
     private final UnschedulablePods unschedulablePods = new UnschedulablePods();
 
@@ -49,7 +53,9 @@ final class GroupStateBuilder {
             OpenFailureCases cases,
             IncidentTracker incidents,
             WrappedCommands wrapped,
-            LifelessRestarts lifeless) {
+            LifelessRestarts lifeless,
+            AvailabilityTracker availability) {
+        this.availability = availability;
         this.lifeless = lifeless;
         this.wrapped = wrapped;
         this.epoch = epoch;
@@ -73,6 +79,10 @@ final class GroupStateBuilder {
         List<PodFact> unreplaced = unreplacedPods.update(now.pods(), spec, epoch.fuse(), interrupted, workload);
         Optional<RemediationView.Stall> unschedulable =
                 unschedulablePods.update(selected, now.pods().minMembers(), interrupted, now.nowNanos());
+        List<String> present = members.stream().filter(reports::isPresent).toList();
+        List<Incident> kept = incidents.describe();
+        Set<String> well = uids(present, uid -> epoch.fuse() == Fuse.INTACT && !cases.isOpen(uid));
+        Availability strength = availability.update(now, spec, well, kept);
         return new GroupState(
                 spec.key(),
                 spec.generation(),
@@ -81,33 +91,35 @@ final class GroupStateBuilder {
                 now.pods().minMembers(),
                 selected,
                 members,
-                members.stream().filter(reports::isPresent).toList(),
+                present,
                 countAttached(selected),
                 missing,
                 suspicions.all(),
                 suspicions.blindLinks(),
-                incidents.describe(),
+                kept,
                 cases.open(),
                 survivorsToReplace(),
                 epoch.fuse() == Fuse.INTACT ? "" : waiting.what(),
-                remediation.under(spec.remediation(), stalls(unschedulable, now.nowNanos())),
+                remediation.under(spec.remediation(), stalls(unschedulable, strength, now.nowNanos())),
                 now.pods().failedToStart(spec),
                 unreplaced,
                 updateTimeLost(now, unreplaced),
                 ProgressReport.getDefaultInstance(),
                 Protection.UNKNOWN,
                 Optional.empty(),
-                History.EMPTY);
+                History.EMPTY,
+                strength);
     }
 
-    private Stalls stalls(Optional<RemediationView.Stall> unschedulable, long nowNanos) {
+    private Stalls stalls(Optional<RemediationView.Stall> unschedulable, Availability strength, long nowNanos) {
         return Stalls.NONE
                 .with(Source.GIVEN_UP, incidents::givenUp)
                 .with(Source.UNSCHEDULABLE_PODS, () -> unschedulable)
                 .with(Source.WRAPPED_COMMANDS, wrapped::stall)
                 .with(Source.LIFELESS_RESTART, () -> lifeless.stall(nowNanos))
-                .with(Source.HELD_UP_PODS, waiting::stall)
-                .with(Source.LONG_WAIT, () -> wrapped.longWait(waiting.what(), nowNanos));
+                .with(Source.HELD_UP_PODS, () -> waiting.stall().filter(any -> !strength.hasStartingMember()))
+                .with(Source.LONG_WAIT, () -> wrapped.longWait(waiting.what(), nowNanos))
+                .with(Source.LONG_START, () -> availability.stall(nowNanos));
     }
 
     private void updateWait(Evaluation now, List<MissingMember> missing) {

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param incidents newest first
  * @param cases the open cases
  * @param hasStep whether the application had reported a step in that epoch
+ * @param degraded whether the condition Ready was False for another reason than a planned start
  */
 public record RestoredStatus(
         EpochState life,
@@ -24,7 +25,20 @@ public record RestoredStatus(
         TimeLost timeLost,
         boolean hasStep,
         Optional<StoredFence> fence,
-        History history) {
+        History history,
+        boolean degraded) {
+    /** Creates the status of a group that was not degraded. */
+    public RestoredStatus(
+            EpochState life,
+            List<Incident> incidents,
+            List<Case> cases,
+            TimeLost timeLost,
+            boolean hasStep,
+            Optional<StoredFence> fence,
+            History history) {
+        this(life, incidents, cases, timeLost, hasStep, fence, history, false);
+    }
+
     /** Returns a status with that epoch and fuse, and no incidents or cases. */
     public static RestoredStatus of(EpochState life) {
         return new RestoredStatus(life, List.of(), List.of(), TimeLost.NONE, false, Optional.empty(), History.EMPTY);

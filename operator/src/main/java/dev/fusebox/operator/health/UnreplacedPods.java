@@ -18,9 +18,6 @@ import java.util.stream.Collectors;
  * settings that the operator cannot read, so the other pods decide, unless the workload has stopped. Not thread-safe.
  */
 final class UnreplacedPods {
-    /** A larger minMembers declares that this many pods are enough. With this one, the group needs all its pods. */
-    private static final int DEFAULT_MIN_MEMBERS = 2;
-
     /** UIDs of the terminating pods without which the group has been intact and complete. */
     private final Set<String> replaced = new HashSet<>();
 
@@ -56,10 +53,13 @@ final class UnreplacedPods {
                 .filter(spec::selects)
                 .filter(pod -> pod.live() || (pod.hasSucceeded() && runs.contains(IncidentRun.idOf(pod))))
                 .toList();
+        if (others.size() >= pods.wanted().orElse(Integer.MAX_VALUE)) {
+            return List.of();
+        }
         if (others.size() < spec.minMembers()) {
             return terminating;
         }
-        if (spec.minMembers() > DEFAULT_MIN_MEMBERS) {
+        if (spec.minMembers() > GroupSpec.DEFAULT_MIN_MEMBERS) {
             return List.of();
         }
         Set<List<String>> taken = others.stream().map(RankOrder::place).collect(Collectors.toSet());

@@ -285,6 +285,7 @@ public final class Hub {
                     groups.get(read.key(), read.uid()).ifPresent(groups::markDirty);
                 }
             }
+            case HubInput.ReplicasRead read -> groups.replicasRead(read);
             case HubInput.HandOverStored stored ->
                 groups.get(stored.key(), stored.uid())
                         .ifPresent(group -> group.controller().ladder().handOverStored(stored.epoch()));
@@ -420,6 +421,7 @@ public final class Hub {
         List<PodFact> pods = group.pods(facts);
         evaluatedPods += group.size();
         controller.leading(now.leading());
+        controller.wanted(groups.wantedReplicas(group));
         controller.nodes(name -> facts.nodeState(name, now.nanos()));
         controller.ladder().cluster(facts);
         List<AgentPush> pushes = controller.evaluate(pods, facts.nodesGone(), now.nanos(), now.wall());

@@ -17,6 +17,7 @@ import dev.fusebox.proto.v1.AgentMessage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** A fact for the {@link Hub}. A group's key is {@code namespace/name}; an agent is named by its pod's UID. */
 public sealed interface HubInput {
@@ -46,6 +47,9 @@ public sealed interface HubInput {
 
     /** The disruption budgets in that group's namespace; empty if the read has failed. The hub may not know the group yet. */
     record BudgetsRead(String key, String uid, Optional<List<DisruptionBudget>> budgets) implements OfGroup {}
+
+    /** The replicas that the workloads of a hand-written group want, if known. The hub may not know the group yet. */
+    record ReplicasRead(String key, String uid, OptionalInt wanted) implements OfGroup {}
 
     /** This epoch and fuse are stored on the API server. */
     record EpochStored(String key, String uid, EpochState life) implements OfGroup {}

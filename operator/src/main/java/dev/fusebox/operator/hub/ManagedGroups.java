@@ -5,6 +5,7 @@ import dev.fusebox.operator.health.epoch.Dismissals;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.health.model.AgentPush;
+import dev.fusebox.operator.health.model.BoundedMap;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Index;
@@ -21,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -55,6 +57,9 @@ final class ManagedGroups {
 
     /** The last deleted group of each pod that still exists. The pod's command may not have ended yet. */
     private final Map<String, String> deletedGroupByPod = new HashMap<>();
+
+    /** By the UID of a group. They can arrive before the group does, and are read again only after a change. */
+    private final Map<String, OptionalInt> wantedReplicas = new BoundedMap<>(MAX_FLOORS);
 
     private final AgentStates agentStates;
     private final ClusterFacts facts;
@@ -96,12 +101,24 @@ final class ManagedGroups {
         return dismissals;
     }
 
+    /** Stores the replicas that a group's workloads want. */
+    void replicasRead(HubInput.ReplicasRead read) {
+        if (!read.wanted().equals(wantedReplicas.put(read.uid(), read.wanted()))) {
+            get(read.key(), read.uid()).ifPresent(dirty::add);
+        }
+    }
+
+    OptionalInt wantedReplicas(ManagedGroup group) {
+        return wantedReplicas.getOrDefault(group.spec().uid(), OptionalInt.empty());
+    }
+
     /** Removes the group and returns the dismissals to send. */
     List<AgentPush> remove(String key) {
         ManagedGroup group = groups.remove(key);
         if (group == null) {
             return List.of();
         }
+        wantedReplicas.remove(group.spec().uid());
         dirty.remove(group);
         dirtyAtTick.remove(group);
         byNamespace.remove(group.spec().namespace(), group);

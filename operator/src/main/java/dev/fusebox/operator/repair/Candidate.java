@@ -1,6 +1,7 @@
 package dev.fusebox.operator.repair;
 
 import dev.fusebox.operator.health.model.HealthEvent;
+import dev.fusebox.operator.health.model.Since;
 import dev.fusebox.operator.rules.Decision;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.RepairSituation;
@@ -18,6 +19,10 @@ final class Candidate {
 
     private static final Set<Reason> PASSING = Set.of(Reason.WARMING_UP, Reason.LOOP_LATE, Reason.READ_NOT_FRESH);
 
+    /** After this time, a repair that is still wanted and not made stalls the group. */
+    private static final long STALL_SECONDS = 600;
+
+    private final Since wanted = new Since();
     private final Set<Decision> announced = new HashSet<>();
     private Situation situation;
     private Optional<Reason> byRules = Optional.empty();
@@ -46,6 +51,7 @@ final class Candidate {
             shown = Optional.empty();
         }
         situation = now;
+        wanted.update(now.isWanted() && !is(Result.DONE), nowNanos);
         removes = now instanceof ReplacementSituation replacement
                 && replacement.removal().doubts().isEmpty();
         Decision decision = new Decision(
@@ -103,6 +109,11 @@ final class Candidate {
         boolean current = job.situation().isSameRepairAs(situation);
         byWorker = Optional.of(result).filter(known -> current);
         retry.attempted(nowNanos);
+    }
+
+    /** Returns the decision if it blocks a repair that has been wanted for too long. */
+    Optional<Decision> blockedForLong(long nowNanos) {
+        return latest.filter(decision -> decision.blockedBy().isPresent() && wanted.hasLasted(STALL_SECONDS, nowNanos));
     }
 
     Decision shown() {

@@ -90,11 +90,8 @@ record ClusterView(
                 .isPresent();
     }
 
-    /** A script may call fusebox-run, which then shows only in the agent's reports. */
     boolean isSupervised(PodFact pod, String group) {
-        return pod.command().supervised()
-                || (!pod.command().aside()
-                        && agents.supervisors(pod.uid()).of(group).findAny().isPresent());
+        return agents.supervisors(pod.uid()).supervise(pod, group);
     }
 
     /** Without any Node, the operator does not watch them. */

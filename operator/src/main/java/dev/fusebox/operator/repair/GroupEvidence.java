@@ -11,6 +11,7 @@ import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.rules.Evidence;
 import dev.fusebox.operator.rules.Evidence.SelfReport;
+import dev.fusebox.operator.rules.Startup;
 import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.VerdictKind;
 import java.util.ArrayList;
@@ -71,7 +72,8 @@ final class GroupEvidence {
             return false;
         }
         if (cluster.agents().isAttached(pod.uid())) {
-            return pod.live() && selfReport(pod) == SelfReport.FAILED;
+            return pod.live()
+                    && (selfReport(pod) == SelfReport.FAILED || startup(pod).crashLoop());
         }
         // An agent that this leader has never seen may be blocked by its set-up, which no repair mends.
         boolean credible = cluster.agents().connection(pod.uid()).isPresent()
@@ -124,9 +126,17 @@ final class GroupEvidence {
                 && spec.selects(pod);
     }
 
-    /** Returns whether the suspect counts against maxUnhealthy. A pod that is left out may only have lost the operator. */
+    private Startup startup(PodFact pod) {
+        return state.availability().of(pod.uid());
+    }
+
+    /**
+     * Returns whether the suspect counts against maxUnhealthy. A pod that is starting does not, unless its node is lost.
+     * One that is left out may only have lost the operator.
+     */
     boolean isUnhealthy(PodFact pod, Evidence evidence) {
         return pod.live()
+                && !(startup(pod).isStarting() && !evidence.lease().isStale())
                 && evidence.isUnhealthy()
                 && (isSuspect(pod) || evidence.probes().failing() > 0);
     }
@@ -140,7 +150,7 @@ final class GroupEvidence {
         if (open.filter(Case::isOfFate).isPresent()) {
             return SelfReport.BURNT;
         }
-        boolean failed = stream.get().applicationFailed();
+        boolean failed = stream.get().applicationFailed() || startup(pod).phase() == Startup.Phase.FAILS_CHECK;
         if (open.filter(c -> c.is(VerdictKind.APPLICATION_FAILED)).isPresent()) {
             return failed ? SelfReport.FAILED : SelfReport.RECOVERED;
         }

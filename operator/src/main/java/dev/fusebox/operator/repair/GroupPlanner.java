@@ -11,14 +11,17 @@ import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodDiagnosis;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
+import dev.fusebox.operator.rules.Decision;
 import dev.fusebox.operator.rules.Evidence;
 import dev.fusebox.operator.rules.Evidence.SelfReport;
 import dev.fusebox.operator.rules.Limits;
+import dev.fusebox.operator.rules.Members;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.operator.rules.RepairHistory;
 import dev.fusebox.operator.rules.ReplacementSituation;
 import dev.fusebox.operator.rules.Situation;
+import dev.fusebox.operator.rules.Startup;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,6 +30,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -47,6 +51,7 @@ public final class GroupPlanner {
     private final Map<String, Candidate> onPods = new TreeMap<>();
     private final Map<String, Failure> failures = new HashMap<>();
     private final Map<String, List<String>> probers = new TreeMap<>();
+    private final MemberViews views = new MemberViews();
     private final SilentPods silent = new SilentPods();
     final Replacements replacements = new Replacements();
     private final Since noRoom = new Since();
@@ -62,11 +67,12 @@ public final class GroupPlanner {
     private List<Reason> against = List.of();
     private List<RemediationView.Done> done = List.of();
 
-    /** The patience begins anew when the application starts, and when it fails. */
-    private record Failure(int restarts, boolean selfReported, long sinceNanos) {
+    /** The patience begins anew when the application starts, when it fails, and when its start loses its protection. */
+    private record Failure(int restarts, boolean selfReported, boolean starting, long sinceNanos) {
         Failure followedBy(Failure now) {
-            boolean anew = now.restarts > restarts || (now.selfReported && !selfReported);
-            return new Failure(now.restarts, now.selfReported, anew ? now.sinceNanos : sinceNanos);
+            boolean anew =
+                    now.restarts > restarts || (now.selfReported && !selfReported) || (starting && !now.starting);
+            return new Failure(now.restarts, now.selfReported, now.starting, anew ? now.sinceNanos : sinceNanos);
         }
     }
 
@@ -104,7 +110,8 @@ public final class GroupPlanner {
         probers.clear();
         for (PodFact pod : found.suspects) {
             SelfReport own = found.selfReport(pod);
-            Failure failure = new Failure(pod.containers().restarts(), own == SelfReport.FAILED, now.nanos());
+            boolean starting = group.state().availability().of(pod.uid()).phase() == Startup.Phase.PROTECTED;
+            Failure failure = new Failure(pod.containers().restarts(), own == SelfReport.FAILED, starting, now.nanos());
             suspects.put(
                     pod,
                     found.about(
@@ -126,7 +133,9 @@ public final class GroupPlanner {
         }
         against = limits.against(spec.remediation());
         Situations situations = new Situations(group, limits, history, cluster);
-        suspects.forEach(situations::addSuspect);
+        Map<String, Members> members = views.update(group.state(), suspects.keySet(), cluster);
+        suspects.forEach((pod, evidence) ->
+                situations.addSuspect(pod, evidence, Objects.requireNonNull(members.get(pod.uid()))));
         RepairHistory known = history.orElse(RepairHistory.empty(spec)).current(spec, now.wall());
         Map<String, Removal> lost = replacements.review(group, pods, known, cluster);
         // An order rests on the last review, and its pod may have answered since, or lost its node.
@@ -307,6 +316,13 @@ public final class GroupPlanner {
                 reasons,
                 done,
                 candidates().anyMatch(Candidate::isDue));
+    }
+
+    /** Returns a wanted repair that has been blocked for too long. That of a pod comes first. */
+    Optional<Decision> blockedForLong(Moment now) {
+        return Stream.concat(onPods.values().stream(), onNodes.values().stream())
+                .flatMap(candidate -> candidate.blockedForLong(now.nanos()).stream())
+                .findFirst();
     }
 
     private Stream<Candidate> candidates() {

@@ -31,7 +31,20 @@ final class RepairStalls {
                 .with(
                         Source.UNREACHABLE_AGENTS,
                         () -> group.planner().replacements.stall(cluster.now()))
-                .with(Source.NODE_GRANT, () -> ofNodeActions(spec, cluster));
+                .with(Source.NODE_GRANT, () -> ofNodeActions(spec, cluster))
+                .with(
+                        Source.BLOCKED_REPAIR,
+                        () -> group.planner().blockedForLong(cluster.now()).flatMap(RepairStalls::ofBlocked));
+    }
+
+    private static Optional<Stall> ofBlocked(Decision decision) {
+        Action action = decision.action();
+        String object = action.isOnNode() ? "node " + action.node() : "pod " + decision.podName();
+        return decision.blockedBy()
+                .flatMap(reason -> stall(
+                        Kind.REPAIR_BLOCKED,
+                        "The repair of " + object + " has been blocked for ten minutes (" + reason.text() + "): "
+                                + reason.message() + ". Fusebox repairs it as soon as the rules allow that."));
     }
 
     private static Optional<Stall> ofReform(RepairPlanner.Group group) {
@@ -59,7 +72,15 @@ final class RepairStalls {
                         "Pod " + decision.podName() + " is not replaced yet: "
                                 + delay.get().message() + ".");
             }
-            if (decision.blockedBy().equals(Optional.of(Reason.PDB_BLOCKED))) {
+            boolean refused = decision.blockedBy().equals(Optional.of(Reason.PDB_BLOCKED));
+            if (refused && decision.action().kind() == Action.Kind.RESTART) {
+                return stall(
+                        Kind.PDB_BLOCKED,
+                        "A PodDisruptionBudget allows no restart of " + decision.podName()
+                                + ", which Kubernetes shows as ready, so Fusebox keeps asking. Check the budget, and"
+                                + " let the pod's readiness probe fail when its application does.");
+            }
+            if (refused) {
                 return stall(
                         Kind.PDB_BLOCKED,
                         "A PodDisruptionBudget refuses the eviction of " + decision.podName()

@@ -8,6 +8,7 @@ import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.Evidence;
 import dev.fusebox.operator.rules.Evidence.SelfReport;
 import dev.fusebox.operator.rules.Limits;
+import dev.fusebox.operator.rules.Members;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.operator.rules.RemovalId;
@@ -42,12 +43,12 @@ final class Situations {
     }
 
     /** Adds what podAction and nodeAction call for. */
-    void addSuspect(PodFact pod, Evidence evidence) {
-        RepairSituation ofNode = situation(true, pod, evidence);
+    void addSuspect(PodFact pod, Evidence evidence, Members members) {
+        RepairSituation ofNode = situation(true, pod, evidence, members);
         if (needsNodeAction(ofNode)) {
             onNodes.put(pod.uid(), ofNode);
         }
-        RepairSituation ofPod = situation(false, pod, evidence);
+        RepairSituation ofPod = situation(false, pod, evidence, members);
         if ((pod.live() || ofPod.isForced()) && !Replacements.supersede(ofPod)) {
             onPods.put(pod.uid(), ofPod);
         }
@@ -92,7 +93,7 @@ final class Situations {
                 && !Replacements.supersede(now);
     }
 
-    private RepairSituation situation(boolean onNode, PodFact pod, Evidence evidence) {
+    private RepairSituation situation(boolean onNode, PodFact pod, Evidence evidence, Members members) {
         return new RepairSituation(
                 onNode,
                 group.state().epoch(),
@@ -102,6 +103,7 @@ final class Situations {
                 history,
                 pod,
                 cluster.facts().node(pod.node()),
-                cluster.now().wall());
+                cluster.now().wall(),
+                members);
     }
 }

@@ -45,6 +45,9 @@ public record GroupSpec(
     /** The maximum size of a group. */
     public static final int MAX_MEMBERS = 1_000;
 
+    /** With this minMembers, a group needs all its pods. A larger one declares that so many are enough. */
+    public static final int DEFAULT_MIN_MEMBERS = 2;
+
     /** The annotation with which a user resumes a waiting group. */
     public static final String RESUME = "fusebox.dev/resume";
 

@@ -57,6 +57,7 @@ public record PodFact(
      * @param failure why the pod failed, such as {@code Evicted}; empty if it has not failed
      * @param mayFinish whether a container can complete successfully without being restarted
      * @param unhealthyDevice whether the kubelet reports a device of a container as unhealthy
+     * @param start how far the application's latest start has got
      */
     public record Containers(
             boolean terminated,
@@ -64,9 +65,21 @@ public record PodFact(
             int restarts,
             String failure,
             boolean mayFinish,
-            boolean unhealthyDevice) {
+            boolean unhealthyDevice,
+            ContainerStart start) {
         /** Containers that are running, have never restarted, and are not meant to finish. */
         public static final Containers RUNNING = new Containers(false, OptionalInt.empty(), 0, "", false);
+
+        /** Creates the state of containers without a start that is under way. */
+        public Containers(
+                boolean terminated,
+                OptionalInt comingBack,
+                int restarts,
+                String failure,
+                boolean mayFinish,
+                boolean unhealthyDevice) {
+            this(terminated, comingBack, restarts, failure, mayFinish, unhealthyDevice, ContainerStart.STARTED);
+        }
 
         /** Creates the state of containers without an unhealthy device. */
         public Containers(boolean terminated, OptionalInt comingBack, int restarts, String failure, boolean mayFinish) {

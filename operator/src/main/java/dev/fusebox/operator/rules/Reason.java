@@ -19,6 +19,9 @@ public enum Reason {
     CONTROL_PLANE_NODE("the node runs the control plane, so Fusebox leaves it alone; repair it by hand"),
     NODE_MAINTENANCE("the node is marked for maintenance, so Fusebox waits until that ends"),
     ALREADY_CORDONED("the node is already cordoned or being remediated, so Fusebox leaves it as it is"),
+    MEMBER_STARTING(
+            "the pod is starting, so Fusebox waits while its init containers run or its startup probe has time"),
+    CRASH_LOOP("the pod keeps crashing, and has passed no check since it was created or restarted; read its log"),
     BREAKER_OPEN("too many members (maxUnhealthy) or nodes fail, so Fusebox waits; look for a shared cause"),
     STORM_ACTIVE("many members have just failed at once, so Fusebox waits for stormCooldownSeconds"),
     TOO_FEW_AGENTS("under 60 % of the agents reach the operator, so Fusebox waits; check the network policies"),
@@ -56,11 +59,13 @@ public enum Reason {
     KUBELET_RESTARTS("the kubelet restarts the pod's container, so Fusebox waits for up to three restarts"),
     WITHIN_PATIENCE("the pod may still recover, so Fusebox waits for patienceSeconds"),
     WITHIN_FENCE_TIME("the pod's program may still run, so its forced deletion waits for the fence time"),
+    OTHER_MEMBER_STARTING(
+            "the pod may only be slow, and another member is starting or away, so Fusebox waits up to ten minutes"),
     NOT_LEADING("another replica of the operator leads now, and decides again"),
     READ_NOT_FRESH("a request failed or its object changed meanwhile, so Fusebox tries again"),
     NODE_LEASE_HELD_BY_OTHER("another operator repairs the node, so Fusebox waits until it has finished"),
     NODE_LEASE_UNKNOWN("the node's lock in medik8s-leases is unavailable; set the chart's nodeActions.sharedLeases"),
-    PDB_BLOCKED("a PodDisruptionBudget refuses the eviction, so Fusebox keeps asking; check that budget"),
+    PDB_BLOCKED("a PodDisruptionBudget refuses the repair, so Fusebox keeps asking; check that budget"),
     ADMISSION_REFUSED(
             "an admission webhook or policy refuses the request, so Fusebox keeps asking; see the operator's log"),
     RIGHTS_MISSING("the operator lacks the right; set the chart's podActions.enabled or nodeActions.enabled"),
@@ -76,6 +81,11 @@ public enum Reason {
     /** Returns the sentence for users. It has no figures, so it stays true without another status write. */
     public String message() {
         return message;
+    }
+
+    /** Returns whether the owner of the group, the pod or the node has asked for no repair. */
+    boolean isOwnersWish() {
+        return this == PAUSED || this == NO_ACTION_CONFIGURED || this == POD_EXCLUDED || this == NODE_EXCLUDED;
     }
 
     /** Returns the name that conditions, events and metrics show. */

@@ -7,8 +7,10 @@ import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.Evidence.SelfReport;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -22,18 +24,51 @@ public record RepairSituation(
         Optional<RepairHistory> history,
         PodFact pod,
         Optional<NodeFact> node,
-        Instant now)
+        Instant now,
+        Members members)
         implements Situation {
+    /** With these obstacles, the member or its node needs no repair now. */
+    private static final Set<Reason> NEEDLESS = Set.of(
+            Reason.MEMBER_STARTING,
+            Reason.RECOVERED_SINCE,
+            Reason.ANSWERED_SINCE,
+            Reason.ALREADY_CORDONED,
+            Reason.POD_ENDING);
+
+    /** Creates the situation in a group whose members have all started. */
+    public RepairSituation(
+            boolean onNode,
+            long epoch,
+            Evidence evidence,
+            Limits limits,
+            GroupSpec spec,
+            Optional<RepairHistory> history,
+            PodFact pod,
+            Optional<NodeFact> node,
+            Instant now) {
+        this(onNode, epoch, evidence, limits, spec, history, pod, node, now, Members.STARTED);
+    }
+
     @Override
     public List<Reason> obstacles() {
         return Stream.of(
                         PermissionRule.against(this),
-                        limits.against(policy()),
+                        StartRule.against(this),
+                        limits.against(policy(), !StartRule.outlastsStorm(this)),
                         EvidenceRule.against(this),
                         TimingRule.against(this),
-                        TimingRule.waits(this))
+                        TimingRule.waits(this),
+                        StartRule.waits(this))
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    @Override
+    public boolean isWanted() {
+        boolean failed = onNode ? evidence.lease().isStale() || hasNodeFault() : !isFate();
+        // A crash loop is starting most of the time, and an answer to probes does not end it.
+        Set<Reason> needless = members.own().crashLoop() && !onNode ? Set.of() : NEEDLESS;
+        return failed && Situation.super.isWanted() && Collections.disjoint(obstacles(), needless);
     }
 
     @Override
@@ -48,7 +83,7 @@ public record RepairSituation(
             PodFact newPod,
             Optional<NodeFact> newNode,
             Instant at) {
-        return new RepairSituation(onNode, epoch, evidence, limits, newSpec, newHistory, newPod, newNode, at);
+        return new RepairSituation(onNode, epoch, evidence, limits, newSpec, newHistory, newPod, newNode, at, members);
     }
 
     @Override

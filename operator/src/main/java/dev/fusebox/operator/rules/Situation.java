@@ -66,6 +66,12 @@ public sealed interface Situation permits RepairSituation, ReplacementSituation 
                 .or(() -> withheld ? Optional.of(Reason.RIGHTS_MISSING) : Optional.empty());
     }
 
+    /** Returns whether a failure calls for the action, and no owner has asked Fusebox to do nothing. */
+    default boolean isWanted() {
+        return policy().mode() == RemediationPolicy.Mode.ENFORCE
+                && obstacles().stream().noneMatch(Reason::isOwnersWish);
+    }
+
     /** Returns whether both call for the same action, with the same id and under the same policy. */
     default boolean isSameRepairAs(Situation other) {
         return id().equals(other.id()) && action().equals(other.action()) && policy().equals(other.policy());

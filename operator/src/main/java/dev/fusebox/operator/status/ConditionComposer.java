@@ -1,8 +1,6 @@
 package dev.fusebox.operator.status;
 
-import dev.fusebox.api.v1alpha1.FailureGroupSpec;
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.NameList;
 import dev.fusebox.operator.health.model.RemediationView;
@@ -15,15 +13,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Computes the nine conditions of a group. Every status has all of them, except that of an {@link EmptyGroup}. */
 final class ConditionComposer {
-    private static final int DEFAULT_MIN_MEMBERS = new FailureGroupSpec().minMembers;
-    private static final String NO_PODS =
+    static final String NO_PODS =
             "The selector matches no pod of this namespace, or all have ended. If you expect members, check the pods' labels.";
     private static final String NO_EPOCH = "No epoch is under way.";
 
@@ -36,7 +31,7 @@ final class ConditionComposer {
     /** Returns all nine conditions, without transition times. */
     static List<ConditionDraft> drafts(GroupState state) {
         return List.of(
-                ready(state),
+                ReadyCondition.of(state),
                 reconciling(state),
                 RemediationConditions.stalled(state),
                 injected(state),
@@ -92,92 +87,6 @@ final class ConditionComposer {
                 .build();
     }
 
-    private static ConditionDraft ready(GroupState state) {
-        if (state.selected().isEmpty()) {
-            return withoutLivePods(state);
-        }
-        if (state.selected().stream().allMatch(pod -> pod.diagnosis(Kind.GATED).isPresent())) {
-            return ConditionDraft.no(
-                    ConditionReason.READY,
-                    ConditionReason.SCHEDULING_GATED,
-                    "All pods wait to be admitted" + obstacles(state) + ".");
-        }
-        return switch (state.fuse()) {
-            case INTACT -> failedDeviceContainer(state).orElseGet(() -> intact(state));
-            case FORMING -> ConditionDraft.no(ConditionReason.READY, ConditionReason.FORMING, waiting(state));
-            case BURNT ->
-                ConditionDraft.no(
-                        ConditionReason.READY,
-                        ConditionReason.BURNT,
-                        "Epoch " + state.epoch() + " is burnt. " + waiting(state));
-            case NONE -> ConditionDraft.no(ConditionReason.READY, ConditionReason.TOO_FEW_MEMBERS, waiting(state));
-        };
-    }
-
-    /** Such a crash burns no fuse if another container keeps the pod alive, and the agent has no lifeline from it. */
-    private static Optional<ConditionDraft> failedDeviceContainer(GroupState state) {
-        String pods = DiagnosisText.of(state.selected(), Kind.DEVICE_CONTAINER_FAILED);
-        return pods.isEmpty()
-                ? Optional.empty()
-                : Optional.of(ConditionDraft.no(
-                        ConditionReason.READY,
-                        ConditionReason.DEVICE_CONTAINER_FAILED,
-                        "The fuse is intact, but the job has lost a program" + pods + "."));
-    }
-
-    /** Returns Ready for a group whose pods have all ended or terminate. Its job is over, unless one is stuck. */
-    private static ConditionDraft withoutLivePods(GroupState state) {
-        if (state.unreplaced().isEmpty() || state.remediation().stall().isEmpty()) {
-            return ConditionDraft.no(ConditionReason.READY, ConditionReason.NO_PODS_SELECTED, NO_PODS);
-        }
-        return ConditionDraft.no(
-                ConditionReason.READY,
-                ConditionReason.TOO_FEW_MEMBERS,
-                "Only terminating pods are left: "
-                        + NameList.of(
-                                state.unreplaced().stream().map(PodFact::name).toList())
-                        + ". The condition Stalled says what to do.");
-    }
-
-    /**
-     * Returns Ready for an intact group. A minMembers above the default declares that this many members are enough.
-     * With the default, all selected pods are needed: a job of six needs six.
-     */
-    private static ConditionDraft intact(GroupState state) {
-        int there = state.healthy();
-        int all = Math.max(state.selected().size(), state.minMembers());
-        int needed = state.minMembers() > DEFAULT_MIN_MEMBERS ? state.minMembers() : all;
-        String message = there >= all
-                ? "All " + there + " members watch each other."
-                : there + " of " + all + " members watch each other" + absent(state) + obstacles(state) + ".";
-        return there >= needed
-                ? ConditionDraft.yes(ConditionReason.READY, ConditionReason.GROUP_INTACT, message)
-                : ConditionDraft.no(ConditionReason.READY, ConditionReason.MEMBERS_MISSING, message);
-    }
-
-    /** Returns the names of the pods that are not healthy members, grouped by reason. */
-    private static String absent(GroupState state) {
-        Set<String> healthy = state.healthyMembers();
-        Map<String, String> failed =
-                state.cases().stream().collect(Collectors.toMap(Case::uid, c -> c.verdict() + " on " + c.node()));
-        Map<Boolean, List<PodFact>> byDiagnosed = state.selected().stream()
-                .filter(pod -> !healthy.contains(pod.uid()))
-                .collect(Collectors.partitioningBy(pod -> pod.injected()
-                        && !failed.containsKey(pod.uid())
-                        && pod.diagnosis(Kind.NOT_PRESENT).isPresent()));
-        Map<String, List<String>> names = byDiagnosed.getOrDefault(false, List.of()).stream()
-                .collect(Collectors.groupingBy(
-                        pod -> failed.getOrDefault(pod.uid(), pod.injected() ? "Not joined yet" : "Without an agent"),
-                        TreeMap::new,
-                        Collectors.mapping(PodFact::name, Collectors.toList())));
-        int uncreated = state.minMembers() - state.selected().size();
-        return names.entrySet().stream()
-                        .map(why -> ". " + why.getKey() + ": " + NameList.of(why.getValue()))
-                        .collect(Collectors.joining())
-                + DiagnosisText.of(byDiagnosed.getOrDefault(true, List.of()), Kind.NOT_PRESENT)
-                + (uncreated > 0 ? ". Pods not created yet: " + uncreated : "");
-    }
-
     private static ConditionDraft reconciling(GroupState state) {
         Optional<RemediationView.Stall> stall = state.remediation().stall();
         if (stall.isPresent()) {
@@ -186,7 +95,7 @@ final class ConditionComposer {
                     ConditionReason.of(stall.get().kind()),
                     "The group needs manual action. The condition Stalled says what to do.");
         }
-        ConditionDraft ready = ready(state);
+        ConditionDraft ready = ReadyCondition.of(state);
         if (state.fuse() == Fuse.INTACT && ready.status().equals("False")) {
             return ConditionDraft.yes(ConditionReason.RECONCILING, ready.reason(), ready.message());
         }
@@ -284,7 +193,7 @@ final class ConditionComposer {
                 + ".";
     }
 
-    private static String obstacles(GroupState state) {
+    static String obstacles(GroupState state) {
         return DiagnosisText.of(state.selected(), Kind.WRONG_CLOCK, Kind.UNSCHEDULABLE, Kind.GATED);
     }
 }

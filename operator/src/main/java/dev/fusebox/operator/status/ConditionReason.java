@@ -21,6 +21,8 @@ final class ConditionReason {
     static final String SCHEDULING_GATED = "SchedulingGated";
     static final String TOO_FEW_MEMBERS = "TooFewMembers";
     static final String DEVICE_CONTAINER_FAILED = "DeviceContainerFailed";
+    static final String MEMBERS_STARTING = "MembersStarting";
+    static final String SCALED_TO_ZERO = "ScaledToZero";
     static final String FORMING = "Forming";
     static final String BURNT = "Burnt";
     static final String NO_EPOCH = "NoEpoch";

@@ -87,8 +87,11 @@ final class ProblemComposer {
                 Optional.of(new Problem(
                                 ProblemReason.INCOMPLETE, !state.cases().isEmpty(), ready.type(), ready.message(), ""))
                         .filter(any -> state.healthy() < state.selected().size());
-            case ConditionReason.NO_PODS_SELECTED, ConditionReason.SCHEDULING_GATED, ConditionReason.FORMING ->
-                Optional.of(Problem.of(ready, false, ""));
+            case ConditionReason.SCALED_TO_ZERO -> Optional.empty();
+            case ConditionReason.NO_PODS_SELECTED,
+                    ConditionReason.SCHEDULING_GATED,
+                    ConditionReason.FORMING,
+                    ConditionReason.MEMBERS_STARTING -> Optional.of(Problem.of(ready, false, ""));
             case ConditionReason.BURNT ->
                 Optional.of(new Problem(
                         ready.reason(),

@@ -22,7 +22,8 @@ public final class StatusComposer {
             Set.of("conditions", "problems", "protection", "fence", "recovery", "repairs", "intent", "leaderEpoch");
 
     /** The reasons with which Ready is False although nothing is wrong. They must fire no alert. */
-    private static final Set<String> IDLE = Set.of(ConditionReason.NO_PODS_SELECTED, ConditionReason.SCHEDULING_GATED);
+    private static final Set<String> IDLE = Set.of(
+            ConditionReason.NO_PODS_SELECTED, ConditionReason.SCHEDULING_GATED, ConditionReason.MEMBERS_STARTING);
 
     private StatusComposer() {}
 
@@ -94,7 +95,7 @@ public final class StatusComposer {
         }
     }
 
-    /** Returns the conditions by type: 1 for True, 0 for False, -1 for Unknown and for Ready of an idle group. */
+    /** Returns the conditions by type: 1 for True, 0 for False, -1 for Unknown and for Ready of an idle or starting group. */
     public static Map<String, Integer> conditions(GroupState state) {
         return ConditionComposer.drafts(state).stream()
                 .collect(Collectors.toMap(ConditionDraft::type, draft -> switch (draft.status()) {
@@ -102,6 +103,14 @@ public final class StatusComposer {
                     case "False" -> IDLE.contains(draft.reason()) ? -1 : 0;
                     default -> -1;
                 }));
+    }
+
+    /** Returns whether the stored condition Ready is False for a reason that fires an alert. */
+    public static boolean isDegraded(Optional<FailureGroupStatus> stored) {
+        return stored.map(status -> status.conditions).orElse(List.of()).stream()
+                .filter(condition -> ConditionReason.READY.equals(condition.getType()))
+                .anyMatch(ready -> "False".equals(ready.getStatus())
+                        && IDLE.stream().noneMatch(idle -> idle.equals(ready.getReason())));
     }
 
     /** Returns the fields of a stored status that this class composes or keeps. The others have other writers. */

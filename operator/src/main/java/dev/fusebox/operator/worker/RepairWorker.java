@@ -9,6 +9,7 @@ import dev.fusebox.operator.kubernetes.requests.Read;
 import dev.fusebox.operator.repair.Job;
 import dev.fusebox.operator.repair.Orders;
 import dev.fusebox.operator.repair.Result;
+import dev.fusebox.operator.roster.DisruptionBudget;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.NodeMark;
@@ -20,6 +21,7 @@ import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.RepairHistory;
 import dev.fusebox.operator.rules.Situation;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -100,6 +102,9 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
                 Reason.READ_NOT_FRESH);
         String version = plan.onNode() ? node.version() : pod.version();
         rehearse(plan, node, version);
+        if (action.kind() == Action.Kind.RESTART && subject.containers().start().ready()) {
+            requireBudget(subject);
+        }
         // The group is read last, so that only the record comes between the owner's wish and the effect.
         Read<GroupNow> group = api.group(plan.spec().key());
         Situation now = plan.reread(
@@ -153,6 +158,15 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
         if (isDryRun(plan) ? kind == Action.Kind.EVICT : kind != Action.Kind.RESTART) {
             require(result(request(api.dryRun(), plan, version)).equals(Result.DONE), Reason.READ_NOT_FRESH);
         }
+    }
+
+    /** Kubernetes asks no budget about a restart in place. A pod that is not ready takes nothing from one. */
+    private void requireBudget(PodFact pod) throws Blocked {
+        List<DisruptionBudget> budgets =
+                api.budgets(pod.namespace()).orElseThrow(() -> new Blocked(Reason.READ_NOT_FRESH));
+        require(
+                budgets.stream().filter(budget -> budget.selects(pod)).allMatch(DisruptionBudget::allowsDisruption),
+                Reason.PDB_BLOCKED);
     }
 
     private Result order(Situation now, long firstReleasesTerm) {

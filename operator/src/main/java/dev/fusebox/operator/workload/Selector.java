@@ -45,10 +45,13 @@ public record Selector(Map<String, String> labels, List<LabelRequirement> expres
     }
 
     boolean selects(WorkloadPod pod) {
+        return selectsLabels(pod.labels());
+    }
+
+    boolean selectsLabels(Map<String, String> podLabels) {
         return !equals(NONE)
-                && labels.entrySet().stream()
-                        .allMatch(label -> label.getValue().equals(pod.labels().get(label.getKey())))
-                && expressions.stream().allMatch(each -> each.matches(pod.labels()));
+                && labels.entrySet().stream().allMatch(label -> label.getValue().equals(podLabels.get(label.getKey())))
+                && expressions.stream().allMatch(each -> each.matches(podLabels));
     }
 
     /** Returns the selector in the notation of {@code kubectl --selector}. Equal selectors give the same text. */

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 /**
  * Sorts a namespace's pods into workloads, and finds their profiles. A supplier is called only if a pod needs it, so a
- * namespace with only hand-written groups costs no request.
+ * namespace with only hand-written groups costs no request here.
  *
  * @param namespaceLabel the profile that the namespace names
  * @param profiles its FailureGroupProfiles by name; absent if the cluster lacks their definition

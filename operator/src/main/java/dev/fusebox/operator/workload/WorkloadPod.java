@@ -100,6 +100,11 @@ public record WorkloadPod(
         return wrapped.filter(WrappedCommand::needsRanks).isPresent();
     }
 
+    /** Returns its controller, or the Deployment behind that. */
+    public Owner owner() {
+        return controller.orItsDeployment(labels);
+    }
+
     boolean isBare() {
         return controller.uid().equals(uid);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.ladder.History;
+import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Protection;
@@ -133,6 +134,7 @@ class GroupStateTest {
                 ProgressReport.getDefaultInstance(),
                 Protection.UNKNOWN,
                 Optional.empty(),
-                History.EMPTY);
+                History.EMPTY,
+                Availability.FULL);
     }
 }

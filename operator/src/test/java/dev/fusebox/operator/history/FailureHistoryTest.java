@@ -7,6 +7,7 @@ import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.ladder.History;
+import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.health.model.Protection;
@@ -253,6 +254,7 @@ class FailureHistoryTest {
                 ProgressReport.getDefaultInstance(),
                 Protection.UNKNOWN,
                 Optional.empty(),
-                History.EMPTY);
+                History.EMPTY,
+                Availability.FULL);
     }
 }

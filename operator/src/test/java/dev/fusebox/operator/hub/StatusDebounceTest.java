@@ -7,6 +7,7 @@ import dev.fusebox.operator.health.StoredIncidents;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.ladder.History;
+import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Protection;
@@ -80,7 +81,8 @@ class StatusDebounceTest {
                 ProgressReport.getDefaultInstance(),
                 Protection.UNKNOWN,
                 Optional.empty(),
-                History.EMPTY);
+                History.EMPTY,
+                Availability.FULL);
     }
 
     /** Returns an intact group in which a member has just been replaced. */

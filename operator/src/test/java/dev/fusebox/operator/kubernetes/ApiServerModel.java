@@ -115,6 +115,10 @@ public final class ApiServerModel implements ApiRequests {
     }
 
     private Reply found(String path) {
+        if (path.endsWith("/poddisruptionbudgets")) {
+            // The budget of this model only counts evictions, and is no object.
+            return new Reply(200, parse("{\"items\":[]}"));
+        }
         ObjectNode object = objects.get(path);
         return object == null ? error(404) : new Reply(200, object.deepCopy());
     }

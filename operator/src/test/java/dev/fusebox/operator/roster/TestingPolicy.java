@@ -21,6 +21,7 @@ public final class TestingPolicy {
     private boolean actOnPeersOnly;
     private int maxActions = RemediationPolicy.DEFAULT.maxActions();
     private int windowSeconds = RemediationPolicy.DEFAULT.windowSeconds();
+    private int minIntervalSeconds = RemediationPolicy.DEFAULT.minIntervalSeconds();
     private List<String> pauses = List.of();
 
     public TestingPolicy(Mode mode) {
@@ -82,6 +83,11 @@ public final class TestingPolicy {
         return this;
     }
 
+    public TestingPolicy minIntervalSeconds(int seconds) {
+        minIntervalSeconds = seconds;
+        return this;
+    }
+
     public TestingPolicy paused(String... reasons) {
         pauses = List.of(reasons);
         return this;
@@ -112,7 +118,7 @@ public final class TestingPolicy {
                 actOnPeersOnly,
                 maxActions,
                 windowSeconds,
-                standard.minIntervalSeconds(),
+                minIntervalSeconds,
                 standard.stormCooldownSeconds(),
                 standard.healthyDelaySeconds(),
                 pauses,

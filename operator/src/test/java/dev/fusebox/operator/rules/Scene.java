@@ -1,6 +1,7 @@
 package dev.fusebox.operator.rules;
 
 import dev.fusebox.operator.roster.ConditionStatus;
+import dev.fusebox.operator.roster.ContainerStart;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.PodFact;
@@ -62,6 +63,7 @@ final class Scene {
     String marker = "";
     String condition = "GpuXidError=False";
     long epoch = 2;
+    Members members = Members.STARTED;
     NodeFact.Closure closure = NodeFact.Closure.NONE;
     boolean tainted;
     Optional<Removal> removal = Optional.empty();
@@ -155,6 +157,19 @@ final class Scene {
         return this;
     }
 
+    Scene container(ContainerStart.Stage stage, boolean ready) {
+        ContainerStart start = new ContainerStart(stage, Optional.empty(), 0, false, ready, false);
+        pod.containers(new PodFact.Containers(false, OptionalInt.empty(), 0, "", false, false, start));
+        return this;
+    }
+
+    /** Adds an earlier restart in place. */
+    Scene restarted(int secondsAgo) {
+        history = history.map(h -> h.with(
+                new RepairHistory.Entry("other", "Restart", "b", NOW.minusSeconds(secondsAgo)), policy.policy()));
+        return this;
+    }
+
     /** Sets the results of the probes. */
     Scene probed(int asked, int failing, int steady) {
         probes = new Probes(asked, failing, steady, false, false);
@@ -227,6 +242,7 @@ final class Scene {
                 history,
                 pod.fact(),
                 Optional.of(nodeFact()).filter(any -> nodeKnown),
-                NOW);
+                NOW,
+                members);
     }
 }

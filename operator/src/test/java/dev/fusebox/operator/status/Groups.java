@@ -6,6 +6,7 @@ import dev.fusebox.operator.health.StoredIncidents;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.ladder.History;
+import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Protection;
@@ -76,7 +77,8 @@ final class Groups {
                 ProgressReport.getDefaultInstance(),
                 Protection.UNKNOWN,
                 Optional.empty(),
-                History.EMPTY);
+                History.EMPTY,
+                Availability.FULL);
     }
 
     /** In that epoch, which burnt because of a. */
@@ -137,7 +139,8 @@ final class Groups {
                 ProgressReport.getDefaultInstance(),
                 Protection.UNKNOWN,
                 Optional.empty(),
-                History.EMPTY);
+                History.EMPTY,
+                Availability.FULL);
     }
 
     /** Returns a group that member a burnt in epoch 1, with the case still open. */

@@ -375,6 +375,13 @@ public final class AgentStates {
                 .isPresent();
     }
 
+    /** Returns whether the application holds a lifeline, or has passed a check. */
+    public boolean applicationHealthy(String uid) {
+        return agent(uid)
+                .filter(a -> a.application == ApplicationState.APPLICATION_HEALTHY)
+                .isPresent();
+    }
+
     public boolean applicationFinished(String uid) {
         return agent(uid)
                 .filter(a -> a.application == ApplicationState.APPLICATION_FINISHED)

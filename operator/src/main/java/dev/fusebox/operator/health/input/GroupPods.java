@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -21,14 +22,16 @@ import org.jspecify.annotations.Nullable;
  * @param selected the live pods that the spec selects, sorted by name
  * @param candidates the selected pods that have an agent and an address
  * @param minMembers the fewest members with which an epoch forms
+ * @param wanted the replicas that the pods' StatefulSets and Deployments want; empty for other owners
  */
 public record GroupPods(
         Collection<PodFact> all,
         Map<String, PodFact> byUid,
         List<PodFact> selected,
         List<PodFact> candidates,
-        int minMembers) {
-    public static GroupPods of(Collection<PodFact> all, GroupSpec spec, AgentStates agentStates) {
+        int minMembers,
+        OptionalInt wanted) {
+    public static GroupPods of(Collection<PodFact> all, GroupSpec spec, AgentStates agentStates, OptionalInt wanted) {
         List<PodFact> selected = all.stream()
                 .filter(pod -> stays(pod, spec))
                 .map(agentStates::addressed)
@@ -43,7 +46,17 @@ public record GroupPods(
                 all.stream().collect(Collectors.toMap(PodFact::uid, pod -> pod)),
                 selected,
                 candidates,
-                minMembers(all, spec));
+                isSingleReplica(selected, spec, agentStates, wanted) ? 1 : minMembers(all, spec),
+                wanted);
+    }
+
+    /** A single replica gets an epoch of its own, in which its check runs. A job must not start with too few ranks. */
+    private static boolean isSingleReplica(
+            List<PodFact> selected, GroupSpec spec, AgentStates agentStates, OptionalInt wanted) {
+        return wanted.equals(OptionalInt.of(1))
+                && spec.minMembers() == GroupSpec.DEFAULT_MIN_MEMBERS
+                && selected.stream()
+                        .noneMatch(pod -> agentStates.supervisors(pod.uid()).supervise(pod, spec.key()));
     }
 
     /** Commands that have stepped aside have ranks of their own, so they share no epoch with supervised ones. */

@@ -13,18 +13,25 @@ import java.util.stream.Stream;
  * @param supported whether agent and supervisors are of a release that reports
  * @param current whether the reports are from the agent's current session; a restarted agent knows of no supervisor
  * @param checksPassed whether the pod has application checks, and each has passed
+ * @param checksPending whether one of them has not; agents before 0.6.0 do not say
  */
 public record ReportedSupervisors(
-        boolean supported, boolean current, List<SupervisorReport> reports, boolean checksPassed) {
-    static final ReportedSupervisors UNSUPPORTED = new ReportedSupervisors(false, false, List.of(), false);
+        boolean supported,
+        boolean current,
+        List<SupervisorReport> reports,
+        boolean checksPassed,
+        boolean checksPending) {
+    static final ReportedSupervisors UNSUPPORTED = new ReportedSupervisors(false, false, List.of(), false, false);
 
     /** Returns the state after a further message of the agent. */
     ReportedSupervisors with(SupervisorReports latest) {
         if (latest.getReportsCount() > 0) {
-            return new ReportedSupervisors(true, true, latest.getReportsList(), latest.getChecksPassed());
+            return new ReportedSupervisors(
+                    true, true, latest.getReportsList(), latest.getChecksPassed(), latest.getChecksPending());
         }
         boolean earlier = latest.getEarlierRelease();
-        return new ReportedSupervisors(!earlier, false, earlier ? List.of() : reports, latest.getChecksPassed());
+        return new ReportedSupervisors(
+                !earlier, false, earlier ? List.of() : reports, latest.getChecksPassed(), latest.getChecksPending());
     }
 
     public Supervisor state(PodFact pod, String group) {
@@ -44,6 +51,12 @@ public record ReportedSupervisors(
     /** Returns whether the agent's current session says that a command of the group runs. */
     public boolean isRunning(String group) {
         return current && of(group).anyMatch(report -> state(report) == Supervisor.RUNNING);
+    }
+
+    /** Returns whether the pod's command is under fusebox-run. A script may call that, which only the reports show. */
+    public boolean supervise(PodFact pod, String group) {
+        return pod.command().supervised()
+                || (!pod.command().aside() && of(group).findAny().isPresent());
     }
 
     /** Returns the reports of the supervisors of the group with that key. */

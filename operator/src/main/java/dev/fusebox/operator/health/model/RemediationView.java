@@ -74,11 +74,13 @@ public record RemediationView(
             /** spec.remediation.maxActions are spent. */
             BUDGET_EXHAUSTED,
 
-            /** A PodDisruptionBudget refuses the eviction. */
+            /** A PodDisruptionBudget refuses the eviction or the restart. */
             PDB_BLOCKED,
+            /** A rule has blocked the repair of a failed member for ten minutes. */
+            REPAIR_BLOCKED,
             /** The fuse burnt, and spec.reform is Manual. */
             REFORM_MANUAL,
-            /** The pods that the group waits for fit no node, or are created only after the group has formed. */
+            /** The pods that the group waits for fit no node, are not created, or take too long to start. */
             MEMBERS_CANNOT_START,
             /** The pods that should take the place of failed ones do not come up. */
             REPLACEMENTS_CANNOT_START,

@@ -25,6 +25,8 @@ public record Stalls(Source source, Optional<Stall> first) {
         LIFELESS_RESTART,
         HELD_UP_PODS,
         LONG_WAIT,
+        LONG_START,
+        BLOCKED_REPAIR,
         NONE
     }
 

@@ -5,10 +5,24 @@ import dev.fusebox.api.v1alpha1.PodSelector;
 import dev.fusebox.operator.roster.DisruptionBudget;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
+import java.util.Optional;
 
 /** Reads PodDisruptionBudgets. Pure. */
 public final class BudgetReader {
+    private static final int MAX_BUDGETS = 500;
+
     private BudgetReader() {}
+
+    /** Returns the request that lists a namespace's budgets. */
+    public static String path(String namespace) {
+        return "/apis/policy/v1/namespaces/" + namespace + "/poddisruptionbudgets?limit=" + MAX_BUDGETS;
+    }
+
+    /** Returns the budgets in the answer to that request; empty if the namespace has too many. */
+    public static Optional<List<DisruptionBudget>> ofWholeList(JsonNode list) {
+        return Optional.of(budgets(list))
+                .filter(all -> list.at("/metadata/continue").asText().isEmpty());
+    }
 
     /** Returns the budgets of a list. One without a selector applies to no pod, and is left out. */
     public static List<DisruptionBudget> budgets(JsonNode list) {

@@ -1,6 +1,7 @@
 package dev.fusebox.operator.kubernetes.readers;
 
 import dev.fusebox.operator.roster.CommandFact;
+import dev.fusebox.operator.roster.ContainerStart;
 import dev.fusebox.operator.roster.PodDiagnosis;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RunOptions;
@@ -44,7 +45,7 @@ final class ContainersReader {
     }
 
     /** Returns the containers' state. The end or restart of another container is not attributed to the application. */
-    PodFact.Containers fact() {
+    PodFact.Containers fact(boolean injected) {
         Optional<ContainerStatus> application = application().flatMap(this::status);
         OptionalInt comingBack = Stream.concat(
                         pod.getSpec().getContainers().stream(),
@@ -58,7 +59,19 @@ final class ContainersReader {
                 restarts(application),
                 failure(),
                 workers.stream().anyMatch(c -> !comesBack(c, 0)),
-                hasUnhealthyDevice());
+                hasUnhealthyDevice(),
+                injected ? start() : ContainerStart.STARTED);
+    }
+
+    /** An application that has ended for good is not starting. */
+    private ContainerStart start() {
+        return workers.stream()
+                .filter(container -> application().equals(Optional.of(container.getName())))
+                .filter(container ->
+                        end(container).filter(end -> !comesBack(container, end)).isEmpty())
+                .findFirst()
+                .map(container -> new StartReader(status.orElseGet(PodStatus::new), pod.getSpec(), container).read())
+                .orElse(ContainerStart.STARTED);
     }
 
     /** The health Unknown is no fault: the kubelet also reports it while a device's driver restarts. */
@@ -106,7 +119,7 @@ final class ContainersReader {
                 .anyMatch(word -> word != null && SUPERVISOR.matcher(word).find());
     }
 
-    private static Optional<Instant> instant(String text) {
+    static Optional<Instant> instant(String text) {
         try {
             return Optional.of(Instant.parse(text));
         } catch (DateTimeParseException invalid) {

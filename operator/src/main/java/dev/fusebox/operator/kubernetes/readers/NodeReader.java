@@ -94,20 +94,21 @@ public final class NodeReader {
         if (taints.stream().map(Taint::getKey).anyMatch(POWERED_OFF_TAINTS::contains)) {
             return NodeFact.Closure.POWERED_OFF;
         }
-        boolean closed = taints.stream()
-                .anyMatch(taint ->
-                        MAINTENANCE_TAINTS.contains(taint.getKey()) && !"PreferNoSchedule".equals(taint.getEffect()));
-        return closed ? NodeFact.Closure.CLOSED : NodeFact.Closure.NONE;
+        return taints.stream().anyMatch(NodeReader::isForMaintenance) ? NodeFact.Closure.CLOSED : NodeFact.Closure.NONE;
+    }
+
+    /** An autoscaler may leave a soft taint for good on a node that it never removes, so that is no maintenance. */
+    private static boolean isForMaintenance(Taint taint) {
+        return MAINTENANCE_TAINTS.contains(taint.getKey()) && !"PreferNoSchedule".equals(taint.getEffect());
     }
 
     private static boolean maintenance(ObjectMeta metadata, List<NodeCondition> conditions, List<Taint> taints) {
         Map<String, String> annotations = LabelsAndAnnotations.annotations(metadata);
         return metadata.getDeletionTimestamp() != null
                 || taints.stream()
-                        .map(Taint::getKey)
-                        .filter(key ->
-                                !(annotations.containsKey(NodeFact.REMEDIATED) && REMEDIATOR_TAINTS.contains(key)))
-                        .anyMatch(MAINTENANCE_TAINTS::contains)
+                        .filter(taint -> !(annotations.containsKey(NodeFact.REMEDIATED)
+                                && REMEDIATOR_TAINTS.contains(taint.getKey())))
+                        .anyMatch(NodeReader::isForMaintenance)
                 || MAINTENANCE_ANNOTATIONS.stream()
                         .anyMatch(key -> !annotations.getOrDefault(key, "false").equals("false"))
                 || conditions.stream()

@@ -29,9 +29,6 @@ public final class PodReader {
     private static final String PLAIN_TEXT = "--insecure";
     private static final String PEER_PORT = "fusebox-peers";
 
-    /** Set by a Deployment on its ReplicaSets and their pods. Only such a ReplicaSet's name ends with this hash. */
-    private static final String TEMPLATE_HASH = "pod-template-hash";
-
     private static final String LEADER_WORKER_SET = "leaderworkerset.sigs.k8s.io/name";
     private static final String JOB_SET = "jobset.sigs.k8s.io/jobset-name";
 
@@ -65,7 +62,7 @@ public final class PodReader {
                 status.map(PodStatus::getPhase).filter("Running"::equals).isPresent(),
                 status.map(s -> isUnreadyOnlyForItsGroup(s) ? ConditionStatus.TRUE : ready(s))
                         .orElse(ConditionStatus.UNKNOWN),
-                containers.fact(),
+                containers.fact(agent.isPresent()),
                 containers.command(),
                 owner(metadata),
                 LabelsAndAnnotations.excluded(metadata),
@@ -133,10 +130,7 @@ public final class PodReader {
                 .orElse(ConditionStatus.UNKNOWN);
     }
 
-    /**
-     * Returns the pod's owner. A Deployment is derived from its ReplicaSet's name, without another request; the UID is
-     * then that of the ReplicaSet.
-     */
+    /** Returns the pod's owner, with the UID of its direct controller. */
     private static Owner owner(ObjectMeta metadata) {
         Map<String, String> labels = LabelsAndAnnotations.labels(metadata);
         Optional<OwnerReference> controller = Optional.ofNullable(metadata.getOwnerReferences()).stream()
@@ -152,21 +146,8 @@ public final class PodReader {
         if (jobs != null) {
             return new Owner("jobset.x-k8s.io/v1alpha2", "JobSet", jobs, uid);
         }
-        return controller.map(o -> named(o, labels)).orElse(Owner.NONE);
-    }
-
-    private static Owner named(OwnerReference owner, Map<String, String> labels) {
-        String suffix = "-" + labels.getOrDefault(TEMPLATE_HASH, "");
-        boolean ofDeployment = owner.getKind().equals("ReplicaSet")
-                && labels.containsKey(TEMPLATE_HASH)
-                && owner.getName().length() > suffix.length()
-                && owner.getName().endsWith(suffix);
-        return ofDeployment
-                ? new Owner(
-                        "apps/v1",
-                        "Deployment",
-                        owner.getName().substring(0, owner.getName().length() - suffix.length()),
-                        owner.getUid())
-                : new Owner(owner.getApiVersion(), owner.getKind(), owner.getName(), owner.getUid());
+        return controller
+                .map(o -> new Owner(o.getApiVersion(), o.getKind(), o.getName(), o.getUid()).orItsDeployment(labels))
+                .orElse(Owner.NONE);
     }
 }

@@ -15,6 +15,7 @@ import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.StoredFence;
 import dev.fusebox.operator.health.model.Vote;
+import dev.fusebox.operator.status.StatusComposer;
 import dev.fusebox.operator.status.StoredAttempts;
 import dev.fusebox.proto.ReleasedPhrases;
 import dev.fusebox.proto.v1.CommandError;
@@ -49,7 +50,8 @@ public final class StatusReader {
                 status.map(s -> s.fence).filter(fence -> fence.pods != null).map(StatusReader::fence),
                 status.map(s -> s.recovery)
                         .map(stored -> StoredAttempts.read(stored, StatusReader::instant))
-                        .orElse(History.EMPTY));
+                        .orElse(History.EMPTY),
+                StatusComposer.isDegraded(status));
     }
 
     private static StoredFence fence(FenceStatus stored) {

@@ -3,10 +3,12 @@ package dev.fusebox.operator.kubernetes.requests;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.api.v1alpha1.FailureGroup;
+import dev.fusebox.operator.kubernetes.readers.BudgetReader;
 import dev.fusebox.operator.kubernetes.readers.NodeReader;
 import dev.fusebox.operator.kubernetes.readers.PodReader;
 import dev.fusebox.operator.kubernetes.readers.SpecReader;
 import dev.fusebox.operator.kubernetes.requests.ApiRequests.Reply;
+import dev.fusebox.operator.roster.DisruptionBudget;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.NodeMark;
@@ -94,6 +96,11 @@ public final class KubernetesApi {
     /** Reads a node. */
     public Read<NodeFact> node(String name) {
         return read("/api/v1/nodes/" + name, body -> NodeReader.fact(convert(body, Node.class)));
+    }
+
+    /** Reads a namespace's PodDisruptionBudgets; empty if that fails. */
+    public Optional<List<DisruptionBudget>> budgets(String ns) {
+        return read(BudgetReader.path(ns), BudgetReader::ofWholeList).found().flatMap(Function.identity());
     }
 
     /** Reads the group {@code namespace/name}. */

@@ -6,15 +6,19 @@ import dev.fusebox.operator.kubernetes.requests.ApiRequests;
 import dev.fusebox.operator.kubernetes.requests.ApiRequests.Reply;
 import dev.fusebox.operator.kubernetes.requests.Read;
 import dev.fusebox.operator.roster.DisruptionBudget;
+import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.workload.ExistingGroup;
 import dev.fusebox.operator.workload.Profile;
 import dev.fusebox.operator.workload.Selector;
+import dev.fusebox.operator.workload.WantedReplicas;
 import dev.fusebox.operator.workload.WorkloadKind;
 import dev.fusebox.operator.workload.WorkloadPod;
 import java.net.HttpURLConnection;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -27,7 +31,8 @@ record NamespaceApi(ApiRequests requests, String namespace) {
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9.-]{0,252}");
 
     private static final int MAX_PROFILES = 500;
-    private static final int MAX_BUDGETS = 500;
+    private static final int WORKLOADS_PER_PAGE = 50;
+    private static final int MAX_PAGES = 40;
 
     Read<JsonNode> workload(WorkloadKind kind, String name) {
         return kind.isKnown() ? named(kind.path(namespace), name, "read the workload") : new Read.Absent<>();
@@ -58,11 +63,38 @@ record NamespaceApi(ApiRequests requests, String namespace) {
 
     /** Finds nothing in a namespace that has too many. */
     Read<List<DisruptionBudget>> budgets() {
-        return read(
-                "/apis/policy/v1/namespaces/" + namespace + "/poddisruptionbudgets?limit=" + MAX_BUDGETS,
-                "list PodDisruptionBudgets",
-                json -> Optional.of(BudgetReader.budgets(json))
-                        .filter(all -> json.at("/metadata/continue").asText().isEmpty()));
+        return read(BudgetReader.path(namespace), "list PodDisruptionBudgets", BudgetReader::ofWholeList);
+    }
+
+    /** Reads a StatefulSet or a Deployment. */
+    Read<WantedReplicas> replicas(Owner owner) {
+        return switch (named(appsPath(owner.kind()), owner.name(), "read the workload")) {
+            case Read.Found<JsonNode> found -> new Read.Found<>(WantedReplicas.of(owner.kind(), found.value()));
+            case Read.Absent<JsonNode> none -> new Read.Absent<>();
+            case Read.Unknown<JsonNode> failed -> new Read.Unknown<>(failed.why());
+        };
+    }
+
+    /** Lists the StatefulSets and Deployments in small pages, because each holds a whole pod template. */
+    Read<List<WantedReplicas>> allReplicas() {
+        List<WantedReplicas> all = new ArrayList<>();
+        for (String kind : WantedReplicas.KINDS) {
+            String next = "";
+            for (int page = 0; page == 0 || !next.isEmpty(); page++) {
+                Reply reply = requests.get(appsPath(kind) + "?limit=" + WORKLOADS_PER_PAGE
+                        + (next.isEmpty() ? "" : "&continue=" + encode(next)));
+                if (!reply.good() || page == MAX_PAGES) {
+                    return new Read.Unknown<>(failure("list the workloads", reply));
+                }
+                reply.body().path("items").forEach(item -> all.add(WantedReplicas.of(kind, item)));
+                next = reply.body().at("/metadata/continue").asText();
+            }
+        }
+        return new Read.Found<>(all);
+    }
+
+    private String appsPath(String kind) {
+        return "/apis/apps/v1/namespaces/" + namespace + "/" + kind.toLowerCase(Locale.ROOT) + "s";
     }
 
     /** Returns true only if the API server confirms that all selected pods have finished or are gone. */

@@ -4,6 +4,7 @@ import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.status.EndedGroup;
 import dev.fusebox.operator.status.GroupEvent;
+import dev.fusebox.operator.status.StatusComposer;
 import dev.fusebox.operator.workload.ExistingGroup;
 import dev.fusebox.operator.workload.GroupHistory;
 import dev.fusebox.operator.workload.NamespaceView;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -49,6 +51,7 @@ final class NamespaceSync {
     private final GroupsByLabel.Environment environment;
     private final HubFeed feed;
     private final BudgetFeed budgets;
+    private final ReplicaFeed replicas;
     private final GroupWriter writer;
     private final GroupRemover remover;
     private final GroupKeeper keeper;
@@ -67,6 +70,7 @@ final class NamespaceSync {
         this.environment = environment;
         this.feed = new HubFeed(api, environment.hub());
         this.budgets = new BudgetFeed(api, environment.hub());
+        this.replicas = new ReplicaFeed(api, environment.hub());
         this.writer = new GroupWriter(api, this::report, feed);
         this.remover = new GroupRemover(api, environment.enabled());
         this.keeper = new GroupKeeper(api, remover, environment.wall());
@@ -85,6 +89,7 @@ final class NamespaceSync {
             label.expire();
             profiles.expire();
         }
+        replicas.beginPass();
         List<Task> tasks = tasks(pods, groups);
         Map<Object, Attempts> kept = new HashMap<>();
         long beganNanos = nowNanos();
@@ -133,6 +138,8 @@ final class NamespaceSync {
                 idle.add(idleTask(group, Objects.requireNonNull(byUid.get(group.uid()))));
             } else if (group.isCreated()) {
                 tasks.add(new Task(group.uid(), group, 0, attempts -> remover.protect(group)));
+            } else {
+                tasks.add(replicasTask(group, Objects.requireNonNull(byUid.get(group.uid())), view));
             }
         }
         if (environment.enabled()) {
@@ -142,6 +149,17 @@ final class NamespaceSync {
         tasks.addAll(idle);
         tasks.addAll(expiryTasks(objects));
         return tasks;
+    }
+
+    /** A group that misses a pod keeps asking, because no pod need change when its owner comes to want fewer. */
+    private Task replicasTask(ExistingGroup group, FailureGroup object, NamespaceView view) {
+        Map<String, Boolean> ending = view.selectedBy(group.selector()).stream()
+                .collect(Collectors.toMap(WorkloadPod::uid, WorkloadPod::ending));
+        boolean degraded = StatusComposer.isDegraded(Optional.ofNullable(object.getStatus()));
+        return new Task("replicas " + group.uid(), List.of(ending, degraded), 0, attempts -> {
+            Outcome outcome = replicas.read(group, view);
+            return degraded ? Outcome.RETRY : outcome;
+        });
     }
 
     private Task idleTask(ExistingGroup group, FailureGroup object) {

@@ -398,7 +398,7 @@ final class TestingFence {
     }
 
     private GroupPods groupPods() {
-        return GroupPods.of(List.copyOf(pods.values()), spec.spec(), agents);
+        return GroupPods.of(List.copyOf(pods.values()), spec.spec(), agents, OptionalInt.empty());
     }
 
     private static long nanos(long millis) {

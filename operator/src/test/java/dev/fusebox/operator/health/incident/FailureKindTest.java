@@ -12,6 +12,7 @@ import dev.fusebox.proto.v1.VerdictKind;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,8 +21,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class FailureKindTest {
-    private static final Evaluation NOW =
-            Evaluation.of(new GroupPods(List.of(), Map.of(), List.of(), List.of(), 2), Set.of(), 0, Instant.EPOCH);
+    private static final Evaluation NOW = Evaluation.of(
+            new GroupPods(List.of(), Map.of(), List.of(), List.of(), 2, OptionalInt.empty()),
+            Set.of(),
+            0,
+            Instant.EPOCH);
 
     private static Incident incident(Cause.Builder cause, EpochEvidence evidence) {
         return OpenIncident.of(

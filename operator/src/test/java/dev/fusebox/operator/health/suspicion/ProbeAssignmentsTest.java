@@ -6,6 +6,7 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.AgentPush;
+import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Protection;
@@ -76,7 +77,8 @@ class ProbeAssignmentsTest {
                 ProgressReport.getDefaultInstance(),
                 Protection.UNKNOWN,
                 Optional.empty(),
-                History.EMPTY);
+                History.EMPTY,
+                Availability.FULL);
     }
 
     private List<String> due(Set<String> attached, GroupState... groups) {

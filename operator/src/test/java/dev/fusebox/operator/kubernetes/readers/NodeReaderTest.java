@@ -70,6 +70,13 @@ class NodeReaderTest {
     }
 
     @Test
+    void softTaintOfAnAutoscalerIsNoMaintenance() {
+        NodeFact node = node("", "taints: [{key: DeletionCandidateOfClusterAutoscaler, effect: PreferNoSchedule}]", "");
+        assertThat(node.maintenance()).isFalse();
+        assertThat(node.closure()).isEqualTo(NodeFact.Closure.NONE);
+    }
+
+    @Test
     void cordonedNodeIsUnschedulableButNotUnderMaintenance() {
         NodeFact node = node(
                 "", "unschedulable: true, taints: [{key: node.kubernetes.io/unschedulable, effect: NoSchedule}]", "");

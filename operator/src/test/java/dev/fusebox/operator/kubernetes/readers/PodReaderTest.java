@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.ConditionStatus;
+import dev.fusebox.operator.roster.ContainerStart;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.PodFact;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -46,6 +47,11 @@ class PodReaderTest {
 
     private static PodFact.Containers containers(String containers, String initContainers) {
         return pod("", containers, initContainers, "").containers();
+    }
+
+    private static PodFact.Containers down(int restarts) {
+        ContainerStart start = new ContainerStart(ContainerStart.Stage.DOWN, Optional.empty(), 0, false, true, false);
+        return new PodFact.Containers(true, OptionalInt.of(restarts), restarts, "", false, false, start);
     }
 
     @Test
@@ -179,11 +185,11 @@ class PodReaderTest {
     @Test
     void exitedContainerCountsAsTerminatedAlsoDuringItsBackOff() {
         assertThat(containers("{name: app, restartCount: 0, state: {terminated: {exitCode: 3}}}", ""))
-                .isEqualTo(new PodFact.Containers(true, OptionalInt.of(0), 0, "", false));
+                .isEqualTo(down(0));
         assertThat(containers(
-                        "{name: app, restartCount: 4, state: {waiting: {}}, lastState: {terminated: {exitCode: 3}}}",
+                        "{name: app, restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 3}}}",
                         ""))
-                .isEqualTo(new PodFact.Containers(true, OptionalInt.of(4), 4, "", false));
+                .isEqualTo(down(4));
     }
 
     @ParameterizedTest
@@ -249,7 +255,7 @@ class PodReaderTest {
                                 "")
                         .containers())
                 .as("its owner says that it is the application")
-                .isEqualTo(new PodFact.Containers(true, OptionalInt.of(7), 7, "", false));
+                .isEqualTo(down(7));
     }
 
     @Test

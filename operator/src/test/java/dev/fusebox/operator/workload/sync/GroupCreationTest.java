@@ -160,14 +160,16 @@ class GroupCreationTest {
     }
 
     @Test
-    void handWrittenGroupThatFollowsItsWorkloadPreventsTheCreationAndCostsNoRequest() {
+    void handWrittenGroupThatFollowsItsWorkloadPreventsTheCreationAndCostsNoRequestWhileItsJobRuns() {
         workloads.train(TRAINING + ", app: train");
         ml.run(1);
         ml.put("failuregroups", "mine", "spec: {selector: {matchExpressions: [{key: app, operator: Exists}]}}");
         ml.run(60);
+        assertThat(ml.requests).isEmpty();
+
         ml.remove("pods", "train");
         ml.run(60);
-        assertThat(ml.requests).isEmpty();
+        assertThat(ml.requests).containsOnly("GET statefulsets", "GET deployments");
     }
 
     @Test

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -49,6 +50,7 @@ final class TestingNamespace implements ApiRequests {
     final List<WorkloadState> states = new ArrayList<>();
     List<WorkloadGap> gaps = List.of();
     Optional<List<DisruptionBudget>> budgets = Optional.empty();
+    OptionalInt wanted = OptionalInt.empty();
     private final Map<String, RunRules> rules = new HashMap<>();
     final PodIndex index = new PodIndex();
     boolean granted;
@@ -102,6 +104,8 @@ final class TestingNamespace implements ApiRequests {
             gaps = read.gaps();
         } else if (input instanceof HubInput.BudgetsRead read) {
             budgets = read.budgets();
+        } else if (input instanceof HubInput.ReplicasRead read) {
+            wanted = read.wanted();
         }
     }
 

@@ -1,0 +1,42 @@
+package dev.fusebox.operator.roster;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * How far the kubelet has got with the latest start of a pod's application.
+ *
+ * @param since when the pod began to prepare, or its container to run; by the node's clock
+ * @param probeSeconds the time that the container's startup probe allows; 0 if it has none
+ * @param outlastedProbe whether the previous run ended without having started, when that time was up
+ * @param ready whether a disruption budget may count the pod: its condition Ready is not False
+ * @param lostReadiness whether the pod has been ready in this run of the container, and is not now
+ */
+public record ContainerStart(
+        Stage stage,
+        Optional<Instant> since,
+        int probeSeconds,
+        boolean outlastedProbe,
+        boolean ready,
+        boolean lostReadiness) {
+    /** A container without a startup probe that runs and is ready. */
+    public static final ContainerStart STARTED =
+            new ContainerStart(Stage.STARTED, Optional.empty(), 0, false, true, false);
+
+    /** The stages of a start. */
+    public enum Stage {
+        /** The pod is new or restarts in place: it is scheduled, pulls images, or runs its init containers. */
+        PREPARING,
+        /** The container runs, and its startup probe has not passed yet. */
+        PROBING,
+        /** The container runs, and has passed its startup probe if it has one. */
+        STARTED,
+        /** The container or an init container has crashed or cannot be created, and the kubelet tries again. */
+        DOWN;
+
+        /** Returns whether the application's container runs. */
+        public boolean runs() {
+            return this == PROBING || this == STARTED;
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package dev.fusebox.operator.workload.sync;
+
+import dev.fusebox.operator.hub.HubInput;
+import dev.fusebox.operator.kubernetes.requests.Read;
+import dev.fusebox.operator.roster.Owner;
+import dev.fusebox.operator.workload.ExistingGroup;
+import dev.fusebox.operator.workload.NamespaceView;
+import dev.fusebox.operator.workload.WantedReplicas;
+import dev.fusebox.operator.workload.WorkloadPod;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.function.Consumer;
+
+/** Tells the hub how many pods the workloads of a namespace's hand-written groups want. Not thread-safe. */
+final class ReplicaFeed {
+    private final NamespaceApi api;
+    private final Consumer<HubInput> hub;
+    private final CachedRead<List<WantedReplicas>> all;
+
+    ReplicaFeed(NamespaceApi api, Consumer<HubInput> hub) {
+        this.api = api;
+        this.hub = hub;
+        this.all = new CachedRead<>(api::allReplicas);
+    }
+
+    /** Begins a pass, whose groups share one list of the workloads. */
+    void beginPass() {
+        all.expire();
+    }
+
+    /** Reads the workloads of the group's pods. A failed read leaves the hub with the last number. */
+    Outcome read(ExistingGroup group, NamespaceView view) {
+        // During a rollout, a Deployment's pods name it with the UIDs of several ReplicaSets.
+        List<Owner> owners = view.selectedBy(group.selector()).stream()
+                .map(WorkloadPod::owner)
+                .map(owner -> new Owner(owner.apiVersion(), owner.kind(), owner.name(), ""))
+                .distinct()
+                .toList();
+        if (!owners.stream().allMatch(WantedReplicas::isKnownFor)) {
+            return send(group, OptionalInt.empty());
+        }
+        List<WantedReplicas> workloads = new ArrayList<>();
+        for (Owner owner : owners) {
+            Read<WantedReplicas> read = api.replicas(owner);
+            if (read instanceof Read.Unknown<WantedReplicas>) {
+                return Outcome.RETRY;
+            }
+            read.found().ifPresent(workloads::add);
+        }
+        OptionalInt wanted = WantedReplicas.sum(group.selector(), owners, workloads);
+        if (!owners.isEmpty() && wanted.orElse(2) > 1) {
+            return send(group, wanted);
+        }
+        // Only the list shows a workload that has no pod, such as the followers that a single leader waits for.
+        return all.get()
+                .found()
+                .map(listed -> send(group, WantedReplicas.sum(group.selector(), owners, listed)))
+                .orElse(Outcome.RETRY);
+    }
+
+    private Outcome send(ExistingGroup group, OptionalInt wanted) {
+        hub.accept(new HubInput.ReplicasRead(api.namespace() + "/" + group.name(), group.uid(), wanted));
+        return Outcome.SETTLED;
+    }
+}

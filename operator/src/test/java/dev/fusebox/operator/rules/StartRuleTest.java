@@ -1,0 +1,131 @@
+package dev.fusebox.operator.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.operator.roster.ConditionStatus;
+import dev.fusebox.operator.roster.ContainerStart.Stage;
+import dev.fusebox.operator.roster.RemediationPolicy.Mode;
+import dev.fusebox.operator.roster.RemediationPolicy.PodAction;
+import dev.fusebox.operator.rules.Evidence.SelfReport;
+import dev.fusebox.operator.rules.Startup.Phase;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** The rules for starts at their boundaries, and which blocked repairs can stall a group. */
+class StartRuleTest {
+    private static RepairSituation situation(Consumer<Scene> change) {
+        Scene scene = new Scene();
+        change.accept(scene);
+        return scene.situation();
+    }
+
+    private static void allowed(Consumer<Scene> change) {
+        blocked("", change);
+    }
+
+    private static void blocked(String reason, Consumer<Scene> change) {
+        assertThat(situation(change).blockedBy().map(Reason::text).orElse("")).isEqualTo(reason);
+    }
+
+    private static Scene own(Scene scene, Phase phase, boolean crashLoop) {
+        scene.members = new Members(new Startup(phase, crashLoop), OptionalLong.empty(), true);
+        return scene;
+    }
+
+    private static Scene otherAway(Scene scene, long seconds) {
+        scene.members = new Members(Startup.DONE, OptionalLong.of(seconds), true);
+        return scene;
+    }
+
+    /** The pod has hung for that long, is not ready, and more members fail than maxUnhealthy allows. */
+    private static Scene hungInAStorm(Scene scene, long seconds) {
+        scene.failed().container(Stage.STARTED, false);
+        scene.unhealthy = 3;
+        scene.calmSeconds = 0;
+        scene.failedSeconds = seconds;
+        return scene;
+    }
+
+    @Test
+    void startingMemberIsProtectedUnlessItsNodeIsLostOrFaulty() {
+        blocked("MemberStarting", s -> own(s.failed(), Phase.PROTECTED, false));
+        blocked("MemberStarting", s -> own(s.frozen(), Phase.PROTECTED, false));
+        allowed(s -> own(s, Phase.PROTECTED, false));
+        allowed(s -> own(s.failed().faulty(), Phase.PROTECTED, false));
+        allowed(s -> own(s.node(), Phase.PROTECTED, false));
+        allowed(s -> own(s.burnt(), Phase.PROTECTED, false));
+    }
+
+    @Test
+    void memberWithoutAStartupProbeHasOnlyItsPatience() {
+        allowed(s -> own(s.failed(), Phase.UNPROTECTED, false));
+        blocked("WithinPatience", s -> own(s.failed(), Phase.UNPROTECTED, false).failedSeconds = 29);
+    }
+
+    @Test
+    void crashLoopIsRepairedOnlyIfItsAgentReportsAFailureOrIsGone() {
+        allowed(s -> own(s.failed().backingOff(3), Phase.DOWN, true));
+        allowed(s -> own(s.frozen().backingOff(3), Phase.DOWN, true));
+        blocked("CrashLoop", s -> own(s.failed().backingOff(3), Phase.DOWN, true).selfReport = SelfReport.NOTHING);
+        blocked("AnsweredSince", s -> own(s.failed(), Phase.DOWN, false).selfReport = SelfReport.NOTHING);
+    }
+
+    @Test
+    void runningMemberWaitsUpToTenMinutesForAnotherThatIsAway() {
+        blocked("OtherMemberStarting", s -> otherAway(s.failed(), 599));
+        allowed(s -> otherAway(s.failed(), 600));
+        allowed(s -> otherAway(s.failed(), 0).container(Stage.DOWN, false));
+        allowed(s -> otherAway(s, 0));
+    }
+
+    @Test
+    void repairWaitsUntilTheStatusOfARestartedPodCanShowItsStart() {
+        blocked("TooSoon", s -> s.failed().restarted(9).policy.minIntervalSeconds(0));
+        allowed(s -> s.failed().restarted(10).policy.minIntervalSeconds(0));
+        allowed(s -> s.failed().acted("other", 0).policy.minIntervalSeconds(0));
+    }
+
+    @Test
+    void stormHoldsAHungUnreadyMemberBackForTenMinutesIfAnotherIsHealthy() {
+        blocked("BreakerOpen", s -> hungInAStorm(s, 599));
+        allowed(s -> hungInAStorm(s, 600));
+        blocked("BreakerOpen", s -> hungInAStorm(s, 600).container(Stage.STARTED, true));
+        blocked("BreakerOpen", s -> hungInAStorm(s, 600).container(Stage.DOWN, false));
+        blocked("BreakerOpen", s -> hungInAStorm(s, 600).selfReport = SelfReport.NOTHING);
+        blocked("BreakerOpen", s -> hungInAStorm(s, 600).staleWithMembers = 3);
+        blocked(
+                "BreakerOpen",
+                s -> hungInAStorm(s, 600).members = new Members(Startup.DONE, OptionalLong.empty(), false));
+    }
+
+    @Test
+    void repairIsWantedWhateverBlocksItExceptAnOwnersWish() {
+        assertThat(situation(s -> s.failed().maintenance = true).isWanted()).isTrue();
+        assertThat(situation(s -> s.failed().unhealthy = 3).isWanted()).isTrue();
+        assertThat(situation(s -> s.node().probed(1, 1, 1)).isWanted()).isTrue();
+
+        assertThat(situation(s -> s.policy.mode(Mode.OBSERVE)).isWanted()).isFalse();
+        assertThat(situation(s -> s.policy.mode(Mode.DRY_RUN)).isWanted()).isFalse();
+        assertThat(situation(s -> s.policy.paused("an upgrade")).isWanted()).isFalse();
+        assertThat(situation(s -> s.policy.pod(PodAction.NONE)).isWanted()).isFalse();
+        assertThat(situation(s -> s.pod.excluded(true)).isWanted()).isFalse();
+        assertThat(situation(s -> s.nodeExcluded = true).isWanted()).isFalse();
+    }
+
+    @Test
+    void repairIsNotWantedForAStartARecoveryOrANodeThatWorks() {
+        assertThat(situation(s -> own(s.failed(), Phase.PROTECTED, false)).isWanted())
+                .isFalse();
+        assertThat(situation(s -> own(s.failed(), Phase.PROTECTED, true)).isWanted())
+                .isTrue();
+        assertThat(situation(s -> s.selfReport = SelfReport.RECOVERED).isWanted())
+                .isFalse();
+        assertThat(situation(s -> s.burnt()).isWanted()).isFalse();
+        assertThat(situation(s -> s.failed().node().nodeReady = ConditionStatus.TRUE)
+                        .isWanted())
+                .isFalse();
+        assertThat(situation(s -> s.failed().faulty().node()).isWanted()).isTrue();
+        assertThat(situation(s -> s.node().unschedulable = true).isWanted()).isFalse();
+    }
+}
