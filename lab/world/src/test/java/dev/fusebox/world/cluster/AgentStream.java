@@ -3,14 +3,12 @@ package dev.fusebox.world.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.agent.wire.OperatorCodec;
-import dev.fusebox.harness.audit.OperatorAction;
 import dev.fusebox.operator.ingest.MessageCheck;
 import dev.fusebox.operator.ingest.RedundantReports;
 import dev.fusebox.operator.ingest.RosterDiffEncoder;
 import dev.fusebox.operator.ingest.RosterDiffs;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.OperatorMessage;
-import dev.fusebox.proto.v1.OrderResult;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -25,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class AgentStream extends ClientCall<AgentMessage, OperatorMessage> {
     private static final long DELAY_NANOS = World.nanos(0.001);
 
-    final SimPod pod;
+    final AgentPod pod;
     private final World world;
     private final SimProcess agent;
     private final Replica replica;
@@ -37,7 +35,7 @@ final class AgentStream extends ClientCall<AgentMessage, OperatorMessage> {
     private int silentSeconds;
     private boolean closedAtAgent;
 
-    AgentStream(World world, SimPod pod, SimProcess agent, Replica replica) {
+    AgentStream(World world, AgentPod pod, SimProcess agent, Replica replica) {
         this.world = world;
         this.pod = pod;
         this.agent = agent;
@@ -49,7 +47,7 @@ final class AgentStream extends ClientCall<AgentMessage, OperatorMessage> {
     @Override
     public void start(Listener<OperatorMessage> responses, Metadata headers) {
         listener = responses;
-        if (!pathWorks() || replica.process.hasEnded()) {
+        if (!pod.hasPathToOperator() || replica.process.hasEnded()) {
             agent.after(World.nanos(1), this::closeAtAgent);
         } else {
             transmit(replica.process, () -> toAgent(listener::onReady));
@@ -59,10 +57,8 @@ final class AgentStream extends ClientCall<AgentMessage, OperatorMessage> {
 
     @Override
     public void sendMessage(AgentMessage message) {
-        if (message.getOrderResult().getOutcome() == OrderResult.Outcome.OBEYED) {
-            world.referee.onPodAction(pod, OperatorAction.Kind.RESTARTED);
-        }
-        sendToOperator(pod.release.known(message));
+        pod.onSent(message);
+        sendToOperator(pod.release().known(message));
     }
 
     void sendToOperator(AgentMessage message) {
@@ -73,12 +69,8 @@ final class AgentStream extends ClientCall<AgentMessage, OperatorMessage> {
     }
 
     void sendToAgent(OperatorMessage message) {
-        if (message.hasRoster()) {
-            long epoch = message.getRoster().getGroupEpoch().getEpoch();
-            pod.group.job.ifPresent(job -> job.referee.onRoster(epoch));
-            pod.blame = message.getRoster().getBlame();
-        }
-        OperatorMessage encoded = pod.release.known(diffs.encode(message));
+        pod.onReceived(message);
+        OperatorMessage encoded = pod.release().known(diffs.encode(message));
         assertThat(OperatorCodec.decode(encoded)).as(encoded::toString).isPresent();
         toAgent(() -> listener.onMessage(encoded));
     }
@@ -100,10 +92,6 @@ final class AgentStream extends ClientCall<AgentMessage, OperatorMessage> {
     @Override
     public void halfClose() {}
 
-    private boolean pathWorks() {
-        return !pod.operatorBlocked && !pod.node.isCutOff();
-    }
-
     private void toAgent(Runnable arrival) {
         transmit(agent, () -> {
             if (!closedAtAgent) {
@@ -118,7 +106,7 @@ final class AgentStream extends ClientCall<AgentMessage, OperatorMessage> {
     }
 
     private void flush() {
-        if (pathWorks() && silentSeconds < keepAliveSeconds) {
+        if (pod.hasPathToOperator() && silentSeconds < keepAliveSeconds) {
             inTransit.forEach(Runnable::run);
             inTransit.clear();
         }
@@ -126,7 +114,9 @@ final class AgentStream extends ClientCall<AgentMessage, OperatorMessage> {
 
     private void keepAlive() {
         flush();
-        silentSeconds = pathWorks() && agent.runs() && replica.process.runs() && !closedAtAgent ? 0 : silentSeconds + 1;
+        silentSeconds = pod.hasPathToOperator() && agent.runs() && replica.process.runs() && !closedAtAgent
+                ? 0
+                : silentSeconds + 1;
         if (silentSeconds < keepAliveSeconds) {
             world.after(1, this::keepAlive);
         } else {

@@ -15,6 +15,9 @@ import java.util.Set;
 public final class ApiServer implements ApiRequests {
     public final ApiServerModel model = new ApiServerModel();
 
+    /** Answers the requests that get through. A run may put lists and admission in front of the model. */
+    public ApiRequests front = model;
+
     /** Requests whose path contains one of these are answered with 403. */
     public final Set<String> forbidden = new HashSet<>();
 
@@ -42,7 +45,7 @@ public final class ApiServer implements ApiRequests {
             String status = "{'kind':'Status','message':'failed calling webhook \\'a.example\\''}";
             return new Reply(500, ApiServerModel.parse(status.replace('\'', '"')));
         }
-        return up ? model.send(method, path, type, body) : Reply.NONE;
+        return up ? front.send(method, path, type, body) : Reply.NONE;
     }
 
     public boolean isUp() {

@@ -8,6 +8,8 @@ import dev.fusebox.operator.kubernetes.ApiServerModel;
 import dev.fusebox.operator.kubernetes.GroupSync;
 import dev.fusebox.operator.kubernetes.readers.NodeReader;
 import dev.fusebox.operator.kubernetes.readers.PodReader;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.workload.sync.PodIndex;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
@@ -24,6 +26,8 @@ final class Informers {
 
     /** The operator reconnects a watch that has answered no ping for this long. */
     private static final int SILENCE_SECONDS = 6;
+
+    final PodIndex pods = new PodIndex();
 
     private final World world;
     private final Replica replica;
@@ -115,10 +119,7 @@ final class Informers {
                             ? new HubInput.NodeDeleted(name)
                             : new HubInput.NodeChanged(NodeReader.fact(ApiServer.convert(object, Node.class))));
         } else if (change.path().contains("/pods/")) {
-            replica.submit(
-                    deleted
-                            ? new HubInput.PodDeleted(object.at("/metadata/uid").asText())
-                            : new HubInput.PodChanged(PodReader.fact(ApiServer.convert(object, Pod.class))));
+            deliverPod(object, deleted);
             if (change.before().isMissingNode()) {
                 readRules(object.path("metadata"));
                 world.groups.stream()
@@ -138,6 +139,23 @@ final class Informers {
                 enqueue(GroupSync.key(group));
             }
         }
+    }
+
+    private void deliverPod(JsonNode object, boolean deleted) {
+        if (deleted) {
+            String uid = object.at("/metadata/uid").asText();
+            replica.submit(new HubInput.PodDeleted(uid));
+            pods.deleted(object.at("/metadata/namespace").asText(), uid);
+        } else {
+            Pod pod = ApiServer.convert(object, Pod.class);
+            PodFact fact = PodReader.fact(pod);
+            replica.submit(new HubInput.PodChanged(fact));
+            pods.changed(pod, fact);
+        }
+    }
+
+    Stream<FailureGroup> groups() {
+        return cache.values().stream();
     }
 
     private void readRules(JsonNode pod) {

@@ -39,6 +39,7 @@ public final class Operators {
 
     private final World world;
     private final List<Replica> replicas = new ArrayList<>();
+    private boolean readWorkloads;
 
     Operators(World world) {
         this.world = world;
@@ -48,6 +49,15 @@ public final class Operators {
 
     private void add(String name) {
         replicas.add(new Replica(world, name));
+        if (readWorkloads) {
+            replicas.getLast().readWorkloads();
+        }
+    }
+
+    /** Lets all replicas, and later ones, run the real loop that reads workloads and disruption budgets. */
+    public void readWorkloads() {
+        readWorkloads = true;
+        replicas.forEach(Replica::readWorkloads);
     }
 
     /** Returns the replica at that address. The Service picks one of the two at random, alive or not. */
@@ -82,7 +92,8 @@ public final class Operators {
         world.api.remove(LeaderLease.PATH);
     }
 
-    void close() {
+    /** Ends all replicas for good. */
+    public void close() {
         replicas.forEach(Replica::end);
     }
 }

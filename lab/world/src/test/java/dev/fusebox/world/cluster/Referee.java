@@ -24,8 +24,8 @@ public final class Referee {
     /** Judges instead, in a world with an {@link UnattendedJob}. */
     Optional<ReplacementReferee> replacements = Optional.empty();
 
-    /** Ends the judging, in a world without Fusebox. */
-    final Runnable stop;
+    /** Ends the judging, in a world without Fusebox or with a referee of its own. */
+    public final Runnable stop;
 
     private final World world;
     private final RepairDeadlines deadlines;
@@ -155,7 +155,7 @@ public final class Referee {
         if (node.isHeld()) {
             replacements.ifPresent(referee -> referee.onTaint(node));
             node.pods().stream().map(pod -> pod.group).distinct().forEach(deadlines::onAction);
-            if (world.groups.stream().noneMatch(SimGroup::allowsActions)) {
+            if (!world.groups.isEmpty() && world.groups.stream().noneMatch(SimGroup::allowsActions)) {
                 violation("wrong action: " + node + " is held although no group allows it");
             }
         }

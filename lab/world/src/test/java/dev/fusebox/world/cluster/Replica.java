@@ -80,6 +80,10 @@ public final class Replica implements LeadershipListener {
         informers.silence();
     }
 
+    void readWorkloads() {
+        ReplicaWorkloads.start(world, this, informers);
+    }
+
     void delayWatches(double seconds) {
         informers.delay(seconds);
     }
@@ -168,13 +172,13 @@ public final class Replica implements LeadershipListener {
     }
 
     boolean isAttached(AgentStream stream) {
-        return stream.equals(streams.get(stream.pod.name));
+        return stream.equals(streams.get(stream.pod.uid()));
     }
 
     void onMessage(AgentStream stream, AgentMessage message) {
         if (message.hasHello()) {
             redirects.onAttach().ifPresentOrElse(refusal -> refuse(stream, refusal), () -> {
-                Optional.ofNullable(streams.put(stream.pod.name, stream)).ifPresent(AgentStream::reset);
+                Optional.ofNullable(streams.put(stream.pod.uid(), stream)).ifPresent(AgentStream::reset);
                 if (world.operators.predateHardLeases) {
                     stream.sendToAgent(OperatorMessage.newBuilder()
                             .setAck(OperatorAck.getDefaultInstance())
@@ -183,13 +187,13 @@ public final class Replica implements LeadershipListener {
                 submit(new HubInput.AgentAttached(message.getHello()));
             });
         } else if (isAttached(stream)) {
-            submit(new HubInput.AgentReported(stream.pod.name, message));
+            submit(new HubInput.AgentReported(stream.pod.uid(), message));
         }
     }
 
     void onClosed(AgentStream stream) {
-        if (streams.remove(stream.pod.name, stream)) {
-            submit(new HubInput.AgentDetached(stream.pod.name));
+        if (streams.remove(stream.pod.uid(), stream)) {
+            submit(new HubInput.AgentDetached(stream.pod.uid()));
         }
     }
 

@@ -23,6 +23,7 @@ import dev.fusebox.core.message.Message;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.lab.sim.world.Hosts;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.proto.v1.AgentMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,13 +35,13 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
 /** One agent process: the real loop, link to the operator and pod lifecycle, wired to the simulator's network. */
-final class SimAgent implements Hosts.Agent, PeerLinks {
+public final class SimAgent implements Hosts.Agent, PeerLinks {
     private static final Logger AGENTS_LOG = Logger.getLogger("dev.fusebox.agent");
 
-    final SimProcess process;
+    public final SimProcess process;
     final SimLocalApi localApi;
     private final World world;
-    private final SimPod pod;
+    private final AgentPod pod;
     private final ProtocolLoop loop;
     private final PodLifecycle lifecycle;
     private final List<Runnable> whenKilled = new ArrayList<>();
@@ -63,19 +64,20 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
         });
     }
 
-    SimAgent(World world, SimPod pod) {
+    /** Starts the agent. */
+    public SimAgent(World world, AgentPod pod) {
         this.world = world;
         this.pod = pod;
         this.process = new SimProcess(world);
-        MemberId self = new MemberId(pod.name);
+        MemberId self = new MemberId(pod.uid());
         SplittableRandom random = world.random.split();
-        Member member = new Member(world.hosts.identity(pod.host), pod.state, random, process.nowNanos());
+        Member member = new Member(world.hosts.identity(pod.host()), pod.state(), random, process.nowNanos());
         loop = new ProtocolLoop(member, process, process::nowNanos);
         RestartStore restarts =
                 new RestartStore(pod.files(), () -> Optional.of(new BootTime("boot", (long) (world.now() * 1_000))));
         lifecycle = new PodLifecycle(
                 self,
-                pod.group.restartsInPlace,
+                pod.restartsInPlace(),
                 true,
                 loop,
                 new PodLifecycle.Host(
@@ -85,19 +87,19 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
                         restarts,
                         new ReadinessFile(pod.files()),
                         new AsideMark(pod.files()),
-                        (kind, timeout, healthy) -> {},
+                        pod.checks(process),
                         () -> 1,
-                        () -> pod.kill(true)));
-        localApi = new SimLocalApi(pod, process, loop, lifecycle);
+                        pod::onRestartExit));
+        localApi = new SimLocalApi(pod, this::sendToOperator, process, loop, lifecycle);
         AgentCounters counts = new AgentCounters();
         PodAgentInfo info = new PodAgentInfo(
                 self,
                 member.session(),
-                new PodAgentInfo.Pod(pod.manifest.name(), pod.group.name, pod.node.name),
+                pod.names(),
                 Optional.empty(),
                 PodFact.DEFAULT_PEER_PORT,
                 loop,
-                () -> pod.state,
+                pod::state,
                 lifecycle,
                 counts,
                 () -> false);
@@ -111,18 +113,17 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
                 process::nowNanos,
                 counts,
                 random);
-        world.hosts.start(pod.host, member, this);
+        world.hosts.start(pod.host(), member, this);
         loop.start(new EffectHandlers(
                 this,
-                state -> pod.state = state,
+                pod::save,
                 List.of(
                         localApi,
                         lifecycle.application(),
                         lifecycle.supervision(),
                         lifecycle.restarts(),
                         link,
-                        (notice, nowNanos) -> world.referee.planned.onNotice(pod, notice),
-                        (notice, nowNanos) -> world.referee.notices.onNotice(pod, notice)),
+                        (notice, nowNanos) -> pod.onNotice(notice)),
                 link::report,
                 counts::count));
         lifecycle.start(this, Optional.of(link));
@@ -136,6 +137,11 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
 
     Optional<AgentStream> stream() {
         return stream;
+    }
+
+    /** Sends a message on the agent's stream, without the agent's knowledge. */
+    void sendToOperator(AgentMessage message) {
+        stream.ifPresent(open -> open.sendToOperator(message));
     }
 
     void sample(LongFunction<RankSample> ranks) {
@@ -162,16 +168,17 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
     }
 
     /** Runs the preStop hook after that time. */
-    void runPrestop(double seconds) {
+    public void runPrestop(double seconds) {
         process.after(World.nanos(seconds), lifecycle.application()::terminationBegins);
     }
 
     /** Sends the agent SIGTERM after that time. It exits when its shutdown is done. */
-    void terminate(double seconds) {
-        process.after(World.nanos(seconds), () -> lifecycle.terminate(() -> pod.endAgent(true)));
+    public void terminate(double seconds) {
+        process.after(World.nanos(seconds), () -> lifecycle.terminate(pod::onExit));
     }
 
-    void kill(boolean hostStaysUp) {
+    /** Ends the process. A host that stays up resets its connections. */
+    public void kill(boolean hostStaysUp) {
         if (hostStaysUp) {
             stream.ifPresent(open -> open.cancel("killed", null));
         }
@@ -188,16 +195,10 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
     @Override
     public void receive(Input input) {
         lifecycle.onInput(
-                input instanceof Input.FreshProbeRefused(MemberId subject, long nonce) && holdsSupervisorPort(subject)
+                input instanceof Input.FreshProbeRefused(MemberId subject, long nonce)
+                                && pod.reachesSupervisorOf(subject)
                         ? new Input.FreshProbeAccepted(subject, nonce)
                         : input);
-    }
-
-    /** Only the pods of an {@link UnattendedJob} have that port, which tells a lost agent from a lost pod. */
-    private boolean holdsSupervisorPort(MemberId member) {
-        return pod.group.workload.isPresent()
-                && pod.group.job.orElseThrow().commands.stream()
-                        .anyMatch(command -> command.pod.name.equals(member.value()) && command.isUndisturbed());
     }
 
     @Override
@@ -216,9 +217,10 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
         Release receiver = world.pods.stream()
                 .filter(other -> other.name.equals(to.value()))
                 .findFirst()
-                .orElseThrow()
-                .release;
-        return PeerCodec.decode((receiver == Release.CURRENT ? pod.release : receiver).known(PeerCodec.encode(message)))
+                .map(other -> other.release)
+                .orElse(Release.CURRENT);
+        return PeerCodec.decode(
+                        (receiver == Release.CURRENT ? pod.release() : receiver).known(PeerCodec.encode(message)))
                 .orElseThrow();
     }
 
@@ -227,7 +229,7 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
         perform(new Effect.SendFreshProbe(
                 address,
                 ProbeCodec.query(ProbeCodec.encode(query)).orElseThrow(),
-                pod.probesTimeOut ? 1 : timeoutNanos));
+                pod.probesTimeOut() ? 1 : timeoutNanos));
     }
 
     @Override
@@ -252,6 +254,6 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
     }
 
     private void perform(Effect effect) {
-        world.hosts.perform(pod.host, effect);
+        world.hosts.perform(pod.host(), effect);
     }
 }

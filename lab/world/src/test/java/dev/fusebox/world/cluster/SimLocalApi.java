@@ -38,7 +38,7 @@ final class SimLocalApi implements NoticeListener {
     /** An epoch for {@link #watch} that only a forced deletion of the pod ends. */
     static final long UNTIL_POD_DELETED = Long.MAX_VALUE;
 
-    private final SimPod pod;
+    private final Consumer<AgentMessage> operator;
     private final String self;
     private final boolean released;
     private final SimProcess process;
@@ -69,10 +69,15 @@ final class SimLocalApi implements NoticeListener {
         }
     }
 
-    SimLocalApi(SimPod pod, SimProcess process, ProtocolLoop loop, PodLifecycle lifecycle) {
-        this.pod = pod;
-        this.self = pod.name;
-        this.released = pod.release == Release.V0_3;
+    SimLocalApi(
+            AgentPod pod,
+            Consumer<AgentMessage> operator,
+            SimProcess process,
+            ProtocolLoop loop,
+            PodLifecycle lifecycle) {
+        this.operator = operator;
+        this.self = pod.uid();
+        this.released = pod.release() == Release.V0_3;
         this.process = process;
         this.loop = loop;
         this.lifecycle = lifecycle;
@@ -98,7 +103,7 @@ final class SimLocalApi implements NoticeListener {
     }
 
     void reportFailure(long epoch, CommandFailure.Builder failure, boolean burntFuse) {
-        view().ifPresent(view -> pod.forge(AgentMessage.newBuilder()
+        view().ifPresent(view -> operator.accept(AgentMessage.newBuilder()
                 .setIdle(IdleSummary.newBuilder()
                         .setApplication(lifecycle.applicationState())
                         .setFailure(failure.setGroupEpoch(dev.fusebox.proto.v1.GroupEpoch.newBuilder()

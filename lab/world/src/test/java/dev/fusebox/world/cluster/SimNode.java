@@ -131,9 +131,13 @@ public final class SimNode {
 
     /** Adds a NoSchedule taint to those that the node has. */
     public void addTaint(String key) {
+        addTaint(key, "NoSchedule");
+    }
+
+    public void addTaint(String key, String effect) {
         world.api.whenUp(() -> {
             String others = taints().map(taint -> taint + ",").collect(Collectors.joining());
-            world.api.merge(path, "{'spec':{'taints':[%s{'key':'%s','effect':'NoSchedule'}]}}".formatted(others, key));
+            world.api.merge(path, "{'spec':{'taints':[%s{'key':'%s','effect':'%s'}]}}".formatted(others, key, effect));
         });
     }
 
@@ -161,11 +165,17 @@ public final class SimNode {
                 || world.api.model.stored(path).at("/metadata/annotations").has(NodeFact.MARKER);
     }
 
-    boolean takesPods() {
+    /** Returns whether the node controller shows the node as Ready. */
+    public boolean isReady() {
+        return ready;
+    }
+
+    /** Returns whether the scheduler may place a pod here. */
+    public boolean takesPods() {
         return ready
                 && world.api.has(path)
                 && !isUnschedulable()
-                && world.api.model.stored(path).at("/spec/taints").isEmpty();
+                && taints().allMatch(taint -> taint.path("effect").asText().equals("PreferNoSchedule"));
     }
 
     boolean isCutOff() {
@@ -176,7 +186,8 @@ public final class SimNode {
         return cutOff;
     }
 
-    boolean reachesApi() {
+    /** Returns whether the kubelet runs, and reaches the API server. */
+    public boolean reachesApi() {
         return powerCuts == 0 && !isCutOff() && !kubeletSilent;
     }
 

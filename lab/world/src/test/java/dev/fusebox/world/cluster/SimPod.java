@@ -267,7 +267,7 @@ public final class SimPod {
 
     private void startAgent() {
         agentStarts++;
-        agent = Optional.of(new SimAgent(world, this));
+        agent = Optional.of(new SimAgent(world, new SimPodOfAgent(world, this)));
     }
 
     void endAgent(boolean hostStaysUp) {
@@ -294,7 +294,7 @@ public final class SimPod {
 
     /** Sends a message to the operator in the agent's name. */
     public void forge(AgentMessage message) {
-        agent.flatMap(SimAgent::stream).ifPresent(stream -> stream.sendToOperator(message));
+        agent.ifPresent(running -> running.sendToOperator(message));
     }
 
     void updateNetwork() {

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The timers of one process. They wait while it is frozen, and end with it. */
-final class SimProcess implements DelayScheduler {
+public final class SimProcess implements DelayScheduler {
     private final World world;
     private final long clockOffsetNanos;
     private final List<Runnable> overdue = new ArrayList<>();

@@ -37,7 +37,7 @@ public final class World implements AutoCloseable {
     public final List<SimGroup> groups = new ArrayList<>();
     public final Operators operators;
     public final Referee referee;
-    final Hosts hosts;
+    public final Hosts hosts;
     final Grants grants;
 
     /** All pods that ever existed. */
@@ -80,7 +80,8 @@ public final class World implements AutoCloseable {
         return usedHosts >= MAX_PODS;
     }
 
-    int nextHost() {
+    /** Returns an unused number on the network. */
+    public int nextHost() {
         return usedHosts++;
     }
 
@@ -139,7 +140,7 @@ public final class World implements AutoCloseable {
         return START.plusNanos(hosts.nowNanos());
     }
 
-    static long nanos(double seconds) {
+    public static long nanos(double seconds) {
         return (long) (seconds * 1e9);
     }
 

@@ -87,7 +87,8 @@ public final class GroupsByLabel {
         }
     }
 
-    void tick() {
+    /** Makes the passes that are due now. */
+    public void tick() {
         if (!environment.mayWrite().getAsBoolean()) {
             return;
         }

@@ -1,0 +1,26 @@
+package dev.fusebox.world.cluster;
+
+import dev.fusebox.operator.workload.ProfileGate;
+import dev.fusebox.operator.workload.sync.GroupsByLabel;
+import java.util.Optional;
+
+/** The loop with which a leading replica reads workloads and disruption budgets, without its thread. */
+final class ReplicaWorkloads {
+    private static final long TICK_NANOS = World.nanos(0.25);
+
+    private ReplicaWorkloads() {}
+
+    static void start(World world, Replica replica, Informers informers) {
+        GroupsByLabel.Environment environment = new GroupsByLabel.Environment(
+                true,
+                namespace -> new ProfileGate(false, () -> Optional.of(true)),
+                replica.link::sendBesideRepairs,
+                (namespace, subject, event) -> world.log("  event " + event.reason() + ": " + event.message()),
+                replica::submit,
+                replica.leadership::isLeader,
+                replica.process::nowNanos,
+                world::wall,
+                world.planned::nextDouble);
+        replica.process.every(TICK_NANOS, new GroupsByLabel(informers.pods, informers::groups, environment)::tick);
+    }
+}

@@ -1,0 +1,112 @@
+package dev.fusebox.world.service;
+
+import dev.fusebox.world.cluster.SimNode;
+import dev.fusebox.world.service.model.Server;
+import dev.fusebox.world.service.model.Service;
+import dev.fusebox.world.service.model.ServicePod;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * One thing that happens to a service.
+ *
+ * @param second its time after the service's warm-up
+ * @param member chooses among the pods that do not terminate
+ * @param amount its length in seconds, where 0 is for ever; for {@link Kind#SCALE}, the new number of replicas
+ */
+record ServiceFault(int second, Kind kind, int member, int amount) {
+    private static final int EVICTION_RETRY_SECONDS = 5;
+
+    enum Kind {
+        CRASH,
+        HANG,
+        SLOW,
+        DAMAGE,
+        LOSE_NODE,
+        /** The node is cordoned for the fault's length, and its pods' evictions are repeated meanwhile. */
+        DRAIN,
+        ROLL_OUT,
+        SCALE,
+        /** The pod is deleted, and the init container of the next pod never ends. */
+        HANG_IN_INIT,
+        /** The cluster autoscaler marks the node as a candidate for removal. */
+        SOFT_TAINT,
+        KILL_AGENT,
+        LOSE_LEADER
+    }
+
+    /** Returns the time by which the fault has ended, unless it lasts for ever. */
+    int lastSecond() {
+        return kind == Kind.SCALE ? second : second + amount;
+    }
+
+    void inject(Service service) {
+        Optional<ServicePod> target = target(service);
+        service.world.log("FAULT " + this + target.map(pod -> " at " + pod).orElse(""));
+        switch (kind) {
+            case CRASH -> target.filter(pod -> !pod.isOnLostNode()).ifPresent(ServicePod::crash);
+            case HANG -> onServer(target, Server::hang);
+            case SLOW -> onServer(target, server -> server.slowDown(amount > 0 ? amount : Double.POSITIVE_INFINITY));
+            case DAMAGE -> target.filter(pod -> !pod.isOnLostNode()).ifPresent(service::damage);
+            case LOSE_NODE -> target.ifPresent(pod -> lose(service, pod.node));
+            case DRAIN -> target.ifPresent(pod -> drain(service, pod.node));
+            case ROLL_OUT -> service.rollOut();
+            case SCALE -> service.scale(amount);
+            case HANG_IN_INIT ->
+                target.ifPresent(pod -> {
+                    service.nextInitHangs = true;
+                    service.delete(pod);
+                });
+            case SOFT_TAINT ->
+                target.ifPresent(pod -> pod.node.addTaint("DeletionCandidateOfClusterAutoscaler", "PreferNoSchedule"));
+            case KILL_AGENT -> target.ifPresent(ServicePod::killAgent);
+            case LOSE_LEADER -> service.world.operators.leader().ifPresent(leader -> leader.lose(amount));
+        }
+    }
+
+    /** Chooses by index, so that the fault hits the same member of a service and of its twin. */
+    private Optional<ServicePod> target(Service service) {
+        List<ServicePod> live = service.pods().stream()
+                .filter(pod -> !pod.isDeleted())
+                .sorted(Comparator.comparingInt(pod -> pod.index))
+                .toList();
+        int index = member % Math.max(1, service.wanted());
+        return live.stream().filter(pod -> pod.index >= index).findFirst().or(() -> live.stream()
+                .findFirst());
+    }
+
+    private static void onServer(Optional<ServicePod> target, Consumer<Server> fault) {
+        target.flatMap(pod -> pod.main.server()).ifPresent(fault);
+    }
+
+    private void lose(Service service, SimNode node) {
+        service.powerOff(node);
+        if (amount > 0) {
+            service.world.after(amount, () -> {
+                service.world.log(node + " boots");
+                node.powerOn();
+            });
+        }
+    }
+
+    private void drain(Service service, SimNode node) {
+        node.heldByPerson = true;
+        node.setUnschedulable(true);
+        for (int after = 0; after < amount; after += EVICTION_RETRY_SECONDS) {
+            service.world.after(after, () -> service.pods().stream()
+                    .filter(pod -> pod.node == node && !pod.isDeleted())
+                    .forEach(service::tryEviction));
+        }
+        service.world.after(amount, () -> {
+            node.heldByPerson = false;
+            node.setUnschedulable(false);
+        });
+    }
+
+    @Override
+    public String toString() {
+        return kind + "(" + member + (amount > 0 || kind == Kind.SCALE ? ", " + amount : "") + ")@" + second;
+    }
+}

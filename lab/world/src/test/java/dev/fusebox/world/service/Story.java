@@ -1,0 +1,112 @@
+package dev.fusebox.world.service;
+
+import dev.fusebox.world.service.ServiceFault.Kind;
+import dev.fusebox.world.service.model.ServiceSpec;
+import dev.fusebox.world.service.model.ServiceSpec.Budget;
+import dev.fusebox.world.service.model.ServiceSpec.Group;
+import dev.fusebox.world.service.model.ServiceSpec.Readiness;
+import dev.fusebox.world.service.model.ServiceSpec.Start;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** A service and its faults. The seed also draws the timing of the world. */
+record Story(int seed, ServiceSpec spec, List<ServiceFault> faults) {
+    /** A kind that stands here twice is drawn twice as often. */
+    private static final List<Kind> KINDS = List.of(
+            Kind.CRASH,
+            Kind.CRASH,
+            Kind.CRASH,
+            Kind.HANG,
+            Kind.HANG,
+            Kind.HANG,
+            Kind.HANG,
+            Kind.SLOW,
+            Kind.SLOW,
+            Kind.SLOW,
+            Kind.DAMAGE,
+            Kind.LOSE_NODE,
+            Kind.LOSE_NODE,
+            Kind.DRAIN,
+            Kind.DRAIN,
+            Kind.DRAIN,
+            Kind.ROLL_OUT,
+            Kind.SCALE,
+            Kind.SCALE);
+
+    /** Draws a service with one to four faults, and sometimes a fault of Fusebox itself among them. */
+    static Story draw(int seed) {
+        SplittableRandom random = new SplittableRandom(seed).split().split();
+        ServiceSpec spec = spec(random);
+        List<ServiceFault> faults = new ArrayList<>();
+        if (random.nextInt(8) == 0) {
+            faults.add(new ServiceFault(0, Kind.SOFT_TAINT, random.nextInt(15), 0));
+        }
+        int second = 5;
+        for (int left = pick(random, 1, 2, 2, 3, 3, 4); left > 0; left--) {
+            ServiceFault fault = fault(random, spec, second);
+            faults.add(fault);
+            if (random.nextInt(6) == 0) {
+                int later = second + random.nextInt(1, pick(random, 40, 200));
+                faults.add(
+                        random.nextBoolean()
+                                ? new ServiceFault(later, Kind.KILL_AGENT, fault.member() + random.nextInt(4) / 3, 0)
+                                : new ServiceFault(later, Kind.LOSE_LEADER, 0, 30));
+            }
+            second += random.nextInt(1, pick(random, 20, 90, 90, 400));
+        }
+        return new Story(seed, spec, faults);
+    }
+
+    private static ServiceSpec spec(SplittableRandom random) {
+        ServiceSpec.Kind kind = pick(random, ServiceSpec.Kind.values());
+        int loadSeconds = random.nextInt(1, pick(random, 15, 90, 90, 200, 590));
+        boolean hasProbe = random.nextInt(4) > 0;
+        Start start = new Start(
+                random.nextBoolean() ? 0 : random.nextInt(1, pick(random, 10, 120)),
+                loadSeconds,
+                hasProbe ? pick(random, 600, 600, loadSeconds / 2 * 2 + 60) : 0,
+                // Under OrderedReady, a member that waits for a quorum would keep that quorum from being created.
+                kind != ServiceSpec.Kind.ORDERED_STATEFUL_SET && random.nextInt(3) == 0);
+        // Without a startup probe, patienceSeconds is the time for a start, so the owner sets it above the load.
+        Group group = new Group(
+                random.nextInt(6) > 0,
+                random.nextInt(4) == 0,
+                random.nextInt(4) > 0,
+                random.nextInt(4) == 0,
+                random.nextInt(6) == 0,
+                Math.max(Group.DEFAULT_PATIENCE_SECONDS, hasProbe ? 0 : loadSeconds + 15));
+        Budget budget = random.nextInt(4) == 0 ? Budget.QUORUM : pick(random, Budget.values());
+        return new ServiceSpec(
+                kind,
+                pick(random, 1, 3, 3, 3, 3, 3, 5, 5),
+                start,
+                pick(random, Readiness.STRICT, Readiness.STRICT, Readiness.PATIENT, Readiness.PORT),
+                random.nextInt(5) == 0 ? Budget.NONE : budget,
+                group);
+    }
+
+    private static ServiceFault fault(SplittableRandom random, ServiceSpec spec, int second) {
+        Kind kind = KINDS.get(random.nextInt(KINDS.size()));
+        if (spec.start().initSeconds() > 0 && random.nextInt(40) == 0) {
+            kind = Kind.HANG_IN_INIT;
+        } else if (kind == Kind.SLOW && spec.group().allowsStorms()) {
+            // A check cannot tell slow from hung, so an owner who allows repairs in a storm accepts a lost quorum.
+            kind = Kind.HANG;
+        }
+        int amount =
+                switch (kind) {
+                    case SLOW -> random.nextInt(3) == 0 ? 0 : random.nextInt(5, 300);
+                    case LOSE_NODE -> random.nextInt(3) == 0 ? 0 : random.nextInt(30, 500);
+                    case DRAIN -> random.nextInt(30, 300);
+                    case SCALE -> pick(random, 0, 1, 1, 3, 3, 5, 5);
+                    default -> 0;
+                };
+        return new ServiceFault(second, kind, random.nextInt(15), amount);
+    }
+
+    @SafeVarargs
+    private static <T> T pick(SplittableRandom random, T... choices) {
+        return choices[random.nextInt(choices.length)];
+    }
+}

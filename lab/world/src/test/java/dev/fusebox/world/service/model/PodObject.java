@@ -1,0 +1,159 @@
+package dev.fusebox.world.service.model;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The Pod of a {@link ServicePod} in the API server, with the status that the kubelet of Kubernetes 1.37 writes. */
+final class PodObject {
+    static final String PODS = "/api/v1/namespaces/" + Service.NAME + "/pods/";
+
+    final String path;
+
+    /** Whether the server had to be killed at the pod's end. */
+    boolean failed;
+
+    private final Service service;
+    private final ServicePod pod;
+
+    /** The init container and the agent's, as far as the pod has them. */
+    private final List<Container> initContainers;
+
+    private long reportedVersion = -1;
+    private boolean initialized;
+    private boolean ready;
+    private boolean deleted;
+    private String finalPhase = "";
+
+    PodObject(Service service, ServicePod pod) {
+        this.service = service;
+        this.pod = pod;
+        path = PODS + pod.name;
+        initContainers = Stream.concat(pod.init.stream(), pod.sidecar.stream().map(its -> its.container))
+                .toList();
+    }
+
+    boolean isReady() {
+        return ready;
+    }
+
+    boolean isDeleted() {
+        return deleted;
+    }
+
+    boolean isPending() {
+        return stored().at("/status/phase").asText().equals("Pending");
+    }
+
+    void create() {
+        service.world.api.store(path, PodTemplate.pod(service, pod));
+        service.world.log(pod + " is created on " + pod.node);
+    }
+
+    /** Sees each change of the stored object. */
+    void onChange(JsonNode object) {
+        if (!deleted && object.path("metadata").has("deletionTimestamp")) {
+            deleted = true;
+            service.world.log(pod + " terminates");
+        }
+    }
+
+    /** Writes the status if it has changed. */
+    void report() {
+        long version = 2L * pod.main.container.version() + (pod.restarting ? 1 : 0);
+        for (Container container : initContainers) {
+            version = version * 100_003 + container.version();
+        }
+        if (version != reportedVersion) {
+            reportedVersion = version;
+            write(this::compose);
+        }
+    }
+
+    /** Does what the node controller does to the pods of a node that is not ready. */
+    void markNotReady() {
+        reportedVersion = -1;
+        if (ready) {
+            ready = false;
+            write(status -> setCondition(status, "Ready", false));
+        }
+    }
+
+    /** Reports the final phase, and then removes the object. */
+    void finish() {
+        if (finalPhase.isEmpty()) {
+            finalPhase = failed || !pod.main.container.hasEverRun() ? "Failed" : "Succeeded";
+            write(this::compose);
+            service.world.after(0.05, () -> service.world.api.remove(path));
+        }
+    }
+
+    private void compose(ObjectNode status) {
+        Container main = pod.main.container;
+        // A pod stays Initialized during a restart in place, although its phase returns to Pending.
+        initialized |= initContainers.stream().allMatch(container -> container.ready);
+        ready = main.ready && initContainers.stream().allMatch(container -> container.ready);
+        boolean pending = !main.hasEverRun() || pod.init.filter(Container::runs).isPresent();
+        status.put("phase", finalPhase.isEmpty() ? pending ? "Pending" : "Running" : finalPhase);
+        status.put("podIP", "m" + pod.host);
+        if (!status.has("startTime")) {
+            status.put("startTime", service.timestamp(service.now()));
+        }
+        setCondition(status, "Initialized", initialized);
+        setCondition(status, "Ready", ready);
+        setCondition(status, "ContainersReady", ready);
+        setCondition(status, "PodScheduled", true);
+        if (pod.sidecar.filter(Sidecar::restartsInPlace).isPresent()) {
+            setCondition(status, "AllContainersRestarting", pod.restarting);
+        }
+        status.set("initContainerStatuses", statuses(initContainers));
+        status.set("containerStatuses", statuses(List.of(main)));
+        service.world.log("  " + pod + ": " + describe(status));
+    }
+
+    private JsonNode statuses(List<Container> containers) {
+        return Service.json(containers.stream()
+                .map(container -> container.json(!initContainers.isEmpty()))
+                .collect(Collectors.joining(",", "[", "]")));
+    }
+
+    private String describe(JsonNode status) {
+        return status.path("phase").asText()
+                + (ready ? ", ready; " : "; ")
+                + Stream.of("initContainerStatuses", "containerStatuses")
+                        .flatMap(list -> status.path(list).valueStream())
+                        .map(PodObject::describeContainer)
+                        .collect(Collectors.joining(", "));
+    }
+
+    private static String describeContainer(JsonNode status) {
+        String running = status.path("started").asBoolean() ? "started" : "running";
+        return status.path("name").asText() + " "
+                + status.path("state").findPath("reason").asText(running) + " #" + status.path("restartCount");
+    }
+
+    private void setCondition(ObjectNode status, String type, boolean holds) {
+        ObjectNode condition = (ObjectNode) status.withArray("conditions")
+                .valueStream()
+                .filter(each -> each.path("type").asText().equals(type))
+                .findFirst()
+                .orElseGet(() -> status.withArray("conditions").addObject().put("type", type));
+        String value = holds ? "True" : "False";
+        if (!condition.path("status").asText().equals(value)) {
+            condition.put("status", value).put("lastTransitionTime", service.timestamp(service.now()));
+        }
+    }
+
+    private void write(Consumer<ObjectNode> change) {
+        ObjectNode object = stored().deepCopy();
+        change.accept(object.withObject("/status"));
+        service.world.api.model.insert(path, object);
+    }
+
+    private JsonNode stored() {
+        return service.world.api.model.stored(path);
+    }
+}

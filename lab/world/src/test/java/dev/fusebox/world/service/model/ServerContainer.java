@@ -1,0 +1,123 @@
+package dev.fusebox.world.service.model;
+
+import java.util.Optional;
+
+/** The server's container, with the kubelet's startup and readiness probes. */
+public final class ServerContainer {
+    static final int STARTUP_DELAY_SECONDS = 10;
+    static final int STARTUP_PERIOD_SECONDS = 2;
+    static final int READINESS_PERIOD_SECONDS = 3;
+    static final int READINESS_FAILURES = 3;
+
+    /** A server finds damaged data this long after its start. */
+    private static final int DAMAGE_SECONDS = 2;
+
+    final Container container;
+    private final Service service;
+    private Optional<Server> server = Optional.empty();
+    private int seconds;
+    private int missedProbes;
+    private int failedRuns;
+    private boolean crashed;
+    private double crashedAt = Double.NEGATIVE_INFINITY;
+
+    ServerContainer(Service service) {
+        this.service = service;
+        container = new Container(service, "server");
+    }
+
+    /** Returns the process, while the container runs. */
+    public Optional<Server> server() {
+        return server;
+    }
+
+    /** Ends the server with an error. */
+    public void crash() {
+        fail(1);
+    }
+
+    /** Returns whether the container has crashed or failed its startup probe, and has not started again. */
+    public boolean isDown() {
+        return crashed;
+    }
+
+    public double crashedAt() {
+        return crashedAt;
+    }
+
+    /** Returns how often the container has failed since its server last listened. */
+    public int failedRuns() {
+        return failedRuns;
+    }
+
+    /** Returns the length of the back-off in which the container waits, or 0. */
+    public int backoffSeconds() {
+        return container.backoffSeconds();
+    }
+
+    /** Does a second's work of kubelet and server. */
+    void sync(boolean damaged) {
+        if (server.isPresent()) {
+            run(server.get(), damaged);
+        } else if (container.tryStart()) {
+            server = Optional.of(new Server(service));
+            container.started = !service.spec.start().hasProbe();
+            seconds = 0;
+            crashed = false;
+        }
+    }
+
+    private void run(Server running, boolean damaged) {
+        seconds++;
+        if (damaged && seconds >= DAMAGE_SECONDS) {
+            crash();
+            return;
+        }
+        if (!damaged) {
+            running.advance();
+        }
+        failedRuns = running.listens() ? 0 : failedRuns;
+        if (!container.started) {
+            probeStartup(running);
+        } else if (seconds % READINESS_PERIOD_SECONDS == 0) {
+            probeReadiness(running);
+        }
+    }
+
+    private void probeStartup(Server running) {
+        if (running.listens() && seconds >= STARTUP_DELAY_SECONDS && seconds % STARTUP_PERIOD_SECONDS == 0) {
+            container.started = true;
+            probeReadiness(running);
+        } else if (seconds >= service.spec.start().probeSeconds()) {
+            fail(137);
+        }
+    }
+
+    private void probeReadiness(Server running) {
+        ServiceSpec.Readiness probe = service.spec.readiness();
+        boolean passes =
+                probe == ServiceSpec.Readiness.PORT ? running.listens() : running.answersWithin(probe.timeoutSeconds);
+        missedProbes = passes ? 0 : missedProbes + 1;
+        container.ready = passes || (container.ready && missedProbes < READINESS_FAILURES);
+    }
+
+    private void fail(int exitCode) {
+        if (server.isPresent()) {
+            end(exitCode, "Error");
+            crashed = true;
+            crashedAt = service.now();
+            failedRuns++;
+        }
+    }
+
+    void end(int exitCode, String reason) {
+        container.end(exitCode, reason);
+        server = Optional.empty();
+    }
+
+    void remove() {
+        container.remove();
+        server = Optional.empty();
+        crashed = false;
+    }
+}

@@ -1,0 +1,238 @@
+package dev.fusebox.world.service.model;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.fusebox.operator.kubernetes.ApiServerModel;
+import dev.fusebox.world.cluster.SimNode;
+import dev.fusebox.world.cluster.World;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+
+/** A clustered service in a namespace of its own, with or without Fusebox. Times are seconds. Not thread-safe. */
+public final class Service implements AutoCloseable {
+    /** The name of the namespace, the workload, the FailureGroup and the budget. */
+    public static final String NAME = "store";
+
+    public static final String GROUP_PATH = "/apis/fusebox.dev/v1alpha1/namespaces/" + NAME + "/failuregroups/" + NAME;
+
+    private static final int TOLERATION_SECONDS = 300;
+
+    public final World world;
+    public final ServiceSpec spec;
+    public final BudgetController budget;
+
+    /** Sees each pod that Fusebox stops, before its kubelet does. The text names the action. */
+    public BiConsumer<ServicePod, String> onRepair = (pod, action) -> {};
+
+    /** Whether the service has data. Before that, init containers and servers start within seconds. */
+    public boolean hasData;
+
+    /** Whether the init container of the next new pod never ends. */
+    public boolean nextInitHangs;
+
+    final boolean hasFusebox;
+    private final Instant origin;
+    private final WorkloadObject workload = new WorkloadObject(this);
+    private final Runnable controller;
+    private final List<ServicePod> everyPod = new ArrayList<>();
+    private final Set<String> damagedVolumes = new HashSet<>();
+    private final Map<SimNode, Double> notReadySince = new HashMap<>();
+    private List<ServicePod> pods = List.of();
+    private int wanted;
+    private int revision = 1;
+    private boolean changed = true;
+
+    /** Installs the service, and with Fusebox its FailureGroup too. The world's own referees stop. */
+    public Service(World world, ServiceSpec spec, boolean hasFusebox) {
+        this.world = world;
+        this.spec = spec;
+        this.hasFusebox = hasFusebox;
+        origin = world.wall().minusNanos(World.nanos(world.now()));
+        budget = new BudgetController(this);
+        controller = spec.isStatefulSet() ? new StatefulSetController(this) : new DeploymentController(this);
+        world.referee.stop.run();
+        world.api.front = new ServiceApi(this, world.api.model);
+        world.api.model.watch(this::onChange);
+        world.api.store("/api/v1/namespaces/" + NAME, "{'metadata':{'name':'" + NAME + "'}}");
+        scale(spec.members());
+        world.everySecond(this::sync);
+        if (hasFusebox) {
+            world.operators.readWorkloads();
+            world.api.store(
+                    GROUP_PATH,
+                    "{'metadata':{'name':'%1$s','namespace':'%1$s','uid':'uid-group','generation':1},'spec':%2$s}"
+                            .formatted(NAME, spec.group().json()));
+        } else {
+            world.operators.close();
+        }
+    }
+
+    /** Returns the pods that the API server has, oldest first. */
+    public List<ServicePod> pods() {
+        return pods;
+    }
+
+    /** Returns the workload's replicas. */
+    public int wanted() {
+        return wanted;
+    }
+
+    public int quorum() {
+        return wanted / 2 + 1;
+    }
+
+    public boolean hasQuorum() {
+        return pods.stream().filter(ServicePod::serves).count() >= quorum();
+    }
+
+    public double now() {
+        return world.now();
+    }
+
+    public void scale(int replicas) {
+        wanted = replicas;
+        workload.edit();
+        changed = true;
+    }
+
+    /** Changes the pod template, which begins a rolling update. */
+    public void rollOut() {
+        revision++;
+        workload.edit();
+        changed = true;
+    }
+
+    /** Damages the pod's volume. A StatefulSet's volume outlives its pod, and a Deployment's does not. */
+    public void damage(ServicePod pod) {
+        damagedVolumes.add(pod.name);
+        pod.crash();
+    }
+
+    /** Switches the node off, until {@link SimNode#powerOn}. */
+    public void powerOff(SimNode node) {
+        node.powerOff();
+        pods.stream().filter(pod -> pod.node == node).forEach(ServicePod::powerOff);
+    }
+
+    /** Evicts the pod if the budget allows it, as a drain does. */
+    public void tryEviction(ServicePod pod) {
+        if (budget.allowsEviction(pod)) {
+            world.api.model.post(pod.object.path + "/eviction", Map.of());
+        }
+    }
+
+    public void delete(ServicePod pod) {
+        if (!pod.isDeleted()) {
+            world.api.model.delete(pod.object.path, Map.of());
+        }
+    }
+
+    int revision() {
+        return revision;
+    }
+
+    int initSeconds() {
+        return hasData ? spec.start().initSeconds() : 1;
+    }
+
+    int loadSeconds() {
+        return hasData ? spec.start().loadSeconds() : 1;
+    }
+
+    boolean isDamaged(ServicePod pod) {
+        return damagedVolumes.contains(pod.name);
+    }
+
+    /** Returns whether a server that has loaded its data may finish its start. */
+    boolean admits(Server joining) {
+        return !spec.start().needsQuorum()
+                || pods.stream()
+                                .filter(pod -> !pod.isDamaged())
+                                .flatMap(pod -> pod.main.server().stream())
+                                .filter(other -> other != joining && other.hasLoaded())
+                                .count()
+                        >= Math.min(quorum(), wanted - 1);
+    }
+
+    /** Creates a pod on the node that has the fewest. */
+    void createPod(String name, int index, int itsRevision) {
+        SimNode node = world.nodes.stream()
+                .filter(SimNode::takesPods)
+                .min(Comparator.comparingLong(
+                        each -> pods.stream().filter(pod -> pod.node == each).count()))
+                .orElseThrow();
+        ServicePod pod = new ServicePod(this, name, index, itsRevision, node, nextInitHangs);
+        nextInitHangs = false;
+        everyPod.add(pod);
+        List<ServicePod> more = new ArrayList<>(pods);
+        more.add(pod);
+        pods = List.copyOf(more);
+        pod.object.create();
+    }
+
+    void repaired(ServicePod pod, String action) {
+        world.log("FUSEBOX " + action + " " + pod);
+        onRepair.accept(pod, action);
+    }
+
+    /** Returns that time as Kubernetes writes it, in whole seconds. */
+    String timestamp(double seconds) {
+        return origin.plusSeconds((long) seconds).toString();
+    }
+
+    /** Parses JSON that has single quotes. */
+    static JsonNode json(String text) {
+        return ApiServerModel.parse(text.replace('\'', '"'));
+    }
+
+    private void onChange(ApiServerModel.Change change) {
+        if (change.path().startsWith(PodObject.PODS)) {
+            changed = true;
+            if (change.after().isMissingNode()) {
+                pods = pods.stream()
+                        .filter(pod -> !pod.object.path.equals(change.path()))
+                        .toList();
+            }
+            pods.stream()
+                    .filter(pod -> pod.object.path.equals(change.path()))
+                    .forEach(pod -> pod.object.onChange(change.after()));
+            world.after(0.01, budget::store);
+        }
+    }
+
+    private void sync() {
+        for (ServicePod pod : pods) {
+            if (pod.node.reachesApi()) {
+                notReadySince.remove(pod.node);
+                pod.sync();
+            } else if (!pod.node.isReady()) {
+                giveUp(pod);
+            }
+        }
+        if (changed) {
+            changed = false;
+            controller.run();
+            workload.store();
+            budget.store();
+        }
+    }
+
+    /** Does what the node controller does with a pod on a node that is not ready. */
+    private void giveUp(ServicePod pod) {
+        pod.object.markNotReady();
+        if (now() - notReadySince.computeIfAbsent(pod.node, node -> now()) >= TOLERATION_SECONDS) {
+            delete(pod);
+        }
+    }
+
+    @Override
+    public void close() {
+        everyPod.forEach(pod -> pod.sidecar.ifPresent(Sidecar::removeFiles));
+    }
+}

@@ -1,0 +1,190 @@
+package dev.fusebox.world.service.model;
+
+import dev.fusebox.world.cluster.SimNode;
+import java.util.Optional;
+
+/** One pod of the service, as its kubelet runs it: first the init container, then the agent, then the server. */
+public final class ServicePod {
+    static final int GRACE_SECONDS = 30;
+
+    /** The kubelet needs this long to create a sandbox, or to remove all containers for a restart in place. */
+    private static final int SETUP_SECONDS = 1;
+
+    /** A StatefulSet's ordinal. A Deployment's pod has the lowest number that its ReplicaSet had free. */
+    public final int index;
+
+    public final String name;
+    public final SimNode node;
+    public final ServerContainer main;
+    final int host;
+    final int revision;
+    final Optional<Container> init;
+    final Optional<Sidecar> sidecar;
+    final PodObject object;
+    boolean restarting;
+
+    private final Service service;
+    private final boolean initHangs;
+    private boolean initDone;
+    private double resumesAt;
+    private int terminatingSeconds;
+    private boolean agentSignalled;
+
+    ServicePod(Service service, String name, int index, int revision, SimNode node, boolean initHangs) {
+        this.service = service;
+        this.name = name;
+        this.index = index;
+        this.revision = revision;
+        this.node = node;
+        this.initHangs = initHangs;
+        host = service.world.nextHost();
+        init = service.spec.start().initSeconds() > 0
+                ? Optional.of(new Container(service, "prepare"))
+                : Optional.empty();
+        sidecar = service.hasFusebox ? Optional.of(new Sidecar(service, this)) : Optional.empty();
+        main = new ServerContainer(service);
+        resumesAt = service.now() + SETUP_SECONDS;
+        object = new PodObject(service, this);
+    }
+
+    /** Returns whether Kubernetes shows the pod as ready. */
+    public boolean isReady() {
+        return object.isReady();
+    }
+
+    /** Returns whether the pod's deletion has begun. */
+    public boolean isDeleted() {
+        return object.isDeleted();
+    }
+
+    public boolean isOnLostNode() {
+        return !node.reachesApi();
+    }
+
+    public boolean isDamaged() {
+        return service.isDamaged(this);
+    }
+
+    /** Returns whether the server answers requests, if only slowly. */
+    public boolean serves() {
+        return main.server().filter(Server::serves).isPresent();
+    }
+
+    /** Returns whether the server answers at its usual speed, and is to stay. */
+    public boolean isWell() {
+        return serves() && !isImpaired() && !isDeleted();
+    }
+
+    /** Returns whether the server hangs or is slow. */
+    public boolean isImpaired() {
+        return main.server().filter(Server::isImpaired).isPresent();
+    }
+
+    /** Returns for how long the init container has run; negative if it does not run. */
+    public double initSeconds() {
+        return init.filter(Container::runs).map(Container::runSeconds).orElse(-1.0);
+    }
+
+    /** Returns for how long the agent has run; negative if it does not run. */
+    public double agentSeconds() {
+        return sidecar.map(its -> its.container)
+                .filter(Container::runs)
+                .map(Container::runSeconds)
+                .orElse(-1.0);
+    }
+
+    /** Kills the agent alone, as the OOM killer does. */
+    public void killAgent() {
+        sidecar.filter(its -> its.container.runs()).ifPresent(its -> its.end(137, "OOMKilled", true));
+        object.report();
+    }
+
+    /** Ends the server with an error. */
+    public void crash() {
+        main.crash();
+        object.report();
+    }
+
+    /** Ends all containers with their machine. If that boots again, the pod begins with its init container. */
+    void powerOff() {
+        init.ifPresent(container -> container.end(255, "Unknown"));
+        sidecar.ifPresent(its -> its.end(255, "Unknown", false));
+        main.end(255, "Unknown");
+        initDone = false;
+    }
+
+    void restartInPlace() {
+        init.ifPresent(Container::remove);
+        sidecar.ifPresent(Sidecar::remove);
+        main.remove();
+        initDone = false;
+        restarting = true;
+        resumesAt = service.now() + SETUP_SECONDS;
+        object.report();
+    }
+
+    /** Does a second's work of the kubelet. */
+    void sync() {
+        if (isDeleted()) {
+            terminate();
+        } else if (service.now() >= resumesAt) {
+            advance();
+        }
+        object.report();
+    }
+
+    private void advance() {
+        if (restarting) {
+            restarting = false;
+            sidecar.ifPresent(its -> its.container.awaitTurn());
+            main.container.awaitTurn();
+        }
+        if (!initDone) {
+            initDone = init.map(this::initialize).orElse(true);
+        }
+        if (initDone) {
+            sidecar.ifPresent(Sidecar::sync);
+            if (main.container.runs()
+                    || sidecar.map(its -> its.container.started).orElse(true)) {
+                main.sync(isDamaged());
+            }
+        }
+    }
+
+    /** Returns whether the init container has completed. */
+    private boolean initialize(Container container) {
+        if (!container.runs()) {
+            container.started = container.tryStart();
+        } else if (!initHangs && container.runSeconds() >= service.initSeconds()) {
+            container.end(0, "Completed");
+            container.ready = true;
+            return true;
+        }
+        return false;
+    }
+
+    /** Runs the preStop hook, stops the server, then stops the agent, and then removes the Pod. */
+    private void terminate() {
+        boolean hangs = main.server().filter(Server::hangs).isPresent();
+        if (terminatingSeconds++ == 0) {
+            sidecar.ifPresent(Sidecar::runPrestop);
+            init.ifPresent(container -> container.end(143, "Error"));
+        } else if (main.container.runs()) {
+            if (!hangs || terminatingSeconds > GRACE_SECONDS) {
+                main.end(hangs ? 137 : 0, hangs ? "Error" : "Completed");
+                object.failed = hangs;
+            }
+        } else if (sidecar.filter(its -> its.container.runs()).isEmpty()) {
+            sidecar.ifPresent(its -> its.end(0, "Completed", false));
+            object.finish();
+        } else if (!agentSignalled) {
+            agentSignalled = true;
+            sidecar.ifPresent(Sidecar::terminate);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return name + " (m" + host + ")";
+    }
+}

@@ -1,0 +1,148 @@
+package dev.fusebox.world.service.model;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import dev.fusebox.agent.PodAgentInfo;
+import dev.fusebox.agent.check.CheckAttempt;
+import dev.fusebox.core.member.PersistedState;
+import dev.fusebox.proto.v1.AgentMessage;
+import dev.fusebox.proto.v1.OrderResult;
+import dev.fusebox.world.cluster.AgentPod;
+import dev.fusebox.world.cluster.SimAgent;
+import dev.fusebox.world.cluster.SimProcess;
+import dev.fusebox.world.cluster.World;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** The agent's container, in which a real agent runs. Its application checks go to the pod's {@link Server}. */
+final class Sidecar implements AgentPod {
+    private static final double ANSWER_SECONDS = 0.001;
+
+    final Container container;
+    private final Service service;
+    private final ServicePod pod;
+    private final Path folder;
+    private Optional<SimAgent> agent = Optional.empty();
+    private PersistedState state = PersistedState.NONE;
+
+    Sidecar(Service service, ServicePod pod) {
+        this.service = service;
+        this.pod = pod;
+        container = new Container(service, "fusebox-agent");
+        try {
+            folder = Files.createTempDirectory("fusebox-world");
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    /** Does a second's work of the kubelet. The agent's startup probe passes a second after its start. */
+    void sync() {
+        if (container.runs()) {
+            container.started = true;
+            container.ready = true;
+        } else if (container.tryStart()) {
+            agent = Optional.of(new SimAgent(service.world, this));
+        }
+    }
+
+    void runPrestop() {
+        agent.ifPresent(running -> running.runPrestop(0.1));
+    }
+
+    void terminate() {
+        agent.ifPresent(running -> running.terminate(0.2));
+    }
+
+    void end(int exitCode, String reason, boolean hostStaysUp) {
+        stopProcess(hostStaysUp);
+        container.end(exitCode, reason);
+    }
+
+    void remove() {
+        stopProcess(true);
+        container.remove();
+    }
+
+    private void stopProcess(boolean hostStaysUp) {
+        agent.ifPresent(running -> running.kill(hostStaysUp));
+        agent = Optional.empty();
+        service.world.hosts.stop(host(), hostStaysUp);
+    }
+
+    void removeFiles() {
+        try {
+            MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    @Override
+    public int host() {
+        return pod.host;
+    }
+
+    @Override
+    public PodAgentInfo.Pod names() {
+        return new PodAgentInfo.Pod(pod.name, Service.NAME, pod.node.name);
+    }
+
+    @Override
+    public PersistedState state() {
+        return state;
+    }
+
+    @Override
+    public void save(PersistedState newer) {
+        state = newer;
+    }
+
+    @Override
+    public Optional<Path> files() {
+        return Optional.of(folder);
+    }
+
+    @Override
+    public boolean restartsInPlace() {
+        return service.spec.group().restartRule();
+    }
+
+    /** A closed port refuses a check at once. A hung or slow server lets it time out. */
+    @Override
+    public CheckAttempt checks(SimProcess timers) {
+        return (kind, timeoutMilliseconds, healthy) -> {
+            double timeoutSeconds = timeoutMilliseconds / 1_000.0;
+            Optional<Server> listener = pod.main.server().filter(Server::listens);
+            boolean passes = listener.filter(server -> server.answersWithin(timeoutSeconds))
+                    .isPresent();
+            double seconds = passes || listener.isEmpty() ? ANSWER_SECONDS : timeoutSeconds;
+            timers.after(World.nanos(seconds), () -> healthy.accept(passes));
+        };
+    }
+
+    @Override
+    public void onRestartExit() {
+        pod.restartInPlace();
+    }
+
+    @Override
+    public void onExit() {
+        end(0, "Completed", true);
+    }
+
+    @Override
+    public boolean hasPathToOperator() {
+        return pod.node.reachesApi();
+    }
+
+    @Override
+    public void onSent(AgentMessage message) {
+        if (message.getOrderResult().getOutcome() == OrderResult.Outcome.OBEYED) {
+            service.repaired(pod, "restarts");
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package dev.fusebox.world.service.referee;
+
+import dev.fusebox.world.service.model.Service;
+import dev.fusebox.world.service.model.ServicePod;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntPredicate;
+
+/** Watches one service, and collects the rules that Fusebox breaks there. */
+public final class ServiceReferee {
+    private final Service service;
+    private final Symptoms symptoms;
+    private final Situation situation;
+    private final RepairReferee repairs;
+    private final DeadlineReferee deadlines;
+    private final ConditionsReferee conditions;
+    private final List<Violation> violations = new ArrayList<>();
+
+    /** Begins to watch. */
+    public ServiceReferee(Service service) {
+        this.service = service;
+        StoredConditions stored = new StoredConditions(service.world);
+        symptoms = new Symptoms(service);
+        situation = new Situation(service);
+        repairs = new RepairReferee(service, symptoms, this::violation);
+        deadlines = new DeadlineReferee(service, symptoms, situation, stored, this::violation);
+        conditions = new ConditionsReferee(service, symptoms, situation, stored, this::violation);
+        service.onRepair = this::onRepair;
+        service.world.everySecond(this::sample);
+    }
+
+    /**
+     * Returns the broken rules.
+     *
+     * @param twinHasQuorum whether the twin has its quorum in that second
+     */
+    public List<Violation> violations(IntPredicate twinHasQuorum) {
+        return violations.stream()
+                .filter(one -> one.rule() != Rule.COSTS_QUORUM || twinHasQuorum.test(one.second()))
+                .toList();
+    }
+
+    /** Returns how many pods and nodes Fusebox has repaired. */
+    public int repairs() {
+        return situation.repairs();
+    }
+
+    /** Returns how many repairs have cost a quorum, and were allowed because they had waited for ten minutes. */
+    public int quorumsAfterLongestDelay() {
+        return repairs.quorumsAfterLongestDelay();
+    }
+
+    /** Returns whether a longer run could still reach a deadline. */
+    public boolean isWaiting() {
+        return deadlines.isWaiting();
+    }
+
+    private void sample() {
+        symptoms.sample();
+        situation.sample();
+        deadlines.sample();
+        conditions.sample();
+    }
+
+    private void onRepair(ServicePod pod, String action) {
+        repairs.onRepair(pod, action);
+        situation.onPodRepair();
+        deadlines.onRepair(pod);
+    }
+
+    /** Keeps each rule's first violation. It keeps all lost quorums, because the twin may excuse some. */
+    private void violation(Rule rule, String detail) {
+        if (rule == Rule.COSTS_QUORUM || violations.stream().noneMatch(earlier -> earlier.rule() == rule)) {
+            violations.add(new Violation(rule, (int) service.now(), detail));
+            service.world.log("VIOLATION " + rule + ": " + detail);
+        }
+    }
+}
