@@ -1,5 +1,6 @@
 package dev.fusebox.world.service.model;
 
+import java.util.List;
 import java.util.Optional;
 
 /** One container as its kubelet knows it: its runs, its back-off, and its entry in the pod's status. */
@@ -107,9 +108,9 @@ final class Container {
         return countsNextStart || restarts > 0;
     }
 
-    /** Returns a number that changes whenever {@link #json} does. */
-    int version() {
-        return ((restarts * State.values().length + state.ordinal()) * 2 + (started ? 1 : 0)) * 2 + (ready ? 1 : 0);
+    /** Returns values that change whenever {@link #json} does, and are cheaper to compare. */
+    List<Object> version() {
+        return List.of(restarts, state, started, ready);
     }
 
     String json(boolean podHasInitContainers) {

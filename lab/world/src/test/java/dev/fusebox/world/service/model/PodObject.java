@@ -2,6 +2,7 @@ package dev.fusebox.world.service.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -22,7 +23,7 @@ final class PodObject {
     /** The init container and the agent's, as far as the pod has them. */
     private final List<Container> initContainers;
 
-    private long reportedVersion = -1;
+    private List<Object> reportedVersion = List.of();
     private boolean initialized;
     private boolean ready;
     private boolean deleted;
@@ -63,11 +64,9 @@ final class PodObject {
 
     /** Writes the status if it has changed. */
     void report() {
-        long version = 2L * pod.main.container.version() + (pod.restarting ? 1 : 0);
-        for (Container container : initContainers) {
-            version = version * 100_003 + container.version();
-        }
-        if (version != reportedVersion) {
+        List<Object> version = new ArrayList<>(List.of(pod.restarting, pod.main.container.version()));
+        initContainers.forEach(container -> version.add(container.version()));
+        if (!version.equals(reportedVersion)) {
             reportedVersion = version;
             write(this::compose);
         }
@@ -75,7 +74,7 @@ final class PodObject {
 
     /** Does what the node controller does to the pods of a node that is not ready. */
     void markNotReady() {
-        reportedVersion = -1;
+        reportedVersion = List.of();
         if (ready) {
             ready = false;
             write(status -> setCondition(status, "Ready", false));

@@ -150,9 +150,10 @@ final class DeadlineReferee {
     }
 
     private boolean budgetForbids(ServicePod pod) {
-        return group.restartRule() && !group.evicts()
-                ? pod.isReady() && !service.budget.allowsDisruption()
-                : !service.budget.allowsEviction(pod);
+        if (group.restartRule() && !group.evicts()) {
+            return pod.isReady() && !service.budget.allowsDisruption();
+        }
+        return !service.budget.allowsEviction(pod);
     }
 
     private boolean quorumForbids(ServicePod pod, List<ServicePod> others) {
