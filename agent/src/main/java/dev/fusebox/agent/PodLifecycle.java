@@ -127,6 +127,7 @@ public final class PodLifecycle
         return supervision.reports().toBuilder()
                 .setChecksPassed(checks.allArmed())
                 .setChecksPending(checks.pending())
+                .setAnswersLate(checks.answersLate())
                 .build();
     }
 

@@ -29,7 +29,7 @@ import java.util.function.Consumer;
  * are closed at their deadline.
  */
 public final class ApplicationCheckClient implements CheckAttempt {
-    private static final int MAX_THREADS = 4;
+    private static final int MAX_THREADS = 8;
     private static final int MAX_STATUS_LINE = 64;
     private static final byte[] SERVING = {8, 1};
     private static final MethodDescriptor<byte[], byte[]> HEALTH = MethodDescriptor.<byte[], byte[]>newBuilder()

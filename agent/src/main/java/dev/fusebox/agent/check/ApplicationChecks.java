@@ -13,6 +13,9 @@ import java.util.function.LongSupplier;
  * fails, and recovers when no check is failing. On the loop's thread.
  */
 public final class ApplicationChecks {
+    /** A missed attempt is repeated with this timeout, which tells a slow application from a hung one. */
+    static final int PATIENT_MILLISECONDS = 20_000;
+
     private final Environment environment;
     private final CheckAttempt attempt;
     private final LongSupplier progress;
@@ -84,6 +87,11 @@ public final class ApplicationChecks {
         return running.values().stream().anyMatch(r -> !r.failures.armed());
     }
 
+    /** Returns whether the application misses a check only because it answers too late. */
+    public boolean answersLate() {
+        return running.values().stream().anyMatch(r -> r.answersLate);
+    }
+
     public long succeeded() {
         return succeeded;
     }
@@ -116,6 +124,9 @@ public final class ApplicationChecks {
         private final ApplicationCheck check;
         private final FailureCount failures;
         private long progressBefore;
+        private boolean missing;
+        private boolean repeating;
+        private boolean answersLate;
 
         RunningCheck(String group, ApplicationCheck check) {
             this.group = group;
@@ -154,7 +165,21 @@ public final class ApplicationChecks {
             if (failures.record(healthy) != FailureCount.Change.NONE) {
                 reportChange();
             }
+            missing = !healthy;
+            answersLate &= missing;
+            if (missing && !repeating && !(check.kind() instanceof ApplicationCheck.Progress)) {
+                repeatPatiently();
+            }
             scheduleNext();
+        }
+
+        /** Runs beside the regular attempts, so that a long wait does not delay the news of a recovery. */
+        private void repeatPatiently() {
+            repeating = true;
+            attempt.start(check.kind(), Math.max(PATIENT_MILLISECONDS, check.timeoutMilliseconds()), passed -> {
+                repeating = false;
+                answersLate = passed && missing;
+            });
         }
 
         String reason() {

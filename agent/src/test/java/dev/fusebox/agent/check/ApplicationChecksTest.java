@@ -21,10 +21,13 @@ class ApplicationChecksTest implements ApplicationChecks.Environment {
     private final PriorityQueue<Due> due = new PriorityQueue<>(Comparator.comparingLong(Due::atNanos));
     private final List<String> reported = new ArrayList<>();
     private final List<Consumer<Boolean>> underWay = new ArrayList<>();
+    private final List<Consumer<Boolean>> patient = new ArrayList<>();
     private long nowNanos;
     private long progress;
-    private final ApplicationChecks checks =
-            new ApplicationChecks(this, (kind, timeout, well) -> underWay.add(well), () -> progress);
+    private final ApplicationChecks checks = new ApplicationChecks(
+            this,
+            (kind, timeout, well) -> (timeout == ApplicationChecks.PATIENT_MILLISECONDS ? patient : underWay).add(well),
+            () -> progress);
 
     private record Due(long atNanos, Runnable action) {}
 
@@ -126,6 +129,48 @@ class ApplicationChecksTest implements ApplicationChecks.Environment {
         want(1, TCP);
         run(60_000);
         assertThat(underWay).hasSize(1);
+    }
+
+    @Test
+    void checkIsPendingUntilItsFirstSuccess() {
+        assertThat(checks.pending()).isFalse();
+        want(1, TCP);
+        answer(false);
+        assertThat(checks.pending()).isTrue();
+        answer(true);
+        assertThat(checks.pending()).isFalse();
+    }
+
+    @Test
+    void onePatientAttemptAtATimeTellsASlowApplicationFromAHungOne() {
+        want(1, TCP);
+        answer(true);
+        assertThat(patient).isEmpty();
+        for (int i = 0; i < 3; i++) {
+            answer(false);
+        }
+        assertThat(patient).hasSize(1);
+
+        patient.removeFirst().accept(true);
+        assertThat(checks.answersLate()).isTrue();
+        assertThat(reported).containsExactly("connecting to port 80 missed 3 times");
+
+        answer(false);
+        patient.removeFirst().accept(false);
+        assertThat(checks.answersLate()).isFalse();
+    }
+
+    @Test
+    void applicationThatAnswersInTimeAgainIsNotLate() {
+        want(1, TCP);
+        answer(false);
+        patient.removeFirst().accept(true);
+        answer(false);
+        answer(true);
+        assertThat(checks.answersLate()).isFalse();
+
+        patient.removeFirst().accept(true);
+        assertThat(checks.answersLate()).isFalse();
     }
 
     @Test

@@ -112,7 +112,8 @@ public final class GroupController {
         this.lifeless = new LifelessRestarts(epoch, incidents, attempts);
         this.ladder = new RecoveryTracker(epoch, incidents, attempts, lifeless);
         this.wrapped = new WrappedCommands(epoch, agentStates, barrier, ladder);
-        AvailabilityTracker availability = new AvailabilityTracker(agentStates, stored.degraded(), stored.incidents());
+        AvailabilityTracker availability =
+                new AvailabilityTracker(agentStates, stored.degraded(), stored.incidents(), stored.cases());
         this.stateBuilder =
                 new GroupStateBuilder(epoch, formation.waiting(), cases, incidents, wrapped, lifeless, availability);
     }
@@ -226,7 +227,7 @@ public final class GroupController {
         SuspicionAggregator suspicions = failures.updateCases(now);
         recovery.observe(now, remediation);
         return stateBuilder
-                .build(now, suspicions, remediation, workload)
+                .build(now, suspicions, remediation, workload, nodes)
                 .forNextLeader(fence.toStore(now.pods()), attempts.history());
     }
 

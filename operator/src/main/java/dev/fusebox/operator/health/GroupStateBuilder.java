@@ -13,6 +13,7 @@ import dev.fusebox.operator.health.incident.IncidentTracker;
 import dev.fusebox.operator.health.incident.LifelessRestarts;
 import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.input.Evaluation;
+import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.Case;
@@ -32,6 +33,7 @@ import dev.fusebox.proto.v1.ProgressReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 
 /** Describes a group at the end of an evaluation, for its status and the repair rules. Not thread-safe. */
@@ -66,7 +68,11 @@ final class GroupStateBuilder {
 
     /** Updates what the group waits for and the time lost, and returns the group's state. */
     GroupState build(
-            Evaluation now, SuspicionAggregator suspicions, RemediationView remediation, WorkloadState workload) {
+            Evaluation now,
+            SuspicionAggregator suspicions,
+            RemediationView remediation,
+            WorkloadState workload,
+            Function<String, NodeState> nodes) {
         GroupSpec spec = epoch.spec();
         EpochReports reports = epoch.reports();
         List<String> members = epoch.members().uids().stream()
@@ -82,7 +88,8 @@ final class GroupStateBuilder {
         List<String> present = members.stream().filter(reports::isPresent).toList();
         List<Incident> kept = incidents.describe();
         Set<String> well = uids(present, uid -> epoch.fuse() == Fuse.INTACT && !cases.isOpen(uid));
-        Availability strength = availability.update(now, spec, well, kept);
+        Availability strength = availability.update(
+                now, spec, well, kept, node -> nodes.apply(node).isSilent());
         return new GroupState(
                 spec.key(),
                 spec.generation(),

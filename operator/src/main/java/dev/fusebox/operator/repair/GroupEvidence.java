@@ -131,12 +131,12 @@ final class GroupEvidence {
     }
 
     /**
-     * Returns whether the suspect counts against maxUnhealthy. A pod that is starting does not, unless its node is lost.
+     * Returns whether the suspect counts against maxUnhealthy. A pod that is starting does not.
      * One that is left out may only have lost the operator.
      */
     boolean isUnhealthy(PodFact pod, Evidence evidence) {
         return pod.live()
-                && !(startup(pod).isStarting() && !evidence.lease().isStale())
+                && !startup(pod).isStarting()
                 && evidence.isUnhealthy()
                 && (isSuspect(pod) || evidence.probes().failing() > 0);
     }

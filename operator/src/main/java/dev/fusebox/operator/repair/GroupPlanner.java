@@ -94,6 +94,7 @@ public final class GroupPlanner {
     public boolean isIdle() {
         return failures.isEmpty()
                 && against.isEmpty()
+                && views.isEmpty()
                 && silent.isEmpty()
                 && onPods.isEmpty()
                 && onNodes.isEmpty()
@@ -277,6 +278,9 @@ public final class GroupPlanner {
         String uid = planned.pod().uid();
         Optional.ofNullable((planned.onNode() ? onNodes : onPods).get(uid))
                 .ifPresent(candidate -> candidate.ended(job, result, now.nanos()));
+        if (result.equals(Result.DONE) && !planned.onNode()) {
+            views.onRepair();
+        }
         if (!result.outcome().isEmpty()) {
             String note = planned instanceof ReplacementSituation replacement
                             && replacement.removal().isMove()

@@ -2,7 +2,6 @@ package dev.fusebox.operator.repair;
 
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.model.Availability;
-import dev.fusebox.operator.health.model.Since;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.Members;
 import dev.fusebox.operator.rules.Startup;
@@ -11,39 +10,87 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Describes the other members for the repair of each suspect, and times the wait for them. Not thread-safe. */
+/** Describes the other members for the repair of each suspect, and times the waits for them. Not thread-safe. */
 final class MemberViews {
-    /** By the suspect's UID. */
-    private Map<String, Since> othersAway = Map.of();
+    /** By pod UID. An entry lasts until its pod is healthy or starts again, so a restart of the agent prolongs no wait. */
+    private final Map<String, Waits> failures = new HashMap<>();
+
+    private static final class Waits {
+        final int restarts;
+        final long sinceNanos;
+        long updatedNanos;
+        long otherAwayNanos;
+
+        Waits(int restarts, long nowNanos) {
+            this.restarts = restarts;
+            this.sinceNanos = nowNanos;
+            this.updatedNanos = nowNanos;
+        }
+    }
+
+    /** Lets the other failed members wait for the one that was just repaired. */
+    void onRepair() {
+        failures.values().forEach(waits -> waits.otherAwayNanos = 0);
+    }
+
+    boolean isEmpty() {
+        return failures.isEmpty();
+    }
 
     /** Returns the view of each suspect, by its UID. */
     Map<String, Members> update(GroupState state, Collection<PodFact> suspects, ClusterView cluster) {
+        if (suspects.isEmpty() && failures.isEmpty()) {
+            return Map.of();
+        }
         Availability availability = state.availability();
-        Set<String> away = availability.startups().entrySet().stream()
-                .filter(member -> member.getValue().phase() != Startup.Phase.FAILS_CHECK)
-                .map(Map.Entry::getKey)
+        Set<String> healthy = state.healthyMembers();
+        forgetEndedFailures(state, healthy);
+        Set<String> away = state.selected().stream()
+                .filter(pod ->
+                        isAway(availability.of(pod.uid())) || cluster.stale().contains(pod.node()))
+                .map(PodFact::uid)
                 .collect(Collectors.toSet());
-        boolean podIsMissing = availability.wanted().isPresent()
-                ? state.selected().size() < availability.wanted().getAsInt()
-                : !state.unreplaced().isEmpty();
-        boolean anyWorks = !suspects.isEmpty() && state.healthy() > 0;
+        int size = availability.wanted().orElse(state.selected().size() + availability.unreplaced());
+        boolean podIsMissing =
+                state.selected().size() < size || !state.unreplaced().isEmpty();
         long nowNanos = cluster.now().nanos();
-        Map<String, Since> before = othersAway;
-        othersAway = new HashMap<>();
         Map<String, Members> views = new HashMap<>();
         for (PodFact pod : suspects) {
-            Since since = before.getOrDefault(pod.uid(), new Since());
-            othersAway.put(pod.uid(), since);
+            Waits waits = failures.computeIfAbsent(
+                    pod.uid(), uid -> new Waits(pod.containers().restarts(), nowNanos));
             // A job under fusebox-run needs all its members, so a failed one keeps nothing going.
-            boolean needed = !cluster.isSupervised(pod, state.key());
-            since.update(needed && (podIsMissing || away.size() > (away.contains(pod.uid()) ? 1 : 0)), nowNanos);
-            OptionalLong seconds = since.startNanos().isPresent()
-                    ? OptionalLong.of(since.length(nowNanos).toSeconds())
-                    : OptionalLong.empty();
-            views.put(pod.uid(), new Members(availability.of(pod.uid()), seconds, needed && anyWorks));
+            boolean service = !cluster.isSupervised(pod, state.key());
+            boolean otherAway = service && (podIsMissing || away.size() > (away.contains(pod.uid()) ? 1 : 0));
+            waits.otherAwayNanos += otherAway ? nowNanos - waits.updatedNanos : 0;
+            waits.updatedNanos = nowNanos;
+            boolean slow = cluster.hears(pod)
+                    && cluster.agents().supervisors(pod.uid()).answersLate();
+            views.put(
+                    pod.uid(),
+                    new Members(
+                            availability.of(pod.uid()),
+                            otherAway
+                                    ? OptionalLong.of(TimeUnit.NANOSECONDS.toSeconds(waits.otherAwayNanos))
+                                    : OptionalLong.empty(),
+                            service && !healthy.isEmpty() ? cluster.now().secondsSince(waits.sinceNanos) : 0,
+                            service && slow && healthy.size() <= size / 2));
         }
         return views;
+    }
+
+    private void forgetEndedFailures(GroupState state, Set<String> healthy) {
+        Map<String, Integer> restarts = state.selected().stream()
+                .filter(pod -> !healthy.contains(pod.uid()))
+                .collect(Collectors.toMap(PodFact::uid, pod -> pod.containers().restarts()));
+        failures.entrySet()
+                .removeIf(failure -> failure.getValue().restarts != restarts.getOrDefault(failure.getKey(), -1));
+    }
+
+    /** Members that only fail their checks are not away, or two hung ones would wait for each other. */
+    private static boolean isAway(Startup startup) {
+        return startup.isStarting() || startup.phase() == Startup.Phase.DOWN;
     }
 }

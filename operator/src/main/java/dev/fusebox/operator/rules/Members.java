@@ -6,11 +6,12 @@ import java.util.OptionalLong;
  * What a repair has to know about the starts in a group.
  *
  * @param own the start of the member that would be repaired
- * @param otherAwaySeconds for how long, during this failure, another member has been starting, down or missing; empty
+ * @param otherAwaySeconds for how long, during this failure and since the last repair, another member has been starting, down or missing; empty
  *     if none is
- * @param anotherWorks whether any other member runs without a failure, or is starting
+ * @param besideHealthySeconds for how long the member has failed; 0 if no other member is healthy
+ * @param holdsQuorum whether the member still answers its check, if late, and no majority is healthy without it
  */
-public record Members(Startup own, OptionalLong otherAwaySeconds, boolean anotherWorks) {
+public record Members(Startup own, OptionalLong otherAwaySeconds, long besideHealthySeconds, boolean holdsQuorum) {
     /** All members have started. */
-    public static final Members STARTED = new Members(Startup.DONE, OptionalLong.empty(), true);
+    public static final Members STARTED = new Members(Startup.DONE, OptionalLong.empty(), 0, false);
 }

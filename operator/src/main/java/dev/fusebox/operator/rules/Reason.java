@@ -19,9 +19,9 @@ public enum Reason {
     CONTROL_PLANE_NODE("the node runs the control plane, so Fusebox leaves it alone; repair it by hand"),
     NODE_MAINTENANCE("the node is marked for maintenance, so Fusebox waits until that ends"),
     ALREADY_CORDONED("the node is already cordoned or being remediated, so Fusebox leaves it as it is"),
+    CRASH_LOOP("the pod keeps crashing, and has passed no check since it was created or restarted; read its log"),
     MEMBER_STARTING(
             "the pod is starting, so Fusebox waits while its init containers run or its startup probe has time"),
-    CRASH_LOOP("the pod keeps crashing, and has passed no check since it was created or restarted; read its log"),
     BREAKER_OPEN("too many members (maxUnhealthy) or nodes fail, so Fusebox waits; look for a shared cause"),
     STORM_ACTIVE("many members have just failed at once, so Fusebox waits for stormCooldownSeconds"),
     TOO_FEW_AGENTS("under 60 % of the agents reach the operator, so Fusebox waits; check the network policies"),
@@ -61,6 +61,8 @@ public enum Reason {
     WITHIN_FENCE_TIME("the pod's program may still run, so its forced deletion waits for the fence time"),
     OTHER_MEMBER_STARTING(
             "the pod may only be slow, and another member is starting or away, so Fusebox waits up to ten minutes"),
+    NEEDED_FOR_QUORUM(
+            "the pod is slow but answers, and no majority is healthy without it, so it stays; check its load"),
     NOT_LEADING("another replica of the operator leads now, and decides again"),
     READ_NOT_FRESH("a request failed or its object changed meanwhile, so Fusebox tries again"),
     NODE_LEASE_HELD_BY_OTHER("another operator repairs the node, so Fusebox waits until it has finished"),

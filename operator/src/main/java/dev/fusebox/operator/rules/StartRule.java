@@ -5,7 +5,7 @@ import java.util.List;
 
 /** A repair stops no member that is starting, and none that a service may need while another member starts. */
 public final class StartRule {
-    /** A member that has failed for this long is not only slow, so doubts about it no longer delay its repair. */
+    /** The longest time for which the state of other members delays the repair of one that does not answer. */
     public static final int DOUBT_SECONDS = 600;
 
     /** By this time after a repair, the pod's status shows it. */
@@ -18,9 +18,9 @@ public final class StartRule {
         Obstacles found = new Obstacles();
         Startup own = now.members().own();
         if (isOnWorkingNode(now)) {
-            found.add(Reason.MEMBER_STARTING, own.phase() == Startup.Phase.PROTECTED);
             // A repair has not helped, or the application has never worked. More repairs would only spend maxActions.
             found.add(Reason.CRASH_LOOP, own.crashLoop() && isOnlyHeard(now.evidence()));
+            found.add(Reason.MEMBER_STARTING, own.phase() == Startup.Phase.PROTECTED);
         }
         return found.all();
     }
@@ -34,6 +34,7 @@ public final class StartRule {
             found.add(
                     Reason.OTHER_MEMBER_STARTING,
                     now.members().otherAwaySeconds().orElse(DOUBT_SECONDS) < DOUBT_SECONDS);
+            found.add(Reason.NEEDED_FOR_QUORUM, now.members().holdsQuorum());
         }
         return found.all();
     }
@@ -45,10 +46,9 @@ public final class StartRule {
     static boolean outlastsStorm(RepairSituation now) {
         return isOnWorkingNode(now)
                 && now.evidence().selfReport() == SelfReport.FAILED
-                && now.evidence().failedSeconds() >= DOUBT_SECONDS
+                && now.members().besideHealthySeconds() >= DOUBT_SECONDS
                 && now.pod().containers().start().stage().runs()
-                && !now.pod().containers().start().ready()
-                && now.members().anotherWorks();
+                && !now.pod().containers().start().ready();
     }
 
     private static boolean isOnWorkingNode(RepairSituation now) {

@@ -17,7 +17,7 @@ public record Startup(Phase phase, boolean crashLoop) {
         PROTECTED,
         /** The member is starting, and has only patienceSeconds. */
         UNPROTECTED,
-        /** The pod fits no node, or waits for the kubelet after an error. */
+        /** The pod fits no node, has lost its node while starting, or waits for the kubelet after an error. */
         DOWN,
         /** The check had passed in this run, and has not since the agent restarted. That agent reports no failure. */
         FAILS_CHECK

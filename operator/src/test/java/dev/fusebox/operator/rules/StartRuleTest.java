@@ -29,12 +29,12 @@ class StartRuleTest {
     }
 
     private static Scene own(Scene scene, Phase phase, boolean crashLoop) {
-        scene.members = new Members(new Startup(phase, crashLoop), OptionalLong.empty(), true);
+        scene.members = new Members(new Startup(phase, crashLoop), OptionalLong.empty(), 0, false);
         return scene;
     }
 
     private static Scene otherAway(Scene scene, long seconds) {
-        scene.members = new Members(Startup.DONE, OptionalLong.of(seconds), true);
+        scene.members = new Members(Startup.DONE, OptionalLong.of(seconds), 0, false);
         return scene;
     }
 
@@ -43,7 +43,7 @@ class StartRuleTest {
         scene.failed().container(Stage.STARTED, false);
         scene.unhealthy = 3;
         scene.calmSeconds = 0;
-        scene.failedSeconds = seconds;
+        scene.members = new Members(Startup.DONE, OptionalLong.empty(), seconds, false);
         return scene;
     }
 
@@ -80,6 +80,14 @@ class StartRuleTest {
     }
 
     @Test
+    void slowMemberThatHoldsTheQuorumStaysAfterEveryWait() {
+        Members holdsQuorum = new Members(Startup.DONE, OptionalLong.of(600), 600, true);
+
+        blocked("NeededForQuorum", s -> hungInAStorm(s, 600).members = holdsQuorum);
+        allowed(s -> s.failed().faulty().members = holdsQuorum);
+    }
+
+    @Test
     void repairWaitsUntilTheStatusOfARestartedPodCanShowItsStart() {
         blocked("TooSoon", s -> s.failed().restarted(9).policy.minIntervalSeconds(0));
         allowed(s -> s.failed().restarted(10).policy.minIntervalSeconds(0));
@@ -96,7 +104,7 @@ class StartRuleTest {
         blocked("BreakerOpen", s -> hungInAStorm(s, 600).staleWithMembers = 3);
         blocked(
                 "BreakerOpen",
-                s -> hungInAStorm(s, 600).members = new Members(Startup.DONE, OptionalLong.empty(), false));
+                s -> hungInAStorm(s, 600).members = new Members(Startup.DONE, OptionalLong.empty(), 0, false));
     }
 
     @Test

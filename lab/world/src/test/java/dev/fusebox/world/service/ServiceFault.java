@@ -73,6 +73,9 @@ record ServiceFault(int second, Kind kind, int member, int amount) {
                 .sorted(Comparator.comparingInt(pod -> pod.index))
                 .toList();
         int index = member % Math.max(1, service.wanted());
+        if (service.spec.isStatefulSet()) {
+            return live.stream().filter(pod -> pod.index == index).findFirst();
+        }
         return live.stream().filter(pod -> pod.index >= index).findFirst().or(() -> live.stream()
                 .findFirst());
     }

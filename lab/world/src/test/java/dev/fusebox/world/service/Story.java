@@ -8,6 +8,7 @@ import dev.fusebox.world.service.model.ServiceSpec.Readiness;
 import dev.fusebox.world.service.model.ServiceSpec.Start;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 
 /** A service and its faults. The seed also draws the timing of the world. */
@@ -55,7 +56,18 @@ record Story(int seed, ServiceSpec spec, List<ServiceFault> faults) {
             }
             second += random.nextInt(1, pick(random, 20, 90, 90, 400));
         }
+        slowNeighbour(random, faults).ifPresent(faults::add);
         return new Story(seed, spec, faults);
+    }
+
+    /** A member that catches up often slows down the one that feeds it, and a repair of that one risks the quorum. */
+    private static Optional<ServiceFault> slowNeighbour(SplittableRandom random, List<ServiceFault> faults) {
+        return faults.stream()
+                .filter(fault -> fault.kind() == Kind.CRASH || fault.kind() == Kind.DRAIN)
+                .findFirst()
+                .filter(any -> random.nextInt(3) == 0)
+                .map(away -> new ServiceFault(
+                        away.second() + random.nextInt(1, 20), Kind.SLOW, away.member() + 1, random.nextInt(50, 400)));
     }
 
     private static ServiceSpec spec(SplittableRandom random) {
@@ -90,9 +102,6 @@ record Story(int seed, ServiceSpec spec, List<ServiceFault> faults) {
         Kind kind = KINDS.get(random.nextInt(KINDS.size()));
         if (spec.start().initSeconds() > 0 && random.nextInt(40) == 0) {
             kind = Kind.HANG_IN_INIT;
-        } else if (kind == Kind.SLOW && spec.group().allowsStorms()) {
-            // A check cannot tell slow from hung, so an owner who allows repairs in a storm accepts a lost quorum.
-            kind = Kind.HANG;
         }
         int amount =
                 switch (kind) {

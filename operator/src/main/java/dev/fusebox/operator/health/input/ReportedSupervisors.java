@@ -14,24 +14,37 @@ import java.util.stream.Stream;
  * @param current whether the reports are from the agent's current session; a restarted agent knows of no supervisor
  * @param checksPassed whether the pod has application checks, and each has passed
  * @param checksPending whether one of them has not; agents before 0.6.0 do not say
+ * @param answersLate whether the application misses a check only because it is slow; likewise
  */
 public record ReportedSupervisors(
         boolean supported,
         boolean current,
         List<SupervisorReport> reports,
         boolean checksPassed,
-        boolean checksPending) {
-    static final ReportedSupervisors UNSUPPORTED = new ReportedSupervisors(false, false, List.of(), false, false);
+        boolean checksPending,
+        boolean answersLate) {
+    static final ReportedSupervisors UNSUPPORTED =
+            new ReportedSupervisors(false, false, List.of(), false, false, false);
 
     /** Returns the state after a further message of the agent. */
     ReportedSupervisors with(SupervisorReports latest) {
         if (latest.getReportsCount() > 0) {
             return new ReportedSupervisors(
-                    true, true, latest.getReportsList(), latest.getChecksPassed(), latest.getChecksPending());
+                    true,
+                    true,
+                    latest.getReportsList(),
+                    latest.getChecksPassed(),
+                    latest.getChecksPending(),
+                    latest.getAnswersLate());
         }
         boolean earlier = latest.getEarlierRelease();
         return new ReportedSupervisors(
-                !earlier, false, earlier ? List.of() : reports, latest.getChecksPassed(), latest.getChecksPending());
+                !earlier,
+                false,
+                earlier ? List.of() : reports,
+                latest.getChecksPassed(),
+                latest.getChecksPending(),
+                latest.getAnswersLate());
     }
 
     public Supervisor state(PodFact pod, String group) {

@@ -6,13 +6,16 @@ import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.health.input.ReportedSupervisors;
 import dev.fusebox.operator.health.model.Availability;
+import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.ContainerStart.Stage;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.Startup;
+import dev.fusebox.proto.v1.VerdictKind;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +24,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +38,10 @@ public final class AvailabilityTracker {
     private static final Duration REPORT = Duration.ofSeconds(2);
 
     private final AgentStates agents;
+
+    /** When the previous leader found applications failed, by pod UID. */
+    private final Map<String, Instant> storedFailures;
+
     private Map<String, MemberStart> starts = Map.of();
     private boolean afterFailure;
     private long lastIncident;
@@ -48,8 +57,12 @@ public final class AvailabilityTracker {
      *
      * @param degraded whether its condition Ready was False for another reason than a planned start
      * @param incidents its incidents, newest first
+     * @param cases its open cases
      */
-    public AvailabilityTracker(AgentStates agents, boolean degraded, List<Incident> incidents) {
+    public AvailabilityTracker(AgentStates agents, boolean degraded, List<Incident> incidents, List<Case> cases) {
+        this.storedFailures = cases.stream()
+                .filter(open -> open.is(VerdictKind.APPLICATION_FAILED))
+                .collect(Collectors.toMap(Case::uid, Case::since, (first, second) -> first));
         this.agents = agents;
         this.lastIncident = newestFailure(incidents);
         this.afterFailure = degraded;
@@ -61,8 +74,10 @@ public final class AvailabilityTracker {
      *
      * @param well the UIDs of the members that take part in the epoch without a verdict against them
      * @param incidents newest first
+     * @param lost whether the node of that name is silent
      */
-    public Availability update(Evaluation now, GroupSpec spec, Set<String> well, List<Incident> incidents) {
+    public Availability update(
+            Evaluation now, GroupSpec spec, Set<String> well, List<Incident> incidents, Predicate<String> lost) {
         List<PodFact> selected = now.pods().selected();
         OptionalInt wanted = now.pods().wanted();
         int ready = (int) selected.stream()
@@ -80,9 +95,12 @@ public final class AvailabilityTracker {
             // group.
             boolean awaitsReadiness = recovers || (oneByOne && !agents.applicationHealthy(uid));
             PodFact pod = Objects.requireNonNull(now.byUid().get(uid));
-            startups.put(uid, start.update(pod, checks(uid, spec), awaitsReadiness, now.nowNanos()));
+            startups.put(
+                    uid, start.update(pod, checks(uid, spec), awaitsReadiness, lost.test(pod.node()), now.nowNanos()));
         });
         startups.values().removeIf(Startup.DONE::equals);
+        // A pod whose agent has not started yet loses its node without an incident.
+        afterFailure |= selected.stream().anyMatch(pod -> startups.containsKey(pod.uid()) && lost.test(pod.node()));
 
         int expected = wanted.orElseGet(() -> isFailedPodLeft(now.pods(), spec, incidents) ? size : selected.size());
         long healthy = well.stream().filter(uid -> !startups.containsKey(uid)).count();
@@ -101,7 +119,8 @@ public final class AvailabilityTracker {
             boolean supervised = agents.supervisors(pod.uid()).supervise(pod, spec.key());
             if (pod.injected() && (!supervised || isRestartingInPlace(pod))) {
                 MemberStart start = Optional.ofNullable(before.get(pod.uid()))
-                        .orElseGet(() -> new MemberStart(pod, now.nowNanos(), now.wall()));
+                        .orElseGet(() -> new MemberStart(
+                                pod, Optional.ofNullable(storedFailures.get(pod.uid())), now.nowNanos(), now.wall()));
                 starts.put(pod.uid(), start);
                 crash |= start.showsCrash(pod);
             }

@@ -28,6 +28,9 @@ final class MemberStart {
 
     private final Since unpassed = new Since();
 
+    /** How long the container had run when an earlier leader found its application failed; zero if none did. */
+    private final Duration ranBeforeFailure;
+
     private PodFact pod;
     private Startup startup = Startup.DONE;
     private int restartsWhenWorking;
@@ -58,11 +61,13 @@ final class MemberStart {
      */
     record Checks(Optional<Long> attachedNanos, boolean passed, boolean pending, boolean failed, Duration window) {}
 
-    MemberStart(PodFact first, long nowNanos, Instant wall) {
+    /** Takes the first state of the pod, and the time at which an earlier leader found its application failed. */
+    MemberStart(PodFact first, Optional<Instant> failedAt, long nowNanos, Instant wall) {
         pod = first;
         restartsWhenWorking =
                 start().stage() == Stage.DOWN ? 0 : first.containers().restarts();
         Instant since = start().since().filter(wall::isAfter).orElse(wall);
+        ranBeforeFailure = Duration.between(since, failedAt.orElse(since));
         beganNanos = nowNanos - Math.min(Duration.between(since, wall).toSeconds(), Integer.MAX_VALUE) * 1_000_000_000L;
     }
 
@@ -76,8 +81,9 @@ final class MemberStart {
      * Takes the pod's current state, and returns where its start is.
      *
      * @param awaitsReadiness whether a pod without a check is starting until it has been ready
+     * @param nodeLost whether the pod's kubelet is silent, so that a start gets no further
      */
-    Startup update(PodFact now, Checks checks, boolean awaitsReadiness, long nowNanos) {
+    Startup update(PodFact now, Checks checks, boolean awaitsReadiness, boolean nodeLost, long nowNanos) {
         Stage stage = now.containers().start().stage();
         boolean sameStage = stage.runs() ? start().stage().runs() : stage == start().stage();
         if (!sameStage || now.containers().restarts() != pod.containers().restarts()) {
@@ -89,6 +95,9 @@ final class MemberStart {
         }
         unpassed.update(passedNanos.isPresent() && checks.pending(), nowNanos);
         Phase phase = phase(checks, awaitsReadiness, nowNanos);
+        if (nodeLost && phase != Phase.DONE) {
+            phase = Phase.DOWN;
+        }
         if (phase == Phase.DONE && (hasBeenReady() || age(nowNanos).compareTo(STEADY) >= 0)) {
             restartsWhenWorking = pod.containers().restarts();
         }
@@ -124,8 +133,10 @@ final class MemberStart {
             return true;
         }
         if (checks.failed()) {
-            // A new leader cannot see whether a start came before the failure. Until that is likely, the start goes on.
-            return inherited && (start().lostReadiness() || isPastLimit(nowNanos));
+            // A new leader has not seen whether the check passed in this run. Without a sign of that, the start goes
+            // on.
+            boolean failedLater = ranBeforeFailure.compareTo(checks.window().multipliedBy(2)) > 0;
+            return inherited && (failedLater || start().lostReadiness() || isPastLimit(nowNanos));
         }
         return age(nowNanos).compareTo(checks.window()) >= 0;
     }

@@ -80,7 +80,7 @@ final class DeadlineReferee {
 
     /** Returns whether the pod has a failure that outlasts its container's restart, or its init container runs. */
     private boolean lasts(ServicePod pod) {
-        if (service.wanted() <= 1 || !service.pods().contains(pod) || !symptoms.matters(pod)) {
+        if (!service.pods().contains(pod) || !symptoms.matters(pod)) {
             return false;
         }
         Symptom symptom = symptoms.all().get(pod);
@@ -113,7 +113,7 @@ final class DeadlineReferee {
                 || others.stream().anyMatch(other -> other.isDeleted() || !(other.serves() || other.isImpaired()));
         clocks.delayedSeconds += anotherIsAway ? 1 : 0;
         boolean delayed = anotherIsAway && clocks.delayedSeconds <= Waits.LONGEST_SECONDS + group.patienceSeconds();
-        if (isStorm(others)) {
+        if (isStorm(others, hasOutlastedAStorm(pod, clocks, others))) {
             waitFor(clocks, Waits.PAUSE_SECONDS);
         } else if (delayed || mustWait() || budgetForbids(pod) || quorumForbids(pod, others)) {
             waitFor(clocks, 0);
@@ -128,19 +128,26 @@ final class DeadlineReferee {
         clocks.mayRepairAfterSeconds = Math.max(clocks.mayRepairAfterSeconds, clocks.seconds + seconds);
     }
 
+    /** Two hung members must not protect each other for good. */
+    private static boolean hasOutlastedAStorm(ServicePod pod, Clocks clocks, List<ServicePod> others) {
+        return clocks.seconds > Waits.LONGEST_SECONDS
+                && !pod.isReady()
+                && others.stream().anyMatch(ServicePod::isWell);
+    }
+
     /** Returns whether more members or nodes fail than the manual lets Fusebox repair, or too few agents run. */
-    private boolean isStorm(List<ServicePod> others) {
+    private boolean isStorm(List<ServicePod> others, boolean outlasted) {
         long agents =
                 service.pods().stream().filter(pod -> pod.agentSeconds() >= 0).count();
         boolean anotherFails = others.stream()
                 .anyMatch(other -> symptoms.hadFaultWithin(other, CRASH_SECONDS)
                         || (other.serves() && other.agentSeconds() < CRASH_SECONDS));
-        return (anotherFails && !group.allowsStorms())
+        return (anotherFails && !group.allowsStorms() && !outlasted)
                 || service.world.nodes.stream()
                                 .filter(node -> !node.reachesApi())
                                 .count()
                         > 1
-                || agents < Math.max(2, 0.6 * service.pods().size());
+                || agents < 0.6 * service.pods().size();
     }
 
     private boolean mustWait() {

@@ -1,5 +1,6 @@
 package dev.fusebox.world.service.referee;
 
+import dev.fusebox.world.service.model.Server;
 import dev.fusebox.world.service.model.Service;
 import dev.fusebox.world.service.model.ServicePod;
 import java.util.HashSet;
@@ -38,9 +39,6 @@ final class KnownFailures {
         } else {
             sampleDeployment(back);
         }
-        if (service.wanted() <= 1) {
-            failed.clear();
-        }
     }
 
     private void sampleDeployment(List<ServicePod> back) {
@@ -56,16 +54,10 @@ final class KnownFailures {
         wanted = service.wanted();
     }
 
-    /** With neither a check nor a startup probe, the owner has said that a running container has started. */
     private boolean isBack(ServicePod pod) {
         if (service.spec.group().checks()) {
             return pod.isWell();
         }
-        return !pod.isDeleted()
-                && pod.main
-                        .server()
-                        .filter(server ->
-                                server.listens() || !service.spec.start().hasProbe())
-                        .isPresent();
+        return !pod.isDeleted() && pod.main.server().filter(Server::listens).isPresent();
     }
 }

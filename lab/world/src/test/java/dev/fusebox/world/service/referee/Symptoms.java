@@ -84,7 +84,7 @@ final class Symptoms {
     }
 
     private Optional<Symptom> find(ServicePod pod) {
-        if (service.wanted() <= 1 || !matters(pod)) {
+        if (!matters(pod)) {
             return Optional.empty();
         }
         if (pod.isOnLostNode()) {
