@@ -1,9 +1,11 @@
 """A TrainJob puts its own command into a template that has passed kubectl fusebox inject. These are dry runs."""
 
 import pytest
+import yaml
 from admission import AGENT_FROM, Admission, agent
 from driver import Json
-from driver.manifests import FUSEBOX_RUN, GROUP, RUN
+from driver.manifests import FUSEBOX_RUN, GROUP, RUN, pod_templates
+from released_clients import PROGRAMS
 
 
 def pod_of(command: list[str]) -> Json:
@@ -24,7 +26,18 @@ def test_command_that_comes_after_inject_is_wrapped_as_without_inject(admit: Adm
     assert agent(pod)["readinessProbe"] == agent(expected)["readinessProbe"]
 
 
-def test_command_stays_in_a_template_that_an_earlier_release_has_injected(admit: Admission) -> None:
+def test_command_that_comes_after_the_inject_of_0_5_0_is_wrapped_and_keeps_that_agent(admit: Admission) -> None:
+    (injected,) = pod_templates(yaml.safe_load((PROGRAMS / "0.5.0/injected-runtime.yaml").read_text(encoding="utf-8")))
+    injected["metadata"]["name"] = "p"
+    injected["metadata"]["labels"]["jobset.sigs.k8s.io/jobset-name"] = "train"
+    injected["spec"]["containers"][0]["command"] = ["work"]
+    pod = admit.dry_run(injected, "plain")
+    command = pod["spec"]["containers"][0]["command"]
+    assert (command[0], command[-1]) == (FUSEBOX_RUN, "work")
+    assert [each["image"] for each in pod["spec"]["initContainers"]] == ["fusebox/agent:0.5.0"]
+
+
+def test_command_stays_in_a_template_that_a_release_before_0_5_0_has_injected(admit: Admission) -> None:
     injected = admit.inject(pod_of(["default"]))
     injected["spec"]["containers"][0]["command"] = ["work"]
     del injected["metadata"]["annotations"][AGENT_FROM]
