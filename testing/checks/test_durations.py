@@ -26,10 +26,13 @@ UNCOUNTED_CLASSES = {
     "NodeLeaseTracker",
     "ProgressTracker",
     "Rehearsal",
+    "RepairStalls",
     "TimeLostTracker",
     "UnschedulablePods",
     "WaitReason",
 }
+# These classes time the start of a service's member, for which no command under fusebox-run waits.
+UNCOUNTED_CLASSES |= {"AvailabilityTracker", "MemberStart", "StartRule"}
 
 
 def durations(root, sources, pattern):

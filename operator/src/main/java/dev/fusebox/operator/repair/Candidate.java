@@ -19,9 +19,6 @@ final class Candidate {
 
     private static final Set<Reason> PASSING = Set.of(Reason.WARMING_UP, Reason.LOOP_LATE, Reason.READ_NOT_FRESH);
 
-    /** After this time, a repair that is still wanted and not made stalls the group. */
-    private static final long STALL_SECONDS = 600;
-
     private final Since wanted = new Since();
     private final Set<Decision> announced = new HashSet<>();
     private Situation situation;
@@ -113,7 +110,7 @@ final class Candidate {
 
     /** Returns the decision if it blocks a repair that has been wanted for too long. */
     Optional<Decision> blockedForLong(long nowNanos) {
-        return latest.filter(decision -> decision.blockedBy().isPresent() && wanted.hasLasted(STALL_SECONDS, nowNanos));
+        return latest.filter(decision -> decision.blockedBy().isPresent() && wanted.hasLasted(RepairStalls.BLOCKED_SECONDS, nowNanos));
     }
 
     Decision shown() {

@@ -15,6 +15,9 @@ import java.util.Optional;
 
 /** Finds the reasons why the repairs of a group need a person. Pure. */
 final class RepairStalls {
+    /** After this time, a repair that is still wanted and not made stalls the group. */
+    static final long BLOCKED_SECONDS = 600;
+
     private RepairStalls() {}
 
     static Stalls of(RepairPlanner.Group group, List<Decision> decisions, ClusterView cluster) {
