@@ -110,7 +110,8 @@ final class Candidate {
 
     /** Returns the decision if it blocks a repair that has been wanted for too long. */
     Optional<Decision> blockedForLong(long nowNanos) {
-        return latest.filter(decision -> decision.blockedBy().isPresent() && wanted.hasLasted(RepairStalls.BLOCKED_SECONDS, nowNanos));
+        return latest.filter(decision ->
+                decision.blockedBy().isPresent() && wanted.hasLasted(RepairStalls.BLOCKED_SECONDS, nowNanos));
     }
 
     Decision shown() {

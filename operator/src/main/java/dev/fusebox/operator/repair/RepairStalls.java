@@ -27,7 +27,7 @@ final class RepairStalls {
         return Stalls.NONE
                 .with(Source.MANUAL_REFORM, () -> ofReform(group))
                 .with(Source.BUDGET, () -> ofBudget(group, now))
-                .with(Source.BLOCKED_ACTION, () -> ofDecisions(decisions))
+                .with(Source.BLOCKED_ACTION, () -> ofDecisions(enforced))
                 .with(
                         Source.STUCK_POD,
                         () -> StuckPods.stall(group.state().unreplaced(), enforced, cluster::lease, now))

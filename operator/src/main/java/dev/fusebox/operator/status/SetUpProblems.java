@@ -72,7 +72,10 @@ final class SetUpProblems {
                         && !stall.equals(Optional.of(blocked.rule().text())))
                 .collect(Collectors.toMap(
                         BlockedRepair::rule, BlockedRepair::setting, (a, b) -> a + " and " + b, TreeMap::new));
+        // While a failed pod is not replaced, too few nodes may be left to confirm another failure.
         return settings.entrySet().stream()
+                .filter(same -> same.getKey() != Reason.NO_QUORUM
+                        || state.availability().unreplaced() == 0)
                 .map(same -> new Problem(
                         ProblemReason.REPAIR_NOT_APPLIED,
                         ABOUT_SETTINGS.contains(same.getKey()),

@@ -3,6 +3,8 @@ package dev.fusebox.operator.health;
 import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.ContainerStart;
@@ -17,6 +19,7 @@ import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.SupervisorReports;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
@@ -202,6 +205,26 @@ class AvailabilityTest {
         cluster.controller.wanted(OptionalInt.of(2));
         cluster.run(1);
         assertThat(ready()).startsWith("True");
+    }
+
+    @Test
+    void newLeaderOfADegradedGroupMissesThePodAlsoIfItReadsTheReplicasLate() {
+        cluster = VirtualCluster.intact(2);
+        RestoredStatus stored = new RestoredStatus(
+                cluster.state().life(),
+                List.of(),
+                List.of(),
+                TimeLost.NONE,
+                false,
+                Optional.empty(),
+                History.EMPTY,
+                true);
+        cluster.controller = new GroupController(VirtualCluster.SPEC, stored, cluster.agentStates, cluster.nowNanos);
+        cluster.run(MINUTE);
+        cluster.controller.wanted(OptionalInt.of(3));
+        cluster.run(1);
+
+        assertThat(ready()).startsWith("False MembersMissing: 2 of 3");
     }
 
     @Test

@@ -44,6 +44,7 @@ public final class AvailabilityTracker {
 
     private Map<String, MemberStart> starts = Map.of();
     private boolean afterFailure;
+    private boolean inheritedFailure;
     private long lastIncident;
 
     /** The most pods that the group has had since the failure. */
@@ -66,6 +67,7 @@ public final class AvailabilityTracker {
         this.agents = agents;
         this.lastIncident = newestFailure(incidents);
         this.afterFailure = degraded;
+        this.inheritedFailure = degraded;
         this.mostReady = degraded && lastIncident > 0 ? Integer.MAX_VALUE : 0;
     }
 
@@ -102,7 +104,13 @@ public final class AvailabilityTracker {
         // A pod whose agent has not started yet loses its node without an incident.
         afterFailure |= selected.stream().anyMatch(pod -> startups.containsKey(pod.uid()) && lost.test(pod.node()));
 
-        int expected = wanted.orElseGet(() -> isFailedPodLeft(now.pods(), spec, incidents) ? size : selected.size());
+        // A new leader may find all pods healthy before it has read how many there should be.
+        afterFailure |= inheritedFailure && wanted.isPresent();
+        inheritedFailure &= wanted.isEmpty();
+
+        int failedLeft = countFailedPodsLeft(now.pods(), spec, incidents);
+        int before = size == 0 ? selected.size() + failedLeft : size;
+        int expected = wanted.orElse(failedLeft > 0 ? before : selected.size());
         long healthy = well.stream().filter(uid -> !startups.containsKey(uid)).count();
         afterFailure &= healthy < Math.max(expected, selected.size());
         size = afterFailure ? Math.max(expected, selected.size()) : selected.size();
@@ -148,11 +156,13 @@ public final class AvailabilityTracker {
     }
 
     /** If the owner's wish is unknown, a failed pod counts for as long as it terminates. */
-    private static boolean isFailedPodLeft(GroupPods pods, GroupSpec spec, List<Incident> incidents) {
-        return incidents.stream()
+    private static int countFailedPodsLeft(GroupPods pods, GroupSpec spec, List<Incident> incidents) {
+        return (int) incidents.stream()
                 .flatMap(incident -> incident.blamedPods().stream())
+                .distinct()
                 .flatMap(uid -> Stream.ofNullable(pods.byUid().get(uid)))
-                .anyMatch(pod -> pod.ending() && !pod.finished() && spec.selects(pod));
+                .filter(pod -> pod.ending() && !pod.finished() && spec.selects(pod))
+                .count();
     }
 
     private static long newestFailure(List<Incident> incidents) {
