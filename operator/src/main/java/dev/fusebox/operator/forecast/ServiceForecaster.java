@@ -29,7 +29,7 @@ record ServiceForecaster(Forecaster job, GroupSpec spec, SetUp setUp, Repairs re
         if (setUp.wrapping() == Wrapping.NO_AGENT) {
             return NO_AGENT.of(fault, Forecaster.NEVER);
         }
-        if (setUp.pods() < spec.minMembers()) {
+        if (setUp.pods() < setUp.minMembers()) {
             return TOO_FEW.of(fault, Forecaster.NEVER);
         }
         Forecast ofJob = job.of(fault);
@@ -97,6 +97,9 @@ record ServiceForecaster(Forecaster job, GroupSpec spec, SetUp setUp, Repairs re
     }
 
     private Consequence notified() {
+        if (setUp.pods() == 1) {
+            return new Consequence(Outcome.REPORT, "There is no other member to notify.");
+        }
         if (spec.fate() == Fate.NONE) {
             return new Consequence(Outcome.REPORT, "Under fate None, only the status shows it.");
         }

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
  * @param weakest the pod for which the rules allow least
  * @param node the node of that pod; empty if the operator does not watch nodes
  * @param pods the number of pods with an agent, or of all if none has one
+ * @param minMembers the fewest members with which an epoch forms, which is 1 for a single replica
  * @param nodes the number of nodes, with one for each pod that has none yet
  * @param graceSeconds the shortest grace period of a pod
  * @param devicesUnwatched whether a container with devices can crash without a burn
@@ -34,6 +35,7 @@ record SetUp(
         Optional<NodeFact> node,
         boolean hasWorkers,
         int pods,
+        int minMembers,
         int nodes,
         Spare spare,
         Wrapping wrapping,
@@ -86,6 +88,7 @@ record SetUp(
                         : facts.node(weakest.node()).or(SetUp::anyWorker),
                 facts.nodes().stream().anyMatch(node -> !node.controlPlane()),
                 pods.size(),
+                state.minMembers(),
                 byNode.size(),
                 spare(pods.size() - state.minMembers(), Collections.max(byNode.values())),
                 members.isEmpty() ? Wrapping.NO_AGENT : wrapping(members, agents, state.key()),

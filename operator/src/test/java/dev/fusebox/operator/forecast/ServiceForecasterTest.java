@@ -258,6 +258,13 @@ class ServiceForecasterTest {
     }
 
     @Test
+    void singleReplicaFormsItsGroupAndHasNoOtherMemberToNotify() {
+        service.pods.subList(1, 3).clear();
+        service.singleReplica = true;
+        assertThat(forecasts().getFirst().follows()).startsWith("There is no other member to notify. The kubelet");
+    }
+
+    @Test
     void podsWithoutAgentsAreToldTheLabelForTheAgent() {
         service.allPods(pod -> pod.injected(false));
         assertThat(forecasts()).allMatch(forecast -> forecast.improve().contains("fusebox.dev/inject"));

@@ -59,6 +59,7 @@ final class TestingJob {
     final AgentStates agents = new AgentStates();
     final SupervisorOptions.Builder options =
             SupervisorOptions.newBuilder().setWatchRanks(true).setRestarts(true);
+    boolean singleReplica;
     ProtectionTracker tracker = new ProtectionTracker();
     final List<PodFact> pods = new ArrayList<>();
     TestingSpec spec = new TestingSpec().minMembers(3).controllerRanks();
@@ -183,7 +184,7 @@ final class TestingJob {
                 1,
                 1,
                 fuse,
-                group.minMembers(),
+                singleReplica ? 1 : group.minMembers(),
                 List.copyOf(pods),
                 uids,
                 uids,

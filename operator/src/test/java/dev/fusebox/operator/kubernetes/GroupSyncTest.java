@@ -99,6 +99,7 @@ class GroupSyncTest {
         GroupSync sync = new GroupSync(hub, input -> hub.receive(input, now));
         FailureGroup group = version("7");
         group.getMetadata().setLabels(Map.of("fusebox.dev/profile", "serving"));
+        group.getMetadata().setAnnotations(Map.of("fusebox.dev/ranks", "controller"));
         WorkloadGap gap = new WorkloadGap(WorkloadGap.Kind.READINESS_NOT_APPLIED, "Why.");
         hub.receive(new HubInput.RoleChanged(true), now);
         hub.receive(new HubInput.GapsRead("shop/g", "u", List.of(gap)), now);
