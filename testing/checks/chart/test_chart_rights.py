@@ -1,7 +1,7 @@
 """The rights that the chart gives to the operator. In the result of `verbs`, None stands for the whole cluster."""
 
 READ = {"get", "list", "watch"}
-READ_FOR_GROUPS = ["jobs", "statefulsets", "jobsets", "leaderworkersets", "pytorchjobs", "services", "namespaces"]
+READ_FOR_GROUPS = ["jobs", "jobsets", "leaderworkersets", "pytorchjobs", "services", "namespaces"]
 
 
 def test_operator_reads_pods_in_the_whole_cluster_by_default(render):
@@ -136,6 +136,11 @@ def test_switching_groups_by_label_off_removes_their_rights_and_keeps_the_profil
     assert chart.verbs("failuregroups") == {"team-a": READ | {"patch"}}
     assert [resource for resource in [*READ_FOR_GROUPS, "failuregroupprofiles"] if chart.verbs(resource)] == []
     assert chart.one("CustomResourceDefinition", "failuregroupprofiles.fusebox.dev")
+
+
+def test_operator_reads_the_replicas_of_services_also_without_groups_by_label(render):
+    chart = render("--set=watchNamespaces={team-a},nodeFacts.enabled=false,groupsByLabel.enabled=false")
+    assert chart.verbs("statefulsets") == chart.verbs("deployments") == {"team-a": {"get", "list"}}
 
 
 def test_groups_by_label_are_on_with_the_values_of_an_earlier_release(render):

@@ -1,10 +1,13 @@
 package dev.fusebox.operator.repair;
 
 import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.input.AgentStates.Connection;
 import dev.fusebox.operator.health.model.Availability;
+import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.Members;
 import dev.fusebox.operator.rules.Startup;
+import dev.fusebox.proto.v1.VerdictKind;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -46,8 +49,8 @@ final class MemberViews {
             return Map.of();
         }
         Availability availability = state.availability();
-        Set<String> healthy = state.healthyMembers();
-        forgetEndedFailures(state, healthy);
+        forgetEndedFailures(state, state.healthyMembers());
+        Set<String> well = well(state, cluster);
         Set<String> away = state.selected().stream()
                 .filter(pod ->
                         isAway(availability.of(pod.uid())) || cluster.stale().contains(pod.node()))
@@ -68,6 +71,7 @@ final class MemberViews {
             waits.updatedNanos = nowNanos;
             boolean slow = cluster.hears(pod)
                     && cluster.agents().supervisors(pod.uid()).answersLate();
+            int othersWell = well.size() - (well.contains(pod.uid()) ? 1 : 0);
             views.put(
                     pod.uid(),
                     new Members(
@@ -75,10 +79,27 @@ final class MemberViews {
                             otherAway
                                     ? OptionalLong.of(TimeUnit.NANOSECONDS.toSeconds(waits.otherAwayNanos))
                                     : OptionalLong.empty(),
-                            service && !healthy.isEmpty() ? cluster.now().secondsSince(waits.sinceNanos) : 0,
-                            service && slow && healthy.size() <= size / 2));
+                            service && othersWell > 0 ? cluster.now().secondsSince(waits.sinceNanos) : 0,
+                            service && slow && othersWell <= size / 2));
         }
         return views;
+    }
+
+    /** A member can be well outside an epoch, because none begins while too many others fail. */
+    private static Set<String> well(GroupState state, ClusterView cluster) {
+        Set<String> unreachable = state.cases().stream()
+                .filter(open -> open.is(VerdictKind.UNREACHABLE))
+                .map(Case::uid)
+                .collect(Collectors.toSet());
+        return state.selected().stream()
+                .filter(cluster::hears)
+                .map(PodFact::uid)
+                .filter(uid -> state.availability().of(uid).equals(Startup.DONE) && !unreachable.contains(uid))
+                .filter(uid -> cluster.agents()
+                        .connection(uid)
+                        .filter(Connection::applicationFailed)
+                        .isEmpty())
+                .collect(Collectors.toSet());
     }
 
     private void forgetEndedFailures(GroupState state, Set<String> healthy) {

@@ -148,6 +148,18 @@ class AvailabilityTest {
     }
 
     @Test
+    void checkThatNeverPassesStallsTenMinutesAfterThePatienceIfThereIsNoStartupProbe() {
+        probeSeconds = 0;
+        container(1, Stage.STARTED, 0, true);
+        check(1, false);
+        cluster.run(10 * MINUTE + 29_000);
+        assertThat(stall()).isEmpty();
+
+        cluster.run(1_000);
+        assertThat(stall()).startsWith("Pod cart-1 has not started in patienceSeconds and ten more minutes");
+    }
+
+    @Test
     void initContainersStallTheGroupAfterThirtyMinutes() {
         container(1, Stage.PREPARING, 0, false);
         cluster.run(29 * MINUTE);

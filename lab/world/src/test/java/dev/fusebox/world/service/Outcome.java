@@ -19,7 +19,8 @@ record Outcome(
         int repairs,
         int seconds,
         int quorumSecondsGained,
-        int quorumsAfterLongestDelay) {
+        int quorumsAfterLongestDelay,
+        boolean leftAHungStart) {
 
     /** Plays the story with Fusebox, then for as long without it, and passes on both timelines. */
     static Outcome of(Story story, Consumer<String> timelines) {
@@ -39,7 +40,8 @@ record Outcome(
                     referee.repairs(),
                     run.second(),
                     run.secondsWithQuorum() - twin.secondsWithQuorum(),
-                    referee.quorumsAfterLongestDelay());
+                    referee.quorumsAfterLongestDelay(),
+                    referee.leftAHungStart());
         }
     }
 

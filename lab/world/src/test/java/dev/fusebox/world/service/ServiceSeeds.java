@@ -61,6 +61,7 @@ final class ServiceSeeds {
         count(all, "had a quorum for over a minute longer than the twin", one -> one.quorumSecondsGained() > 60);
         count(all, "had a quorum for over a minute less than the twin", one -> one.quorumSecondsGained() < -60);
         count(all, "lost a quorum to a repair that had waited ten minutes", one -> one.quorumsAfterLongestDelay() > 0);
+        count(all, "left a member unrepaired that hung during its start", Outcome::leftAHungStart);
     }
 
     private static void count(List<Outcome> all, String what, Predicate<Outcome> holds) {

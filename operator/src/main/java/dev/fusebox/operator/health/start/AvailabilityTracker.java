@@ -129,6 +129,7 @@ public final class AvailabilityTracker {
                 MemberStart start = Optional.ofNullable(before.get(pod.uid()))
                         .orElseGet(() -> new MemberStart(
                                 pod, Optional.ofNullable(storedFailures.get(pod.uid())), now.nowNanos(), now.wall()));
+                start.patience(spec.remediation().patienceSeconds());
                 starts.put(pod.uid(), start);
                 crash |= start.showsCrash(pod);
             }

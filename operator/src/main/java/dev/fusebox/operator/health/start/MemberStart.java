@@ -6,6 +6,7 @@ import dev.fusebox.operator.roster.ContainerStart;
 import dev.fusebox.operator.roster.ContainerStart.Stage;
 import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.rules.StartRule;
 import dev.fusebox.operator.rules.Startup;
 import dev.fusebox.operator.rules.Startup.Phase;
 import java.time.Duration;
@@ -18,8 +19,8 @@ import java.util.Optional;
  * agent. Not thread-safe; time is an argument.
  */
 final class MemberStart {
-    /** The time for init containers, and for an application without a startup probe, before the group is stalled. */
-    static final Duration LONGEST_START = Duration.ofMinutes(30);
+    /** The time for init containers, before the group is stalled. */
+    private static final Duration LONGEST_INIT = Duration.ofMinutes(30);
 
     /** The kubelet also forgets the crashes of a container that has run for this long. */
     private static final Duration STEADY = Duration.ofMinutes(10);
@@ -34,6 +35,7 @@ final class MemberStart {
     private PodFact pod;
     private Startup startup = Startup.DONE;
     private int restartsWhenWorking;
+    private int patienceSeconds;
 
     /** When the pod began to prepare, or the application to run. */
     private long beganNanos;
@@ -69,6 +71,11 @@ final class MemberStart {
         Instant since = start().since().filter(wall::isAfter).orElse(wall);
         ranBeforeFailure = Duration.between(since, failedAt.orElse(since));
         beganNanos = nowNanos - Math.min(Duration.between(since, wall).toSeconds(), Integer.MAX_VALUE) * 1_000_000_000L;
+    }
+
+    /** Sets the time for a start without a startup probe. */
+    void patience(int seconds) {
+        patienceSeconds = seconds;
     }
 
     /** Returns whether that state of the pod shows a crash. */
@@ -174,15 +181,15 @@ final class MemberStart {
             return Optional.empty();
         }
         String its = "Pod " + pod.name() + " has not started ";
-        String minutes = "in " + LONGEST_START.toMinutes() + " minutes";
         if (start().stage() == Stage.PREPARING) {
-            return Optional.of(its + minutes + ", and Fusebox keeps waiting. Check its events and its init containers.")
-                    .filter(any -> startup.isStarting() && age(nowNanos).compareTo(LONGEST_START) >= 0);
+            return Optional.of(its + "in " + LONGEST_INIT.toMinutes()
+                            + " minutes, and Fusebox keeps waiting. Check its events and its init containers.")
+                    .filter(any -> startup.isStarting() && age(nowNanos).compareTo(LONGEST_INIT) >= 0);
         }
         // While the probe runs, the kubelet decides when its time is up.
         boolean late = start().stage() == Stage.STARTED && heard && isPastLimit(nowNanos);
         String time = start().probeSeconds() == 0
-                ? minutes
+                ? "in patienceSeconds and ten more minutes"
                 : "in the " + start().probeSeconds() + " s that its startup probe allows";
         return Optional.of(its + time + ", so it does not count as healthy. Read its log, and check its probes and the"
                         + " group's application check.")
@@ -190,7 +197,8 @@ final class MemberStart {
     }
 
     private boolean isPastLimit(long nowNanos) {
-        long limitSeconds = start().probeSeconds() == 0 ? LONGEST_START.toSeconds() : start().probeSeconds();
+        long limitSeconds =
+                start().probeSeconds() == 0 ? patienceSeconds + StartRule.DOUBT_SECONDS : start().probeSeconds();
         return age(nowNanos).toSeconds() >= limitSeconds;
     }
 

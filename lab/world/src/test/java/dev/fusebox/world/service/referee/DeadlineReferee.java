@@ -1,5 +1,6 @@
 package dev.fusebox.world.service.referee;
 
+import dev.fusebox.world.service.model.Server;
 import dev.fusebox.world.service.model.Service;
 import dev.fusebox.world.service.model.ServicePod;
 import dev.fusebox.world.service.model.ServiceSpec.Group;
@@ -24,6 +25,7 @@ final class DeadlineReferee {
     private final StoredConditions conditions;
     private final BiConsumer<Rule, String> violation;
     private final Map<ServicePod, Clocks> failing = new LinkedHashMap<>();
+    private boolean leftAHungStart;
 
     /** The times of one lasting failure. They begin anew with its repair, and with a new leader. */
     private static final class Clocks {
@@ -44,6 +46,11 @@ final class DeadlineReferee {
         this.situation = situation;
         this.conditions = conditions;
         this.violation = violation;
+    }
+
+    /** Returns whether a member has hung during its start, and has had no repair in time. */
+    boolean leftAHungStart() {
+        return leftAHungStart;
     }
 
     void onRepair(ServicePod pod) {
@@ -119,7 +126,13 @@ final class DeadlineReferee {
             waitFor(clocks, 0);
         }
         int waitSeconds = Math.max(clocks.mayRepairAfterSeconds, group.patienceSeconds());
-        if (clocks.seconds > waitSeconds + Waits.SLACK_SECONDS) {
+        if (clocks.seconds <= waitSeconds + Waits.SLACK_SECONDS) {
+            return;
+        }
+        if (pod.main.server().filter(Server::listens).isEmpty()) {
+            // From outside, a server that hangs before it listens looks like one with a long start.
+            leftAHungStart = true;
+        } else {
             violation.accept(Rule.NO_REPAIR, "nothing has forbidden the repair of " + pod + " for a minute");
         }
     }

@@ -50,6 +50,11 @@ public final class ServiceReferee {
         return repairs.quorumsAfterLongestDelay();
     }
 
+    /** Returns whether a member has hung during its start, and has had no repair in time. It must stall the group. */
+    public boolean leftAHungStart() {
+        return deadlines.leftAHungStart();
+    }
+
     /** Returns whether a longer run could still reach a deadline. */
     public boolean isWaiting() {
         return deadlines.isWaiting();
