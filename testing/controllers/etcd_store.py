@@ -16,7 +16,9 @@ COMMAND = f"""/programs/etcd --name=$(NAME) --data-dir=/data/$(NAME) --log-level
 
 def store(data: Path) -> list[Json]:
     """The members start in parallel and find each other while unready, as in the usual charts."""
-    folders = {"programs": Path(record.read().binaries) / "bin", "data": data}
+    cluster = record.read()
+    assert cluster, "the embedded cluster is not up"
+    folders = {"programs": Path(cluster.binaries) / "bin", "data": data}
     etcd = {
         "name": "etcd",
         "image": IMAGE,
