@@ -58,7 +58,7 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
                 .toList();
     }
 
-    /** Returns the repairs that a service asks for in vain. A group that cannot form has another problem first. */
+    /** Returns the blocked repairs that a service asks for. A group that cannot form has another problem first. */
     List<BlockedRepair> blockedRepairs() {
         boolean forms = setUp.wrapping() != Wrapping.NO_AGENT && setUp.pods() >= spec.minMembers();
         return setUp.isClusteredService(spec) && forms ? repairs().blocked() : List.of();

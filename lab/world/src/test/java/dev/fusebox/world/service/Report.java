@@ -16,7 +16,7 @@ enum Report {
     /** The data of one replica is damaged, so its server exits at every start. */
     REPLICA_CANNOT_START(statefulSet(0, 1, Budget.NONE), new ServiceFault(5, Kind.DAMAGE, 1, 0)),
 
-    /** A drained member needs two minutes to catch up, and the member that feeds it answers slowly meanwhile. */
+    /** A drained member needs two minutes to catch up, and the member that feeds it answers slowly until then. */
     ONE_IS_AWAY_AND_ONE_IS_SLOW(
             statefulSet(0, 120, Budget.QUORUM),
             new ServiceFault(5, Kind.DRAIN, 2, 30),

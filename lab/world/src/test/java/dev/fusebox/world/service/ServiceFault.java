@@ -25,7 +25,7 @@ record ServiceFault(int second, Kind kind, int member, int amount) {
         SLOW,
         DAMAGE,
         LOSE_NODE,
-        /** The node is cordoned for the fault's length, and its pods' evictions are repeated meanwhile. */
+        /** The node is cordoned for the fault's length, and its pods' evictions are repeated until then. */
         DRAIN,
         ROLL_OUT,
         SCALE,
