@@ -738,6 +738,7 @@
                   <permission><file>/java/lib/jspawnhelper</file><mode>755</mode></permission>
                   <permission><file>/lib*/*.so*</file><mode>755</mode></permission>
                   <permission><file>/lib*/*/*.so*</file><mode>755</mode></permission>
+                  <permission><file>/**/ld-*.so*</file><mode>755</mode></permission>
                   <permission><file>/tmp</file><mode>777</mode></permission>
                 </permissions>
               </extraDirectories>

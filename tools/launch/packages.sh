@@ -33,6 +33,9 @@ is_present() {
     containernetworking-plugins) [ -x /usr/lib/cni/bridge ] ;;
     libc6-dev) echo '#include <stdlib.h>' | gcc -E - ;;
     openmpi-bin) command -v mpirun ;;
+    binutils) command -v objcopy ;;
+    util-linux) command -v flock ;;
+    libc-bin) command -v ldd ;;
     iproute2) command -v ip ;;
     maven) command -v mvn ;;
     nodejs) command -v node ;;
