@@ -45,6 +45,7 @@ markdown_extensions:
 nav:
 - Start:
   - Home: README.md
+  - start/quickstart.md
   - start/overview.md
   - start/install.md
   - start/tutorial.md

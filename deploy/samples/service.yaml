@@ -1,4 +1,4 @@
-# A clustered service whose members watch each other, and whose dead nodes are cordoned; see docs/workloads/service.md.
+# A clustered service whose failed pods are restarted, and whose dead nodes are cordoned; see docs/start/quickstart.md.
 apiVersion: fusebox.dev/v1alpha1
 kind: FailureGroup
 metadata:
@@ -6,11 +6,11 @@ metadata:
 spec:
   selector:
     matchLabels: {app: store}
-  minMembers: 2
   remediation:
     mode: Enforce
-    podAction: None
+    podAction: Restart
     nodeAction: Cordon
+    actOnPeersOnly: true
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -28,6 +28,9 @@ spec:
         fusebox.dev/inject: "true"
     spec:
       terminationGracePeriodSeconds: 5
+      # These two let kubectl exec freeze the whole pod, with its agent. Your own service needs neither.
+      shareProcessNamespace: true
+      securityContext: {runAsUser: 65532}
       topologySpreadConstraints:
       - maxSkew: 1
         topologyKey: kubernetes.io/hostname
@@ -35,12 +38,7 @@ spec:
         labelSelector:
           matchLabels: {app: store}
       containers:
+      # Stands in for your server, and prints its agent's events.
       - name: store
-        image: python:3.13-slim
-        command:
-        - python
-        - -c
-        - |
-          from urllib.request import urlopen
-          for line in urlopen("http://127.0.0.1:7117/v1/events"):
-              print(line.decode(), end="", flush=True)
+        image: busybox:1.37
+        command: [sh, -c, "while true; do wget -qO- http://127.0.0.1:7117/v1/events; sleep 1; done"]

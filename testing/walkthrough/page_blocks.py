@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
+QUICKSTART = ROOT / "docs/start/quickstart.md"
 TUTORIAL = ROOT / "docs/start/tutorial.md"
 RECIPE = ROOT / "docs/guides/unattended.md"
 PAGES = [TUTORIAL, *sorted((ROOT / "docs/workloads").glob("*.md"))]

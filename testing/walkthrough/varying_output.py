@@ -7,7 +7,7 @@ _MASKS = {
     "ADDRESS": r"\b198\.1[89]\.\d+\.\d+",
     "POD-SUFFIX": r"(?<=-\d-)[b-z2-9]{5}\b",
     "GROUP-HASH": r"(?<=-)[0-9a-f]{8}\b",
-    "NODE": r"\bnode\d\b",
+    "NODE": r"\b(node\d|fusebox-worker\d?)\b",
     "TIME": r"\b\d+(\.\d+)? ?(ns|ms|min|s|m)( ?\d+ ?s)?\b",
     "PROCESS": r"(?<=process )\d+",
     # Step 0 stays, because it tells a fresh start from one with a checkpoint.

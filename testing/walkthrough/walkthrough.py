@@ -25,18 +25,23 @@ class WrongPageError(AssertionError):
 
 @dataclass(frozen=True)
 class Walkthrough:
-    """`record` writes differing outputs into the page. `picture` is called after each block with that marker."""
+    """`record` writes differing outputs into the page. `picture` is called after each block with that marker.
+
+    A block with the marker `only: ROUTE` runs only if that is the `route`.
+    """
 
     environment: Mapping[str, str]
     set_up: bool = False
     record: bool = False
     picture: Callable[[ReaderShell, str], None] | None = None
     checkout: Path = ROOT
+    route: str = ""
 
     def follow(self, page: Path) -> None:
         text = page.read_text(encoding="utf-8")
         skipped = {"not run"} if self.set_up else {"not run", "set-up"}
         remaining = [block for block in blocks(text) if block.marker not in skipped]
+        remaining = [block for block in remaining if block.marker != "only" or block.argument == self.route]
         changes: list[tuple[tuple[int, int], str]] = []
         with (
             tempfile.TemporaryDirectory() as scratch,

@@ -20,7 +20,7 @@ def fingerprint(root: Path) -> str:
 
 
 def _files(root: Path) -> Iterator[Path]:
-    yield root / "pom.xml"
+    yield from (root / name for name in ("pom.xml", "Dockerfile", "tools/launch/install"))
     for top in FOLDERS.split():
         for folder, below, names in os.walk(root / top):
             below[:] = [name for name in below if name not in _OTHER_FOLDERS and not name.startswith(".")]

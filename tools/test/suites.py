@@ -22,7 +22,7 @@ BUILD_CLUSTER = "./fusebox cluster build"
 ENVIRONMENTS = "tools/frameworks-packages; tools/vllm-environment; tools/oldest-kubernetes"
 
 MODULES = "operator agent core api identity client/java testing/sample testing/cluster/harness"
-SOURCES = "checks checks/chart checks/manual training/referees measure/jobset measure/rivals"
+SOURCES = "checks checks/chart checks/manual quickstart training/referees measure/jobset measure/rivals"
 PAGES = "checks/page checks/dashboard"
 LOOPBACK = "compat checks/demo training/loopback"
 
@@ -102,6 +102,9 @@ _SUITES = [
     pytest("long-embedded-cluster", testing("cluster/test"), CLUSTER),
     junit("long-end-to-end", "testing/e2e", CLUSTER, WITH_IMAGES),
     on_new_cluster("long-installed", "checks/installed walkthrough", INSTALLED | HISTORY),
+    pytest(
+        "long-quickstart", testing("quickstart"), CLUSTER | {"buildah", "debootstrap", "docker-registry", "micromamba"}
+    ),
     # Jobs without Fusebox are only measured there.
     apart(
         on_new_cluster("long-controllers", "controllers", options="--fusebox=with"),

@@ -40,7 +40,7 @@ RELEASE = [
         [
             # Servers have short timeouts, so they come last, when the machine is calmer.
             "long-browser long-installed embedded-cluster long-embedded-cluster long-oldest-kubernetes"
-            " long-end-to-end long-servers",
+            " long-end-to-end long-quickstart long-servers",
             # Unattended jobs need most of the machine, so they run while the other lanes mostly wait.
             "long-unattended long-controllers long-training",
             "long-modules long-fusebox-run long-loopback long-clients long-upgrade",

@@ -126,7 +126,9 @@ def test_helpers_of_the_tests_under_controllers_pass_mypy(folder, mypy_cache):
 
 def test_walkthrough_and_the_tutorials_program_pass_mypy(mypy_cache):
     files = [file for file in (ROOT / "testing/walkthrough").glob("*.py") if "test" not in file.name]
-    mypy(mypy_cache, "--ignore-missing-imports", "deploy/samples/tutorial/train.py", *files)
+    mypy(
+        mypy_cache, "--ignore-missing-imports", "deploy/samples/tutorial/train.py", "testing/quickstart/on-kind", *files
+    )
 
 
 def test_go_files_are_formatted_with_gofmt():

@@ -3,15 +3,15 @@
 import os
 
 import pytest
-from page_blocks import PAGES, RECIPE, ROOT, blocks
+from page_blocks import PAGES, QUICKSTART, RECIPE, ROOT, blocks
 from varying_output import masked, matches
 from walkthrough import Walkthrough, WrongPageError
 
 
-@pytest.mark.parametrize("page", [*PAGES, RECIPE], ids=lambda page: page.stem)
+@pytest.mark.parametrize("page", [*PAGES, QUICKSTART, RECIPE], ids=lambda page: page.stem)
 def test_page_shows_whole_documents_of_its_files(page):
     for block in blocks(page.read_text(encoding="utf-8")):
-        assert block.marker in ("", "file", "excerpt", "set-up", "clean-up", "not run", "picture")
+        assert block.marker in ("", "file", "excerpt", "set-up", "clean-up", "not run", "only", "picture")
         if block.marker == "file":
             before, shown, after = (ROOT / block.argument).read_text(encoding="utf-8").partition(block.text)
             assert shown, f"{block.argument} differs from its copy in the page"
@@ -19,7 +19,7 @@ def test_page_shows_whole_documents_of_its_files(page):
             assert not after or after.startswith("---")
 
 
-@pytest.mark.parametrize("page", [*PAGES, RECIPE], ids=lambda page: page.stem)
+@pytest.mark.parametrize("page", [*PAGES, QUICKSTART, RECIPE], ids=lambda page: page.stem)
 def test_lines_of_an_excerpt_stand_in_its_file_in_the_same_order(page):
     for block in blocks(page.read_text(encoding="utf-8")):
         if block.marker == "excerpt":
