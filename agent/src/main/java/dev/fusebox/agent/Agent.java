@@ -127,6 +127,7 @@ final class Agent {
                 new PodLifecycle.Host(
                         scheduler,
                         System::nanoTime,
+                        InstantSource.system(),
                         new SecureRandom(),
                         new RestartStore(options.stateFolder(), BootClock.ofThisMachine()::now),
                         new ReadinessFile(options.stateFolder()),

@@ -37,6 +37,8 @@ import dev.fusebox.proto.v1.OrderResult;
 import dev.fusebox.proto.v1.ReadinessRule;
 import dev.fusebox.proto.v1.RunAdvice;
 import dev.fusebox.proto.v1.SupervisorReports;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleSupplier;
@@ -80,6 +82,7 @@ public final class PodLifecycle
     public record Host(
             DelayScheduler scheduler,
             LongSupplier clock,
+            InstantSource wall,
             RandomGenerator random,
             RestartStore store,
             ReadinessFile readinessFile,
@@ -100,7 +103,7 @@ public final class PodLifecycle
         this.application = new ApplicationHealth(this);
         RestartedServer server = new RestartedServer(application::restartNanos, host.checks(), host.clock());
         this.readiness = new Readiness(host.readinessFile(), loop::rosters, loop::view, server, host.clock());
-        this.checks = new ApplicationChecks(this, host.checks(), application::progress);
+        this.checks = new ApplicationChecks(this, host.checks(), application::progress, host.wall());
     }
 
     public ApplicationHealth application() {
@@ -128,6 +131,8 @@ public final class PodLifecycle
                 .setChecksPassed(checks.allArmed())
                 .setChecksPending(checks.pending())
                 .setAnswersLate(checks.answersLate())
+                .setLastPassUnixMilliseconds(
+                        checks.lastPass().map(Instant::toEpochMilli).orElse(0L))
                 .build();
     }
 

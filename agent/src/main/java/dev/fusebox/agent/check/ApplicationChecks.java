@@ -3,6 +3,8 @@ package dev.fusebox.agent.check;
 import dev.fusebox.agent.pod.ApplicationCheck;
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.core.time.Nanos;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -19,6 +21,7 @@ public final class ApplicationChecks {
     private final Environment environment;
     private final CheckAttempt attempt;
     private final LongSupplier progress;
+    private final InstantSource wall;
     private final TreeMap<String, RunningCheck> running = new TreeMap<>();
     private long succeeded;
     private long missed;
@@ -38,11 +41,13 @@ public final class ApplicationChecks {
      * Creates an instance without checks.
      *
      * @param progress the number of progress reports from the application
+     * @param wall the clock of the node, by which the kubelet also dates the start of a container
      */
-    public ApplicationChecks(Environment environment, CheckAttempt attempt, LongSupplier progress) {
+    public ApplicationChecks(Environment environment, CheckAttempt attempt, LongSupplier progress, InstantSource wall) {
         this.environment = environment;
         this.attempt = attempt;
         this.progress = progress;
+        this.wall = wall;
     }
 
     /** Applies the rules of a group's newest roster. An unchanged check keeps its state and schedule. */
@@ -92,6 +97,11 @@ public final class ApplicationChecks {
         return running.values().stream().anyMatch(r -> r.answersLate);
     }
 
+    /** Returns when the check that fails has last passed; empty if none fails. */
+    public Optional<Instant> lastPass() {
+        return failing().map(r -> r.lastPass);
+    }
+
     public long succeeded() {
         return succeeded;
     }
@@ -106,9 +116,12 @@ public final class ApplicationChecks {
         next.scheduleNext();
     }
 
+    private Optional<RunningCheck> failing() {
+        return running.values().stream().filter(r -> r.failures.failed()).findFirst();
+    }
+
     private void reportChange() {
-        Optional<RunningCheck> failing =
-                running.values().stream().filter(r -> r.failures.failed()).findFirst();
+        Optional<RunningCheck> failing = failing();
         if (failing.isPresent() && !failureReported) {
             failureReported = true;
             environment.failed(failing.get().reason());
@@ -124,6 +137,7 @@ public final class ApplicationChecks {
         private final ApplicationCheck check;
         private final FailureCount failures;
         private long progressBefore;
+        private Instant lastPass = Instant.EPOCH;
         private boolean missing;
         private boolean repeating;
         private boolean answersLate;
@@ -159,6 +173,7 @@ public final class ApplicationChecks {
             }
             if (healthy) {
                 succeeded++;
+                lastPass = wall.instant();
             } else if (failures.armed()) {
                 missed++;
             }

@@ -7,6 +7,7 @@ import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.pod.RestartRule;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.time.Nanos;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,7 +28,8 @@ class ApplicationChecksTest implements ApplicationChecks.Environment {
     private final ApplicationChecks checks = new ApplicationChecks(
             this,
             (kind, timeout, well) -> (timeout == ApplicationChecks.PATIENT_MILLISECONDS ? patient : underWay).add(well),
-            () -> progress);
+            () -> progress,
+            () -> Instant.EPOCH.plusNanos(nowNanos));
 
     private record Due(long atNanos, Runnable action) {}
 
@@ -75,6 +77,22 @@ class ApplicationChecksTest implements ApplicationChecks.Environment {
             progress++;
             run(500);
         }
+    }
+
+    @Test
+    void failingCheckSaysWhenItLastPassed() {
+        want(1, TCP);
+        answer(true);
+        answer(true);
+        answer(false);
+        answer(false);
+        assertThat(checks.lastPass()).isEmpty();
+
+        answer(false);
+        assertThat(checks.lastPass()).contains(Instant.ofEpochSecond(2));
+
+        answer(true);
+        assertThat(checks.lastPass()).isEmpty();
     }
 
     @Test

@@ -112,8 +112,7 @@ public final class GroupController {
         this.lifeless = new LifelessRestarts(epoch, incidents, attempts);
         this.ladder = new RecoveryTracker(epoch, incidents, attempts, lifeless);
         this.wrapped = new WrappedCommands(epoch, agentStates, barrier, ladder);
-        AvailabilityTracker availability =
-                new AvailabilityTracker(agentStates, stored.degraded(), stored.incidents(), stored.cases());
+        AvailabilityTracker availability = new AvailabilityTracker(agentStates, stored.degraded(), stored.incidents());
         this.stateBuilder =
                 new GroupStateBuilder(epoch, formation.waiting(), cases, incidents, wrapped, lifeless, availability);
     }

@@ -131,14 +131,25 @@ final class GroupEvidence {
     }
 
     /**
-     * Returns whether the suspect counts against maxUnhealthy. A pod that is starting does not.
-     * One that is left out may only have lost the operator.
+     * Returns whether the suspect counts against maxUnhealthy. A pod that is starting does not, nor one that has started
+     * again after a crash. One that is left out may only have lost the operator.
      */
     boolean isUnhealthy(PodFact pod, Evidence evidence) {
         return pod.live()
                 && !startup(pod).isStarting()
+                && !isBackFromCrash(pod)
                 && evidence.isUnhealthy()
                 && (isSuspect(pod) || evidence.probes().failing() > 0);
+    }
+
+    /** The case of a crash stays open until the next epoch has begun. */
+    private boolean isBackFromCrash(PodFact pod) {
+        return Optional.ofNullable(cases.get(pod.uid()))
+                        .filter(open -> open.is(VerdictKind.REPORTED))
+                        .isPresent()
+                && pod.containers().start().stage().runs()
+                && cluster.hears(pod)
+                && cluster.agents().applicationHealthy(pod.uid());
     }
 
     SelfReport selfReport(PodFact pod) {

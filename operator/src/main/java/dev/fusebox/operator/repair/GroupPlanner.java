@@ -67,12 +67,16 @@ public final class GroupPlanner {
     private List<Reason> against = List.of();
     private List<RemediationView.Done> done = List.of();
 
-    /** The patience begins anew when the application starts, when it fails, and when its start loses its protection. */
-    private record Failure(int restarts, boolean selfReported, boolean starting, long sinceNanos) {
+    /**
+     * The patience begins anew when the application starts, when it fails, and when its start loses its protection. An
+     * agent that says nothing, as during its restart, has not taken its report back.
+     */
+    private record Failure(int restarts, SelfReport own, boolean starting, long sinceNanos) {
         Failure followedBy(Failure now) {
-            boolean anew =
-                    now.restarts > restarts || (now.selfReported && !selfReported) || (starting && !now.starting);
-            return new Failure(now.restarts, now.selfReported, now.starting, anew ? now.sinceNanos : sinceNanos);
+            boolean fails = now.own == SelfReport.FAILED && own != SelfReport.FAILED;
+            boolean anew = now.restarts > restarts || fails || (starting && !now.starting);
+            SelfReport latest = now.own == SelfReport.NOTHING && !anew ? own : now.own;
+            return new Failure(now.restarts, latest, now.starting, anew ? now.sinceNanos : sinceNanos);
         }
     }
 
@@ -112,7 +116,7 @@ public final class GroupPlanner {
         for (PodFact pod : found.suspects) {
             SelfReport own = found.selfReport(pod);
             boolean starting = group.state().availability().of(pod.uid()).phase() == Startup.Phase.PROTECTED;
-            Failure failure = new Failure(pod.containers().restarts(), own == SelfReport.FAILED, starting, now.nanos());
+            Failure failure = new Failure(pod.containers().restarts(), own, starting, now.nanos());
             suspects.put(
                     pod,
                     found.about(
@@ -125,7 +129,11 @@ public final class GroupPlanner {
                         found.probersOf(pod).stream().map(PodFact::uid).toList());
             }
         }
-        failures.keySet().retainAll(found.suspects.stream().map(PodFact::uid).collect(Collectors.toSet()));
+        // A restarted agent takes some time to find that its check still fails.
+        Set<String> unwell =
+                new HashSet<>(group.state().availability().startups().keySet());
+        found.suspects.forEach(pod -> unwell.add(pod.uid()));
+        failures.keySet().retainAll(unwell);
         silent.update(group, pods, suspects, history, cluster);
         suspects.replaceAll((pod, evidence) -> evidence.with(silent.of(pod, group, cluster)));
         Limits limits = limits(group, suspects, found, cluster);

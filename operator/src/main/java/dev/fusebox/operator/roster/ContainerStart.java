@@ -1,5 +1,6 @@
 package dev.fusebox.operator.roster;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -19,6 +20,9 @@ public record ContainerStart(
         boolean outlastedProbe,
         boolean ready,
         boolean lostReadiness) {
+    /** The kubelet's times have whole seconds, and it takes a moment to see a change. */
+    public static final Duration SLACK = Duration.ofSeconds(2);
+
     /** A container without a startup probe that runs and is ready. */
     public static final ContainerStart STARTED =
             new ContainerStart(Stage.STARTED, Optional.empty(), 0, false, true, false);

@@ -83,6 +83,7 @@ public final class SimAgent implements Hosts.Agent, PeerLinks {
                 new PodLifecycle.Host(
                         process,
                         process::nowNanos,
+                        world::wall,
                         random,
                         restarts,
                         new ReadinessFile(pod.files()),

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code -Dfusebox.world.services=FIRST-LAST} chooses other seeds. A single seed is printed with its timelines. */
 class ServiceSeedsTest {
@@ -12,6 +14,16 @@ class ServiceSeedsTest {
         assertThat(ServiceSeeds.run(System.getProperty("fusebox.world.services", "0-9")))
                 .as("the failed seeds")
                 .isEmpty();
+    }
+
+    @ParameterizedTest(name = "{1}")
+    @CsvSource({
+        "20284, its agent restarts during the patience",
+        "20372, another member comes back from a crash",
+        "20448, the leader is lost as another member turns slow"
+    })
+    void hungMemberIsRepairedInTime(String seed, String although) {
+        assertThat(ServiceSeeds.run(seed + "-" + seed)).as(although).isEmpty();
     }
 
     @Test

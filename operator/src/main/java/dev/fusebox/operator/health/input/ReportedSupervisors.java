@@ -3,8 +3,10 @@ package dev.fusebox.operator.health.input;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.SupervisorReport;
 import dev.fusebox.proto.v1.SupervisorReports;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -15,6 +17,7 @@ import java.util.stream.Stream;
  * @param checksPassed whether the pod has application checks, and each has passed
  * @param checksPending whether one of them has not; agents before 0.6.0 do not say
  * @param answersLate whether the application misses a check only because it is slow; likewise
+ * @param lastPass when a check that fails has last passed, by the node's clock; likewise
  */
 public record ReportedSupervisors(
         boolean supported,
@@ -22,29 +25,25 @@ public record ReportedSupervisors(
         List<SupervisorReport> reports,
         boolean checksPassed,
         boolean checksPending,
-        boolean answersLate) {
+        boolean answersLate,
+        Optional<Instant> lastPass) {
     static final ReportedSupervisors UNSUPPORTED =
-            new ReportedSupervisors(false, false, List.of(), false, false, false);
+            new ReportedSupervisors(false, false, List.of(), false, false, false, Optional.empty());
 
     /** Returns the state after a further message of the agent. */
     ReportedSupervisors with(SupervisorReports latest) {
-        if (latest.getReportsCount() > 0) {
-            return new ReportedSupervisors(
-                    true,
-                    true,
-                    latest.getReportsList(),
-                    latest.getChecksPassed(),
-                    latest.getChecksPending(),
-                    latest.getAnswersLate());
-        }
-        boolean earlier = latest.getEarlierRelease();
+        boolean reported = latest.getReportsCount() > 0;
+        boolean earlier = !reported && latest.getEarlierRelease();
         return new ReportedSupervisors(
                 !earlier,
-                false,
-                earlier ? List.of() : reports,
+                reported,
+                reported || earlier ? latest.getReportsList() : reports,
                 latest.getChecksPassed(),
                 latest.getChecksPending(),
-                latest.getAnswersLate());
+                latest.getAnswersLate(),
+                Optional.of(latest.getLastPassUnixMilliseconds())
+                        .filter(at -> at > 0)
+                        .map(Instant::ofEpochMilli));
     }
 
     public Supervisor state(PodFact pod, String group) {

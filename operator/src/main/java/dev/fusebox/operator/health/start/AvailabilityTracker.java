@@ -6,16 +6,13 @@ import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.health.input.ReportedSupervisors;
 import dev.fusebox.operator.health.model.Availability;
-import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.ContainerStart.Stage;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.Startup;
-import dev.fusebox.proto.v1.VerdictKind;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +22,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -38,9 +34,6 @@ public final class AvailabilityTracker {
     private static final Duration REPORT = Duration.ofSeconds(2);
 
     private final AgentStates agents;
-
-    /** When the previous leader found applications failed, by pod UID. */
-    private final Map<String, Instant> storedFailures;
 
     private Map<String, MemberStart> starts = Map.of();
     private boolean afterFailure;
@@ -58,12 +51,8 @@ public final class AvailabilityTracker {
      *
      * @param degraded whether its condition Ready was False for another reason than a planned start
      * @param incidents its incidents, newest first
-     * @param cases its open cases
      */
-    public AvailabilityTracker(AgentStates agents, boolean degraded, List<Incident> incidents, List<Case> cases) {
-        this.storedFailures = cases.stream()
-                .filter(open -> open.is(VerdictKind.APPLICATION_FAILED))
-                .collect(Collectors.toMap(Case::uid, Case::since, (first, second) -> first));
+    public AvailabilityTracker(AgentStates agents, boolean degraded, List<Incident> incidents) {
         this.agents = agents;
         this.lastIncident = newestFailure(incidents);
         this.afterFailure = degraded;
@@ -127,8 +116,7 @@ public final class AvailabilityTracker {
             boolean supervised = agents.supervisors(pod.uid()).supervise(pod, spec.key());
             if (pod.injected() && (!supervised || isRestartingInPlace(pod))) {
                 MemberStart start = Optional.ofNullable(before.get(pod.uid()))
-                        .orElseGet(() -> new MemberStart(
-                                pod, Optional.ofNullable(storedFailures.get(pod.uid())), now.nowNanos(), now.wall()));
+                        .orElseGet(() -> new MemberStart(pod, now.nowNanos(), now.wall()));
                 start.patience(spec.remediation().patienceSeconds());
                 starts.put(pod.uid(), start);
                 crash |= start.showsCrash(pod);
@@ -153,6 +141,7 @@ public final class AvailabilityTracker {
                 reported.checksPassed(),
                 reported.checksPending(),
                 agents.applicationFailed(uid),
+                reported.lastPass(),
                 REPORT.plusMillis(windowMilliseconds));
     }
 

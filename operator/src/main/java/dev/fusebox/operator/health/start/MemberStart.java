@@ -29,9 +29,6 @@ final class MemberStart {
 
     private final Since unpassed = new Since();
 
-    /** How long the container had run when an earlier leader found its application failed; zero if none did. */
-    private final Duration ranBeforeFailure;
-
     private PodFact pod;
     private Startup startup = Startup.DONE;
     private int restartsWhenWorking;
@@ -59,17 +56,23 @@ final class MemberStart {
      * @param passed whether each check has passed at some time in the agent's life
      * @param pending whether one has not
      * @param failed whether the agent reports a failure of the application
+     * @param lastPass when a check that fails has last passed, by the node's clock
      * @param window the time in which an agent finds that a check fails
      */
-    record Checks(Optional<Long> attachedNanos, boolean passed, boolean pending, boolean failed, Duration window) {}
+    record Checks(
+            Optional<Long> attachedNanos,
+            boolean passed,
+            boolean pending,
+            boolean failed,
+            Optional<Instant> lastPass,
+            Duration window) {}
 
-    /** Takes the first state of the pod, and the time at which an earlier leader found its application failed. */
-    MemberStart(PodFact first, Optional<Instant> failedAt, long nowNanos, Instant wall) {
+    /** Takes the first state of the pod. */
+    MemberStart(PodFact first, long nowNanos, Instant wall) {
         pod = first;
         restartsWhenWorking =
                 start().stage() == Stage.DOWN ? 0 : first.containers().restarts();
         Instant since = start().since().filter(wall::isAfter).orElse(wall);
-        ranBeforeFailure = Duration.between(since, failedAt.orElse(since));
         beganNanos = nowNanos - Math.min(Duration.between(since, wall).toSeconds(), Integer.MAX_VALUE) * 1_000_000_000L;
     }
 
@@ -139,11 +142,12 @@ final class MemberStart {
         if (checkIsNew) {
             return true;
         }
+        if (checks.lastPass().isPresent() && start().since().isPresent()) {
+            return checks.lastPass().get().isAfter(start().since().get().plus(ContainerStart.SLACK));
+        }
         if (checks.failed()) {
-            // A new leader has not seen whether the check passed in this run. Without a sign of that, the start goes
-            // on.
-            boolean failedLater = ranBeforeFailure.compareTo(checks.window().multipliedBy(2)) > 0;
-            return inherited && (failedLater || start().lostReadiness() || isPastLimit(nowNanos));
+            // If the agent names no pass, a new leader needs another sign that the start is over.
+            return inherited && (start().lostReadiness() || isPastLimit(nowNanos));
         }
         return age(nowNanos).compareTo(checks.window()) >= 0;
     }

@@ -11,8 +11,6 @@ import java.util.Optional;
 
 /** Reads a container's readiness probe, for which the agent stands in after a restart by fusebox-run. Pure. */
 final class ServerProbeReader {
-    private static final int DEFAULT_PERIOD_SECONDS = 10;
-    private static final int DEFAULT_FAILURE_THRESHOLD = 3;
     private static final int MAX_STALE_SECONDS = 3_600;
     private static final int MAX_PATH_LENGTH = 1_024;
 
@@ -38,11 +36,7 @@ final class ServerProbeReader {
 
     /** One attempt more than the threshold covers the last one's timeout, and a kubelet that is late. */
     private static int staleSeconds(Probe probe) {
-        long attempts = 1L + Objects.requireNonNullElse(probe.getFailureThreshold(), DEFAULT_FAILURE_THRESHOLD);
-        long secondsEach = Math.max(
-                Objects.requireNonNullElse(probe.getPeriodSeconds(), DEFAULT_PERIOD_SECONDS),
-                Objects.requireNonNullElse(probe.getTimeoutSeconds(), 1));
-        return (int) Math.min(MAX_STALE_SECONDS, attempts * secondsEach);
+        return (int) Math.min(MAX_STALE_SECONDS, (1 + ProbeTimes.attempts(probe)) * ProbeTimes.attemptSeconds(probe));
     }
 
     private static int number(IntOrString port, Container container) {

@@ -31,12 +31,6 @@ record StartReader(PodStatus pod, PodSpec spec, Container application) {
     /** A container waits for these reasons while its pod gets on. Every other reason names an error. */
     private static final Set<String> ON_ITS_WAY = Set.of("PodInitializing", "ContainerCreating", RESTARTING);
 
-    /** The kubelet's times have whole seconds, and it takes a moment to see a change. */
-    private static final long SLACK_SECONDS = 2;
-
-    private static final int DEFAULT_PERIOD_SECONDS = 10;
-    private static final int DEFAULT_FAILURE_THRESHOLD = 3;
-
     ContainerStart read() {
         Optional<Instant> running = state().map(ContainerState::getRunning)
                 .map(ContainerStateRunning::getStartedAt)
@@ -133,11 +127,11 @@ record StartReader(PodStatus pod, PodSpec spec, Container application) {
         }
         long seconds = Duration.between(began.get(), ended.get()).toSeconds();
         // The first attempt comes at any time within the first period.
-        long earliest = allowedSeconds(probe) - attemptSeconds(probe) - SLACK_SECONDS;
+        long earliest = allowedSeconds(probe) - ProbeTimes.attemptSeconds(probe) - ContainerStart.SLACK.toSeconds();
         long latest = allowedSeconds(probe)
-                + attemptSeconds(probe)
+                + ProbeTimes.attemptSeconds(probe)
                 + Objects.requireNonNullElse(spec.getTerminationGracePeriodSeconds(), 0L)
-                + SLACK_SECONDS;
+                + ContainerStart.SLACK.toSeconds();
         return seconds >= earliest && seconds <= latest;
     }
 
@@ -145,20 +139,14 @@ record StartReader(PodStatus pod, PodSpec spec, Container application) {
         return condition("Ready", "False")
                 .map(PodCondition::getLastTransitionTime)
                 .flatMap(ContainersReader::instant)
-                .filter(at -> at.isAfter(start.plusSeconds(SLACK_SECONDS)))
+                .filter(at -> at.isAfter(start.plus(ContainerStart.SLACK)))
                 .isPresent();
     }
 
     private static int allowedSeconds(Probe probe) {
-        long attempts = Objects.requireNonNullElse(probe.getFailureThreshold(), DEFAULT_FAILURE_THRESHOLD);
-        long seconds = Objects.requireNonNullElse(probe.getInitialDelaySeconds(), 0) + attempts * attemptSeconds(probe);
+        long seconds = Objects.requireNonNullElse(probe.getInitialDelaySeconds(), 0)
+                + ProbeTimes.attempts(probe) * ProbeTimes.attemptSeconds(probe);
         return (int) Math.min(Integer.MAX_VALUE, seconds);
-    }
-
-    private static long attemptSeconds(Probe probe) {
-        return Math.max(
-                Objects.requireNonNullElse(probe.getPeriodSeconds(), DEFAULT_PERIOD_SECONDS),
-                Objects.requireNonNullElse(probe.getTimeoutSeconds(), 1));
     }
 
     private Optional<Probe> probe() {

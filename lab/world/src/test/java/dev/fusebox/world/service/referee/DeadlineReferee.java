@@ -120,7 +120,7 @@ final class DeadlineReferee {
                 || others.stream().anyMatch(other -> other.isDeleted() || !(other.serves() || other.isImpaired()));
         clocks.delayedSeconds += anotherIsAway ? 1 : 0;
         boolean delayed = anotherIsAway && clocks.delayedSeconds <= Waits.LONGEST_SECONDS + group.patienceSeconds();
-        if (isStorm(others, hasOutlastedAStorm(pod, clocks, others))) {
+        if (isStorm(pod, hasOutlastedAStorm(pod, clocks, others))) {
             waitFor(clocks, Waits.PAUSE_SECONDS);
         } else if (delayed || mustWait() || budgetForbids(pod) || quorumForbids(pod, others)) {
             waitFor(clocks, 0);
@@ -149,10 +149,13 @@ final class DeadlineReferee {
     }
 
     /** Returns whether more members or nodes fail than the manual lets Fusebox repair, or too few agents run. */
-    private boolean isStorm(List<ServicePod> others, boolean outlasted) {
+    private boolean isStorm(ServicePod pod, boolean outlasted) {
         long agents =
-                service.pods().stream().filter(pod -> pod.agentSeconds() >= 0).count();
-        boolean anotherFails = others.stream()
+                service.pods().stream().filter(any -> any.agentSeconds() >= 0).count();
+        // A pod that the owner no longer wants is a member until its controller deletes it.
+        boolean anotherFails = service.pods().stream()
+                .filter(other ->
+                        other != pod && (symptoms.matters(other) || !other.isOnLostNode() || !other.isDeleted()))
                 .anyMatch(other -> symptoms.hadFaultWithin(other, CRASH_SECONDS)
                         || (other.serves() && other.agentSeconds() < CRASH_SECONDS));
         return (anotherFails && !group.allowsStorms() && !outlasted)
