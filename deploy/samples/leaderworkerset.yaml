@@ -1,5 +1,5 @@
 # A LeaderWorkerSet (leaderworkerset.x-k8s.io): one leader and two workers that live and die together.
-# Its program restarts in place, for which it has both labels. For a real model server, start from vllm.yaml, which has
+# Its program restarts inside its pods, for which it has both labels. For a real model server, start from vllm.yaml, which has
 # only the first. docs/workloads/leaderworkerset.md explains the choice and the other settings.
 #   kubectl create namespace jobs
 #   kubectl -n jobs apply -f deploy/samples/leaderworkerset.yaml

@@ -15,9 +15,9 @@ public record Removal(Ground ground, RemovalId id, List<Reason> doubts) {
         UNKILLABLE("the job waits for %s, whose command cannot be killed"),
         NO_ANSWER("the job waits for %s, which has not answered its peers for 30 s"),
         LIFELESS_RESTART(
-                "the job has shown no sign of life since its restart in place, so %s may hold leftovers of the last start"),
+                "the job has shown no sign of life since its command restart, so %s may hold leftovers of the last start"),
         NO_OPERATOR("the job waits for %s, which has not reached the operator for 30 s"),
-        RESTART_FAILED("%s has caused another failure after a restart in place"),
+        RESTART_FAILED("%s has caused another failure after a command restart"),
         CLOSED_NODE("%s has caused a failure on a node that takes no new pods"),
         REPEATED_FAILURE("%s is the second pod in a row to cause failures on this node"),
         UNHEALTHY_DEVICE("%s alone has caused a failure, and one of its devices is unhealthy"),

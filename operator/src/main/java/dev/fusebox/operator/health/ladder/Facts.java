@@ -56,7 +56,7 @@ public record Facts(
      * What keeps the job from working.
      *
      * @param lost the pods that do not answer
-     * @param lifeless the pods whose restart in place does not get going
+     * @param lifeless the pods whose command restart does not get going
      * @param waiting present while commands wait for an epoch, and none may still run
      */
     public record HoldUp(Map<PodFact, Removal> lost, Map<PodFact, RemovalId> lifeless, Optional<Waiting> waiting) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The ladder's answer. Without a climb or a hand-over, the commands restart in place.
+ * The ladder's answer. Without a climb or a hand-over, only the commands restart.
  *
  * @param climb the pod that goes for the program's failure, before the next epoch begins
  * @param removals the pods that go because they hold the job up, also during a hand-over
