@@ -3008,8 +3008,10 @@ spec:
   matchConditions:
   - name: has-no-owner
     expression: "!has(object.metadata.ownerReferences)"
-  - name: has-a-new-spec
-    expression: "oldObject == null || dyn(object).spec != dyn(oldObject).spec"
+  - name: has-a-new-spec-or-new-labels
+    expression: >-
+      oldObject == null || dyn(object).spec != dyn(oldObject).spec ||
+      object.metadata.?labels.orValue({}) != oldObject.metadata.?labels.orValue({})
   variables:
   - name: spec
     expression: dyn(object).spec
@@ -3023,7 +3025,39 @@ spec:
       request.kind.kind == 'PyTorchJob' ? variables.spec.pytorchReplicaSpecs.map(role, variables.spec.pytorchReplicaSpecs[role].template) :
       request.kind.group == 'batch.volcano.sh' ? variables.spec.tasks.map(task, task.template) :
       [variables.spec.template]
+  - name: ours
+    expression: "['fusebox.dev/group', 'fusebox.dev/run', 'fusebox.dev/inject', 'fusebox.dev/restart-in-place']"
+  - name: podLabels
+    expression: variables.templates.map(t, t.?metadata.?labels.orValue({}))
+  # The labels of the workload and of the Jobs that it creates, which reach no pod.
+  - name: outerLabels
+    expression: >-
+      ([dyn(object)] + (
+        request.kind.kind == 'CronJob' ? [variables.spec.jobTemplate] :
+        request.kind.kind == 'JobSet' ? variables.spec.replicatedJobs.map(job, job.template) :
+        request.kind.kind.endsWith('Runtime') ? variables.spec.template.spec.replicatedJobs.map(job, job.template) : [])
+      ).map(outer, outer.?metadata.?labels.orValue({}))
+  # A copy of a pod's label is not misplaced, because tools put the same labels everywhere.
+  - name: misplaced
+    expression: >-
+      variables.ours.filter(key,
+        variables.outerLabels.exists(labels, key in labels) && !variables.podLabels.exists(labels, key in labels))
+  # An unknown name under our prefix, or one of our names under a prefix that resembles ours.
+  - name: misspelt
+    expression: >-
+      (variables.podLabels + variables.outerLabels).map(labels, labels.filter(key,
+        !(key in variables.ours) && key != 'fusebox.dev/exclude-from-remediation' && key.matches(
+          '(?i)^fusebox[.]dev/|^(fu.{0,3}box|f[usebox]{5,7})([^/]*/|([.]dev)?[._-])(groups?|run|inject|restart-in-place)$'))
+      ).filter(keys, size(keys) > 0)
   validations:
+  - expression: size(variables.misspelt) == 0
+    messageExpression: >-
+      'Fusebox ignores the label ' + string(variables.misspelt[0][0]) + ', because it has no label of that name; ' +
+      'the labels of a pod template are ' + variables.ours.join(', ')
+  - expression: size(variables.misplaced) == 0
+    messageExpression: >-
+      'Fusebox ignores ' + variables.misplaced.map(key, string(key)).join(' and ') + ' outside a pod template; ' +
+      'move ' + (size(variables.misplaced) == 1 ? 'it' : 'them') + ' to the metadata.labels of the pod template'
   - expression: >-
       variables.templates.all(t,
         !['fusebox.dev/group', 'fusebox.dev/run', 'fusebox.dev/inject'].exists(key, t.?metadata.?labels[?key].orValue('') != '') ||

@@ -1,3 +1,13 @@
+{{- define "fusebox.labelWarnings" -}}
+- expression: size(variables.misspelt) == 0
+  messageExpression: >-
+    'Fusebox ignores the label ' + string(variables.misspelt[0][0]) + ', because it has no label of that name; ' +
+    'the labels of a pod template are ' + variables.ours.join(', ')
+- expression: size(variables.misplaced) == 0
+  messageExpression: >-
+    'Fusebox ignores ' + variables.misplaced.map(key, string(key)).join(' and ') + ' outside a pod template; ' +
+    'move ' + (size(variables.misplaced) == 1 ? 'it' : 'them') + ' to the metadata.labels of the pod template'
+{{- end }}
 {{- $injects := include "fusebox.injects" . }}
 {{- if and (or $injects (include "fusebox.inCluster" .)) (include "fusebox.groupsByLabel" .) }}
 {{- $name := printf "%s-warnings" (include "fusebox.clusterwide" .) }}
@@ -14,7 +24,7 @@ spec:
     namespaceSelector: {{- include "fusebox.injectedNamespaces" . | nindent 6 }}
     resourceRules:
     {{- range $group, $resources := dict
-      "apps" (ternary "statefulsets, deployments, daemonsets" "statefulsets" (empty $injects))
+      "apps" "statefulsets, deployments, daemonsets"
       "batch" "jobs, cronjobs"
       "batch.volcano.sh" "jobs"
       "jobset.x-k8s.io" "jobsets"
@@ -29,8 +39,10 @@ spec:
   matchConditions:
   - name: has-no-owner
     expression: "!has(object.metadata.ownerReferences)"
-  - name: has-a-new-spec
-    expression: "oldObject == null || dyn(object).spec != dyn(oldObject).spec"
+  - name: has-a-new-spec-or-new-labels
+    expression: >-
+      oldObject == null || dyn(object).spec != dyn(oldObject).spec ||
+      object.metadata.?labels.orValue({}) != oldObject.metadata.?labels.orValue({})
   variables:
   - name: spec
     expression: dyn(object).spec
@@ -44,8 +56,33 @@ spec:
       request.kind.kind == 'PyTorchJob' ? variables.spec.pytorchReplicaSpecs.map(role, variables.spec.pytorchReplicaSpecs[role].template) :
       request.kind.group == 'batch.volcano.sh' ? variables.spec.tasks.map(task, task.template) :
       [variables.spec.template]
+  - name: ours
+    expression: "['fusebox.dev/group', 'fusebox.dev/run', 'fusebox.dev/inject', 'fusebox.dev/restart-in-place']"
+  - name: podLabels
+    expression: variables.templates.map(t, t.?metadata.?labels.orValue({}))
+  # The labels of the workload and of the Jobs that it creates, which reach no pod.
+  - name: outerLabels
+    expression: >-
+      ([dyn(object)] + (
+        request.kind.kind == 'CronJob' ? [variables.spec.jobTemplate] :
+        request.kind.kind == 'JobSet' ? variables.spec.replicatedJobs.map(job, job.template) :
+        request.kind.kind.endsWith('Runtime') ? variables.spec.template.spec.replicatedJobs.map(job, job.template) : [])
+      ).map(outer, outer.?metadata.?labels.orValue({}))
+  # A copy of a pod's label is not misplaced, because tools put the same labels everywhere.
+  - name: misplaced
+    expression: >-
+      variables.ours.filter(key,
+        variables.outerLabels.exists(labels, key in labels) && !variables.podLabels.exists(labels, key in labels))
+  # An unknown name under our prefix, or one of our names under a prefix that resembles ours.
+  - name: misspelt
+    expression: >-
+      (variables.podLabels + variables.outerLabels).map(labels, labels.filter(key,
+        !(key in variables.ours) && key != 'fusebox.dev/exclude-from-remediation' && key.matches(
+          '(?i)^fusebox[.]dev/|^(fu.{0,3}box|f[usebox]{5,7})([^/]*/|([.]dev)?[._-])(groups?|run|inject|restart-in-place)$'))
+      ).filter(keys, size(keys) > 0)
   {{- if not $injects }}
   validations:
+  {{- include "fusebox.labelWarnings" . | nindent 2 }}
   - expression: >-
       variables.templates.all(t,
         !['fusebox.dev/group', 'fusebox.dev/run', 'fusebox.dev/inject'].exists(key, t.?metadata.?labels[?key].orValue('') != '') ||
@@ -72,8 +109,9 @@ spec:
         c.?resources.?limits.orValue({}).exists(name,
           name.contains('/') && !name.contains('kubernetes.io/') && string(c.resources.limits[name]) != '0')
       ).map(c, c.name)).filter(names, size(names) > 1 && names[0] != names[1])
-  # The plugin's inject prints the same texts.
   validations:
+  {{- include "fusebox.labelWarnings" . | nindent 2 }}
+  # The plugin's inject prints the same two texts.
   - expression: size(variables.misses) == 0
     messageExpression: >-
       'fusebox.dev/run wraps the first container, ' + string(variables.misses[0][0]) + ', but ' + string(variables.misses[0][1]) +

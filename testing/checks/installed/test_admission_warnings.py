@@ -1,10 +1,12 @@
-"""What kubectl apply says about a guess among several containers, in dry runs on a real API server."""
+"""What kubectl apply says about misplaced labels and a guess among several containers, in dry runs on a real API server."""
 
 import json
 import re
 
 import pytest
+import yaml
 from admission import PREFIX
+from driver import ROOT
 from driver.manifests import IMAGE, batch_job, manifest, pair_of
 
 LABELS = {"fusebox.dev/group": "training", "fusebox.dev/run": "plain"}
@@ -56,3 +58,60 @@ def test_apply_and_inject_give_the_same_warning_for_a_guess_and_refuse_nothing(a
     ]
     assert warnings[0] == warnings[1]
     assert [expected in warning for warning in warnings[0]] == ([True] if expected else [])
+
+
+def labelled(workload, labels):
+    workload["metadata"]["labels"] = labels
+    return workload
+
+
+def warnings_of(admit, workload):
+    """Returns what Fusebox's policy says, without the words that Kubernetes puts before it."""
+    command = ("kubectl", "apply", "--dry-run=server", "-n", PREFIX + "plain", "-f-")
+    applied = admit.cluster.run(*command, stdin=json.dumps(workload))
+    assert applied.returncode == 0, applied.stderr
+    return re.findall(r"^Warning: .* with binding '[^']*-warnings': (.*)", applied.stderr, re.M)
+
+
+UNKNOWN = "Fusebox ignores the label {}, because it has no label of that name"
+OUTSIDE = "Fusebox ignores fusebox.dev/group and fusebox.dev/run outside a pod template; move them to"
+NEAR_MISSES = ["fusebox.dev/groups", "fusebox.io/group", "fusebox.dev/Group", "fusbox.dev/run", "fusebox-inject"]
+LABEL_CASES = {key: (job({key: "training"}), UNKNOWN.format(key)) for key in NEAR_MISSES} | {
+    "near-miss-on-the-job": (labelled(job({}), {"fusebox.io/group": "training"}), UNKNOWN.format("fusebox.io/group")),
+    "on-the-job": (labelled(job({}), LABELS), OUTSIDE),
+    "on-the-job-of-a-cron-job": (
+        manifest(
+            "batch/v1",
+            "CronJob",
+            "train",
+            schedule="@daily",
+            jobTemplate={"metadata": {"labels": LABELS}, "spec": job({})["spec"]},
+        ),
+        OUTSIDE,
+    ),
+    "on-a-deployment": (
+        labelled(pair_of("Deployment", "store", "ship", {}), {"fusebox.dev/inject": "true"}),
+        "Fusebox ignores fusebox.dev/inject outside a pod template; move it to",
+    ),
+    "in-both-places": (labelled(job(), LABELS), ""),
+    "labels-of-others": (job({"fluxcd.io/group": "a", "run": "b", "busybox/run": "c", "fusebox-team": "d"}), ""),
+    "opted-out-of-repairs": (job(LABELS | {"fusebox.dev/exclude-from-remediation": "true"}), ""),
+}
+
+
+@pytest.mark.parametrize("case", LABEL_CASES)
+def test_apply_warns_of_a_misspelt_or_misplaced_label_and_refuses_nothing(admit, case):
+    workload, expected = LABEL_CASES[case]
+    assert [warning[: len(expected)] for warning in warnings_of(admit, workload)] == ([expected] if expected else [])
+
+
+def test_no_sample_draws_a_warning(admit):
+    served = set(admit.cluster.output("kubectl", "api-versions").split())
+    documents = [
+        each for path in (ROOT / "deploy/samples").rglob("*.yaml") for each in yaml.safe_load_all(path.read_text())
+    ]
+    workloads = [each for each in documents if "containers" in json.dumps(each) and each.get("apiVersion") in served]
+    assert {"Job", "StatefulSet"} <= {each["kind"] for each in workloads}
+    for workload in workloads:
+        workload["metadata"].pop("namespace", None)
+    assert warnings_of(admit, {"apiVersion": "v1", "kind": "List", "items": workloads}) == []
