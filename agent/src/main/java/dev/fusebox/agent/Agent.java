@@ -2,6 +2,7 @@ package dev.fusebox.agent;
 
 import dev.fusebox.agent.application.NodeLoad;
 import dev.fusebox.agent.check.ApplicationCheckClient;
+import dev.fusebox.agent.check.PassFile;
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.health.AgentMetrics;
@@ -132,6 +133,7 @@ final class Agent {
                         new RestartStore(options.stateFolder(), BootClock.ofThisMachine()::now),
                         new ReadinessFile(options.stateFolder()),
                         new AsideMark(options.stateFolder()),
+                        new PassFile(options.stateFolder()),
                         new ApplicationCheckClient(eventLoop),
                         new NodeLoad(Path.of("/proc"))::slowdown,
                         restart));

@@ -4,6 +4,7 @@ import dev.fusebox.agent.application.ApplicationHealth;
 import dev.fusebox.agent.application.Caller;
 import dev.fusebox.agent.check.ApplicationChecks;
 import dev.fusebox.agent.check.CheckAttempt;
+import dev.fusebox.agent.check.PassFile;
 import dev.fusebox.agent.local.CommandFailures;
 import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.agent.loop.PeerLinks;
@@ -87,6 +88,7 @@ public final class PodLifecycle
             RestartStore store,
             ReadinessFile readinessFile,
             AsideMark asideMark,
+            PassFile passFile,
             CheckAttempt checks,
             DoubleSupplier slowdown,
             Runnable exit) {}
@@ -103,7 +105,7 @@ public final class PodLifecycle
         this.application = new ApplicationHealth(this);
         RestartedServer server = new RestartedServer(application::restartNanos, host.checks(), host.clock());
         this.readiness = new Readiness(host.readinessFile(), loop::rosters, loop::view, server, host.clock());
-        this.checks = new ApplicationChecks(this, host.checks(), application::progress, host.wall());
+        this.checks = new ApplicationChecks(this, host.checks(), application::progress, host.wall(), host.passFile());
     }
 
     public ApplicationHealth application() {
@@ -166,7 +168,7 @@ public final class PodLifecycle
         // The previous session may have ended between saving a burn and planning its restart.
         loop.views().forEach(view -> view.cause()
                 .ifPresent(cause -> restarts.burnt(view.groupEpoch(), cause.kind(), nowNanos())));
-        restarts.known().forEach(checks::rules);
+        checks.restore(restarts.known());
     }
 
     /** Handles the agent's termination signal, and runs the action when the agent may exit. */

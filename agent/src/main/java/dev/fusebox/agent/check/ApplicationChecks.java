@@ -5,6 +5,7 @@ import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.core.time.Nanos;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -18,14 +19,21 @@ public final class ApplicationChecks {
     /** A missed attempt is repeated with this timeout, which tells a slow application from a hung one. */
     static final int PATIENT_MILLISECONDS = 20_000;
 
+    /** The kubelet's times are coarse, so a pass right after a start could be one of the previous container. */
+    private static final int STEADY_MILLISECONDS = 5_000;
+
     private final Environment environment;
     private final CheckAttempt attempt;
     private final LongSupplier progress;
     private final InstantSource wall;
+    private final PassFile file;
     private final TreeMap<String, RunningCheck> running = new TreeMap<>();
     private long succeeded;
     private long missed;
     private boolean failureReported;
+
+    /** When the same checks have all passed in an earlier session, until they do so in this one. */
+    private Optional<Instant> earlierPass = Optional.empty();
 
     /** The timer and callbacks that the agent provides. */
     public interface Environment {
@@ -43,11 +51,20 @@ public final class ApplicationChecks {
      * @param progress the number of progress reports from the application
      * @param wall the clock of the node, by which the kubelet also dates the start of a container
      */
-    public ApplicationChecks(Environment environment, CheckAttempt attempt, LongSupplier progress, InstantSource wall) {
+    public ApplicationChecks(
+            Environment environment, CheckAttempt attempt, LongSupplier progress, InstantSource wall, PassFile file) {
         this.environment = environment;
         this.attempt = attempt;
         this.progress = progress;
         this.wall = wall;
+        this.file = file;
+    }
+
+    /** Starts the checks that an earlier session has stored. */
+    public void restore(Collection<PodRules> stored) {
+        stored.forEach(rules ->
+                rules.application().ifPresent(check -> start(rules.groupEpoch().group(), check)));
+        earlierPass = file.read();
     }
 
     /** Applies the rules of a group's newest roster. An unchanged check keeps its state and schedule. */
@@ -59,7 +76,7 @@ public final class ApplicationChecks {
             return;
         }
         running.remove(group);
-        wanted.ifPresent(check -> start(group, check));
+        wanted.ifPresent(check -> startAnew(group, check));
         reportChange();
     }
 
@@ -67,7 +84,7 @@ public final class ApplicationChecks {
     public void reset(boolean progressOnly) {
         List.copyOf(running.values()).stream()
                 .filter(r -> !progressOnly || r.check.kind() instanceof ApplicationCheck.Progress)
-                .forEach(r -> start(r.group, r.check));
+                .forEach(r -> startAnew(r.group, r.check));
         reportChange();
     }
 
@@ -97,9 +114,9 @@ public final class ApplicationChecks {
         return running.values().stream().anyMatch(r -> r.answersLate);
     }
 
-    /** Returns when the check that fails has last passed; empty if none fails. */
+    /** Returns when the check that fails has last passed, or when those that are pending did in an earlier session. */
     public Optional<Instant> lastPass() {
-        return failing().map(r -> r.lastPass);
+        return failing().map(r -> r.lastPass).or(() -> earlierPass.filter(any -> pending()));
     }
 
     public long succeeded() {
@@ -108,6 +125,12 @@ public final class ApplicationChecks {
 
     public long missed() {
         return missed;
+    }
+
+    private void startAnew(String group, ApplicationCheck check) {
+        earlierPass = Optional.empty();
+        file.write(earlierPass);
+        start(group, check);
     }
 
     private void start(String group, ApplicationCheck check) {
@@ -137,6 +160,7 @@ public final class ApplicationChecks {
         private final ApplicationCheck check;
         private final FailureCount failures;
         private long progressBefore;
+        private long passedMilliseconds;
         private Instant lastPass = Instant.EPOCH;
         private boolean missing;
         private boolean repeating;
@@ -181,11 +205,21 @@ public final class ApplicationChecks {
                 reportChange();
             }
             missing = !healthy;
+            storeSteadyPass(healthy);
             answersLate &= missing;
             if (missing && !repeating && !(check.kind() instanceof ApplicationCheck.Progress)) {
                 repeatPatiently();
             }
             scheduleNext();
+        }
+
+        /** Writes once in each row of passes, so that a slow disk does not hold up the loop again and again. */
+        private void storeSteadyPass(boolean healthy) {
+            boolean wasSteady = passedMilliseconds > STEADY_MILLISECONDS;
+            passedMilliseconds = healthy ? passedMilliseconds + check.periodMilliseconds() : 0;
+            if (!wasSteady && passedMilliseconds > STEADY_MILLISECONDS && allArmed()) {
+                file.write(Optional.of(lastPass));
+            }
         }
 
         /** Runs beside the regular attempts, so that a long wait does not delay the news of a recovery. */

@@ -7,6 +7,9 @@ import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.pod.RestartRule;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.time.Nanos;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,6 +18,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ApplicationChecksTest implements ApplicationChecks.Environment {
     private static final ApplicationCheck.Kind TCP = new ApplicationCheck.TcpPort(80);
@@ -25,11 +29,17 @@ class ApplicationChecksTest implements ApplicationChecks.Environment {
     private final List<Consumer<Boolean>> patient = new ArrayList<>();
     private long nowNanos;
     private long progress;
-    private final ApplicationChecks checks = new ApplicationChecks(
-            this,
-            (kind, timeout, well) -> (timeout == ApplicationChecks.PATIENT_MILLISECONDS ? patient : underWay).add(well),
-            () -> progress,
-            () -> Instant.EPOCH.plusNanos(nowNanos));
+    private ApplicationChecks checks = session(Optional.empty());
+
+    private ApplicationChecks session(Optional<Path> folder) {
+        return new ApplicationChecks(
+                this,
+                (kind, timeout, well) ->
+                        (timeout == ApplicationChecks.PATIENT_MILLISECONDS ? patient : underWay).add(well),
+                () -> progress,
+                () -> Instant.EPOCH.plusNanos(nowNanos),
+                new PassFile(folder));
+    }
 
     private record Due(long atNanos, Runnable action) {}
 
@@ -59,11 +69,21 @@ class ApplicationChecksTest implements ApplicationChecks.Environment {
     }
 
     private void want(long epoch, ApplicationCheck.Kind kind) {
-        checks.rules(new PodRules(
+        checks.rules(rules(epoch, kind));
+    }
+
+    private void restartAgent(Path folder) {
+        due.clear();
+        checks = session(Optional.of(folder));
+        checks.restore(List.of(rules(1, TCP)));
+    }
+
+    private static PodRules rules(long epoch, ApplicationCheck.Kind kind) {
+        return new PodRules(
                 new GroupEpoch("g", epoch),
                 false,
                 RestartRule.FORBIDDEN,
-                Optional.of(new ApplicationCheck(kind, 1_000, 500, 3))));
+                Optional.of(new ApplicationCheck(kind, 1_000, 500, 3)));
     }
 
     private void answer(boolean well) {
@@ -77,6 +97,35 @@ class ApplicationChecksTest implements ApplicationChecks.Environment {
             progress++;
             run(500);
         }
+    }
+
+    @Test
+    void restartedAgentNamesAnEarlierPassUntilItsCheckPassesOrChanges(@TempDir Path folder) {
+        restartAgent(folder);
+        answer(false);
+        assertThat(checks.lastPass()).isEmpty();
+        for (int pass = 0; pass < 10; pass++) {
+            answer(true);
+        }
+
+        restartAgent(folder);
+        answer(false);
+        assertThat(checks.lastPass()).contains(Instant.ofEpochSecond(7));
+        assertThat(reported).isEmpty();
+        answer(true);
+        assertThat(checks.lastPass()).isEmpty();
+
+        want(2, new ApplicationCheck.TcpPort(81));
+        assertThat(checks.lastPass()).isEmpty();
+        restartAgent(folder);
+        assertThat(checks.lastPass()).isEmpty();
+    }
+
+    @Test
+    void corruptFileCountsAsNoPass(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("checks-passed"), "2026-01");
+        restartAgent(folder);
+        assertThat(checks.lastPass()).isEmpty();
     }
 
     @Test

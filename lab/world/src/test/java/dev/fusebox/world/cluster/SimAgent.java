@@ -3,6 +3,7 @@ package dev.fusebox.world.cluster;
 import dev.fusebox.agent.PodAgentInfo;
 import dev.fusebox.agent.PodLifecycle;
 import dev.fusebox.agent.application.Caller;
+import dev.fusebox.agent.check.PassFile;
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.loop.EffectHandlers;
 import dev.fusebox.agent.loop.PeerLinks;
@@ -88,6 +89,7 @@ public final class SimAgent implements Hosts.Agent, PeerLinks {
                         restarts,
                         new ReadinessFile(pod.files()),
                         new AsideMark(pod.files()),
+                        new PassFile(pod.files()),
                         pod.checks(process),
                         () -> 1,
                         pod::onRestartExit));

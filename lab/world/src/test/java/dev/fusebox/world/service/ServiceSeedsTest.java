@@ -20,7 +20,8 @@ class ServiceSeedsTest {
     @CsvSource({
         "20284, its agent restarts during the patience",
         "20372, another member comes back from a crash",
-        "20448, the leader is lost as another member turns slow"
+        "20448, the leader is lost as another member turns slow",
+        "30234, its agent restarts and the leader is lost"
     })
     void hungMemberIsRepairedInTime(String seed, String although) {
         assertThat(ServiceSeeds.run(seed + "-" + seed)).as(although).isEmpty();

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param checksPassed whether the pod has application checks, and each has passed
  * @param checksPending whether one of them has not; agents before 0.6.0 do not say
  * @param answersLate whether the application misses a check only because it is slow; likewise
- * @param lastPass when a check that fails has last passed, by the node's clock; likewise
+ * @param lastPass when a check that fails or is pending is last known to have passed, by the node's clock; likewise
  */
 public record ReportedSupervisors(
         boolean supported,

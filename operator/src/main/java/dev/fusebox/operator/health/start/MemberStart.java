@@ -56,7 +56,7 @@ final class MemberStart {
      * @param passed whether each check has passed at some time in the agent's life
      * @param pending whether one has not
      * @param failed whether the agent reports a failure of the application
-     * @param lastPass when a check that fails has last passed, by the node's clock
+     * @param lastPass when a check that fails or is pending is last known to have passed, by the node's clock
      * @param window the time in which an agent finds that a check fails
      */
     record Checks(
@@ -133,17 +133,27 @@ final class MemberStart {
         }
         heard = true;
         checkIsNew |= checks.pending();
-        if (checks.passed() && (passedNanos.isPresent() || hasPassedInThisRun(checks, nowNanos))) {
+        boolean passedBeforeRestart = checks.pending()
+                && passedNanos.isEmpty()
+                && checks.lastPass().filter(this::isInThisRun).isPresent();
+        if (passedBeforeRestart
+                || (checks.passed() && (passedNanos.isPresent() || hasPassedInThisRun(checks, nowNanos)))) {
             passedNanos = Optional.of(nowNanos);
         }
+    }
+
+    private boolean isInThisRun(Instant pass) {
+        return start().since()
+                .filter(since -> pass.isAfter(since.plus(ContainerStart.SLACK)))
+                .isPresent();
     }
 
     private boolean hasPassedInThisRun(Checks checks, long nowNanos) {
         if (checkIsNew) {
             return true;
         }
-        if (checks.lastPass().isPresent() && start().since().isPresent()) {
-            return checks.lastPass().get().isAfter(start().since().get().plus(ContainerStart.SLACK));
+        if (checks.lastPass().isPresent()) {
+            return isInThisRun(checks.lastPass().get());
         }
         if (checks.failed()) {
             // If the agent names no pass, a new leader needs another sign that the start is over.
