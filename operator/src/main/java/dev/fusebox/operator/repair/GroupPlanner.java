@@ -142,7 +142,7 @@ public final class GroupPlanner {
         }
         against = limits.against(spec.remediation());
         Situations situations = new Situations(group, limits, history, cluster);
-        Map<String, Members> members = views.update(group.state(), suspects.keySet(), cluster);
+        Map<String, Members> members = views.update(group.state(), suspects, cluster);
         suspects.forEach((pod, evidence) ->
                 situations.addSuspect(pod, evidence, Objects.requireNonNull(members.get(pod.uid()))));
         RepairHistory known = history.orElse(RepairHistory.empty(spec)).current(spec, now.wall());

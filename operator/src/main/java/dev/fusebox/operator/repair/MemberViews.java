@@ -5,11 +5,12 @@ import dev.fusebox.operator.health.input.AgentStates.Connection;
 import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.rules.Evidence;
 import dev.fusebox.operator.rules.Members;
 import dev.fusebox.operator.rules.Startup;
 import dev.fusebox.proto.v1.VerdictKind;
-import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -44,13 +45,13 @@ final class MemberViews {
     }
 
     /** Returns the view of each suspect, by its UID. */
-    Map<String, Members> update(GroupState state, Collection<PodFact> suspects, ClusterView cluster) {
+    Map<String, Members> update(GroupState state, Map<PodFact, Evidence> suspects, ClusterView cluster) {
         if (suspects.isEmpty() && failures.isEmpty()) {
             return Map.of();
         }
         Availability availability = state.availability();
         forgetEndedFailures(state, state.healthyMembers());
-        Set<String> well = well(state, cluster);
+        Set<String> well = well(state, suspects, cluster);
         Set<String> away = state.selected().stream()
                 .filter(pod ->
                         isAway(availability.of(pod.uid())) || cluster.stale().contains(pod.node()))
@@ -61,7 +62,7 @@ final class MemberViews {
                 state.selected().size() < size || !state.unreplaced().isEmpty();
         long nowNanos = cluster.now().nanos();
         Map<String, Members> views = new HashMap<>();
-        for (PodFact pod : suspects) {
+        for (PodFact pod : suspects.keySet()) {
             Waits waits = failures.computeIfAbsent(
                     pod.uid(), uid -> new Waits(pod.containers().restarts(), nowNanos));
             // A job under fusebox-run needs all its members, so a failed one keeps nothing going.
@@ -85,12 +86,17 @@ final class MemberViews {
         return views;
     }
 
-    /** A member can be well outside an epoch, because none begins while too many others fail. */
-    private static Set<String> well(GroupState state, ClusterView cluster) {
+    /** A member can be well outside an epoch, because none begins while too many others fail. Its case then stays open. */
+    private static Set<String> well(GroupState state, Map<PodFact, Evidence> suspects, ClusterView cluster) {
         Set<String> unreachable = state.cases().stream()
                 .filter(open -> open.is(VerdictKind.UNREACHABLE))
                 .map(Case::uid)
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(HashSet::new));
+        suspects.forEach((pod, evidence) -> {
+            if (evidence.probes().reached()) {
+                unreachable.remove(pod.uid());
+            }
+        });
         return state.selected().stream()
                 .filter(cluster::hears)
                 .map(PodFact::uid)

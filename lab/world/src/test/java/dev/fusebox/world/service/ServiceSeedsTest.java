@@ -21,10 +21,16 @@ class ServiceSeedsTest {
         "20284, its agent restarts during the patience",
         "20372, another member comes back from a crash",
         "20448, the leader is lost as another member turns slow",
-        "30234, its agent restarts and the leader is lost"
+        "30234, its agent restarts and the leader is lost",
+        "40374, the only well member was unreachable for a moment"
     })
     void hungMemberIsRepairedInTime(String seed, String although) {
         assertThat(ServiceSeeds.run(seed + "-" + seed)).as(although).isEmpty();
+    }
+
+    @Test
+    void readyEndsWhenAStatefulSetWantsAPodBackThatCannotTerminate() {
+        assertThat(ServiceSeeds.run("40431-40431")).isEmpty();
     }
 
     @Test

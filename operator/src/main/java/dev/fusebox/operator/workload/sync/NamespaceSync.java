@@ -45,6 +45,7 @@ final class NamespaceSync {
     /** A pass begins no attempt after this time, so that its facts are fresh and other namespaces get their turn. */
     private static final long PASS_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    private static final long REPLICAS_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long SETTINGS_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final String namespace;
@@ -151,12 +152,16 @@ final class NamespaceSync {
         return tasks;
     }
 
-    /** A group that misses a pod keeps asking, because no pod need change when its owner comes to want fewer. */
+    /**
+     * A group that misses a pod keeps asking, because no pod need change when its owner comes to want fewer. So does a
+     * group with a terminating pod, which keeps a StatefulSet that wants more from creating them.
+     */
     private Task replicasTask(ExistingGroup group, FailureGroup object, NamespaceView view) {
         Map<String, Boolean> ending = view.selectedBy(group.selector()).stream()
                 .collect(Collectors.toMap(WorkloadPod::uid, WorkloadPod::ending));
         boolean degraded = StatusComposer.isDegraded(Optional.ofNullable(object.getStatus()));
-        return new Task("replicas " + group.uid(), List.of(ending, degraded), 0, attempts -> {
+        long round = !degraded && ending.containsValue(true) ? nowNanos() / REPLICAS_NANOS : 0;
+        return new Task("replicas " + group.uid(), List.of(ending, degraded, round), 0, attempts -> {
             Outcome outcome = replicas.read(group, view);
             return degraded ? Outcome.RETRY : outcome;
         });

@@ -81,6 +81,8 @@ final class DeadlineReferee {
             }
             if (onlyRepairCures(pod)) {
                 demandRepair(pod, clocks);
+            } else {
+                waitFor(clocks, 0);
             }
         });
     }
@@ -117,7 +119,8 @@ final class DeadlineReferee {
                 .filter(other -> other != pod && (symptoms.matters(other) || !other.isOnLostNode()))
                 .toList();
         boolean anotherIsAway = others.size() < service.wanted() - 1
-                || others.stream().anyMatch(other -> other.isDeleted() || !(other.serves() || other.isImpaired()));
+                || others.stream()
+                        .anyMatch(other -> other.isDeleted() || !(other.serves() || hangsAfterItsStart(other)));
         clocks.delayedSeconds += anotherIsAway ? 1 : 0;
         boolean delayed = anotherIsAway && clocks.delayedSeconds <= Waits.LONGEST_SECONDS + group.patienceSeconds();
         if (isStorm(pod, hasOutlastedAStorm(pod, clocks, others))) {
@@ -135,6 +138,10 @@ final class DeadlineReferee {
         } else {
             violation.accept(Rule.NO_REPAIR, "nothing has forbidden the repair of " + pod + " for a minute");
         }
+    }
+
+    private static boolean hangsAfterItsStart(ServicePod pod) {
+        return pod.isImpaired() && pod.main.server().filter(Server::listens).isPresent();
     }
 
     private static void waitFor(Clocks clocks, int seconds) {
