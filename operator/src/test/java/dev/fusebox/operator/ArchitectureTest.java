@@ -41,7 +41,7 @@ class ArchitectureTest {
 
     /** The methods that only read, in the types of health that have state. */
     private static final Pattern QUERIES =
-            Pattern.compile("AgentStates[.](burn|connection|epochOf|isAttached|supervisors)"
+            Pattern.compile("AgentStates[.](applicationHealthy|burn|connection|epochOf|isAttached|supervisors)"
                     + "|ClusterFacts[.](leases|node|nodeState|nodes|pod|podsOn)|NodeLeaseTracker[.]freshness");
 
     @ArchTest
