@@ -1,4 +1,4 @@
-"""What kubectl apply says about misplaced labels and a guess among several containers, in dry runs on a real API server."""
+"""What kubectl apply says about wrong labels and a guess among containers, in dry runs on a real API server."""
 
 import json
 import re
