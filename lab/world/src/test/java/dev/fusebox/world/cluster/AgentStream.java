@@ -8,6 +8,7 @@ import dev.fusebox.operator.ingest.RedundantReports;
 import dev.fusebox.operator.ingest.RosterDiffEncoder;
 import dev.fusebox.operator.ingest.RosterDiffs;
 import dev.fusebox.proto.v1.AgentMessage;
+import dev.fusebox.proto.v1.IdleSummary;
 import dev.fusebox.proto.v1.OperatorMessage;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
@@ -32,6 +33,7 @@ final class AgentStream extends ClientCall<AgentMessage, OperatorMessage> {
     private final List<Runnable> inTransit = new ArrayList<>();
     private final int keepAliveSeconds;
     private Listener<OperatorMessage> listener = new Listener<>() {};
+    private IdleSummary lastSummary = IdleSummary.getDefaultInstance();
     private int silentSeconds;
     private boolean closedAtAgent;
 
@@ -58,7 +60,19 @@ final class AgentStream extends ClientCall<AgentMessage, OperatorMessage> {
     @Override
     public void sendMessage(AgentMessage message) {
         pod.onSent(message);
+        lastSummary = message.hasIdle() ? pod.release().known(message).getIdle() : lastSummary;
         sendToOperator(pod.release().known(message));
+    }
+
+    /** Returns the summary that the agent sends every ten seconds while nothing changes. */
+    AgentMessage repeatedSummary() {
+        return AgentMessage.newBuilder()
+                .setIdle(lastSummary.toBuilder()
+                        .clearContactRequests()
+                        .clearLastAnswers()
+                        .clearFirstSteps()
+                        .clearFailure())
+                .build();
     }
 
     void sendToOperator(AgentMessage message) {

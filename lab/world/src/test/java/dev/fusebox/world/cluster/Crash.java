@@ -10,6 +10,12 @@ public enum Crash {
     /** A broken GPU and a bug both print this. */
     EXCEPTION(CommandFailure.Symptom.RAISED, 1, "RuntimeError: CUDA error: unspecified launch failure"),
     STORAGE(CommandFailure.Symptom.RAISED, 1, "OSError: [Errno 107] Transport endpoint is not connected"),
+    WATCHDOG(CommandFailure.Symptom.RAISED, 1, """
+            terminate called after throwing an instance of 'c10::DistBackendError'
+              what():  Process group watchdog thread terminated with exception: CUDA error: uncorrectable ECC error encountered
+            Exception raised from run at ProcessGroupNCCL.cpp:2063 (most recent call first):"""),
+    /** NCCL says this for each failed completion, on both ends of a link. */
+    REMOTE_ERROR(CommandFailure.Symptom.LOST_PEER, 1, "ncclRemoteError: A call failed possibly due to a network error"),
     SEGFAULT(CommandFailure.Symptom.KILLED, 139, "Segmentation fault"),
     OUT_OF_MEMORY(
             CommandFailure.Symptom.KILLED,
@@ -28,14 +34,26 @@ public enum Crash {
         this.line = line;
     }
 
+    /** Returns whether the error says only that a peer has gone. */
+    boolean blamesPeer() {
+        return symptom == CommandFailure.Symptom.LOST_PEER;
+    }
+
     boolean mayComeFromNode() {
-        return this == EXIT || this == STORAGE || this == EXCEPTION || this == SEGFAULT;
+        return this == EXIT
+                || this == STORAGE
+                || this == EXCEPTION
+                || this == SEGFAULT
+                || this == WATCHDOG
+                || this == REMOTE_ERROR;
     }
 
     CommandFailure.Builder report(OptionalLong step) {
         CommandFailure.Builder report = CommandFailure.newBuilder()
                 .setSymptom(symptom)
-                .setError(CommandError.newBuilder().setExitCode(exitCode).addLines(line));
+                .setError(CommandError.newBuilder()
+                        .setExitCode(exitCode)
+                        .addAllLines(line.lines().toList()));
         step.ifPresent(report.getErrorBuilder()::setStep);
         return report;
     }

@@ -7,6 +7,7 @@ import dev.fusebox.core.time.Nanos;
 import dev.fusebox.proto.v1.SupervisorReport.State;
 import dev.fusebox.world.cluster.SimLocalApi.EpochEnd;
 import dev.fusebox.world.cluster.SupervisorMachine.Cause;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 
 /**
@@ -22,6 +23,9 @@ final class Execution {
     final long epoch;
     boolean burntFuse;
     boolean givesUp;
+
+    /** For how long the job had hung, if that has ended the epoch. */
+    OptionalInt hungSeconds = OptionalInt.empty();
 
     private final SimSupervisor supervisor;
     private final SimProcess process;
@@ -145,6 +149,11 @@ final class Execution {
         });
     }
 
+    /** Returns whether the command has burnt the fuse with an error of its own. */
+    boolean isOwnFailure() {
+        return burntFuse && !command.crash.blamesPeer();
+    }
+
     void onSigterm() {
         step("sigterm", machine::onSigterm);
     }
@@ -162,6 +171,7 @@ final class Execution {
                 // A forced deletion may follow while the command ends.
                 stopWatching = supervisor.watch(SimLocalApi.UNTIL_POD_DELETED, this::onEpochEnd);
             }
+            supervisor.pod.agent().ifPresent(agent -> hungSeconds = agent.localApi.hungSeconds(epoch));
             machine.onEpochEnd(end);
         });
     }
@@ -184,10 +194,10 @@ final class Execution {
     }
 
     private void reportFailure() {
-        boolean own = command.crash != Crash.LOST_PEER;
+        boolean own = !command.crash.blamesPeer();
         Trigger trigger = own ? Trigger.COMMAND_FAILED : Trigger.COMMAND_LOST_PEER;
         Consumer<Boolean> onBurn = first -> {
-            burntFuse = first && own;
+            burntFuse = first;
             if (supervisor.job.labelled) {
                 client.post(
                         api -> api.reportFailure(epoch, command.crash.report(command.step), first),
@@ -195,7 +205,7 @@ final class Execution {
                         () -> {});
             }
             // An exit after another member's burn costs no restart.
-            givesUp = burntFuse && !mayRestart;
+            givesUp = isOwnFailure() && !mayRestart;
             if (givesUp) {
                 announced();
             } else {

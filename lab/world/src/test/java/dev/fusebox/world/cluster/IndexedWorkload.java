@@ -71,6 +71,13 @@ public final class IndexedWorkload {
         return created;
     }
 
+    /** Sets how often pods of that index have failed, from which the Job's back-off grows. Returns the previous count. */
+    public int exchangeFailures(int index, int failures) {
+        int before = places.get(index).failures;
+        places.get(index).failures = failures;
+        return before;
+    }
+
     RunRules rules() {
         int counted = sum(place -> place.countedFailures);
         return rulesByCounts.computeIfAbsent(
@@ -88,7 +95,7 @@ public final class IndexedWorkload {
 
     void sync() {
         List<SimPod> ended = world.pods.stream()
-                .filter(pod -> world.api.has(pod.path) && pod.isReplaceable())
+                .filter(pod -> pod.group == group && world.api.has(pod.path) && pod.isReplaceable())
                 .toList();
         int containerRestarts = sum(place -> place.pod.map(SimPod::restarts).orElse(0));
         boolean disturbed = containerRestarts > 0
@@ -126,7 +133,7 @@ public final class IndexedWorkload {
         places.forEach(place -> place.unscheduled.ifPresent(manifest -> world.api.remove(manifest.path())));
         if (!failed
                 && places.stream().allMatch(place -> place.pod.isEmpty())
-                && world.pods.stream().allMatch(SimPod::isReplaceable)) {
+                && world.pods.stream().allMatch(pod -> pod.group != group || pod.isReplaceable())) {
             deletesAll = false;
             places.replaceAll(old -> new Place());
         }
@@ -162,6 +169,7 @@ public final class IndexedWorkload {
                 place.unscheduled.orElseGet(() -> new PodManifest(group, world.nextHost(), OptionalInt.of(index)));
         Optional<SimNode> node = scheduler.place(
                 index,
+                place.failures == 0 ? OptionalInt.of(restarts) : OptionalInt.empty(),
                 places.stream()
                         .flatMap(each -> each.pod.stream())
                         .map(pod -> pod.node)

@@ -90,7 +90,7 @@ final class Informers {
         } else {
             connected = isSilent() || replica.link.isOpen();
         }
-        replica.submit(new HubInput.LeaseWatch(connected, replica.process.nowNanos()));
+        replica.submit(new HubInput.LeaseWatch(connected, replica.nowNanos()));
         deliver();
     }
 
@@ -112,7 +112,7 @@ final class Informers {
                                     name,
                                     object.at("/spec/renewTime").asText(),
                                     World.nanos(SimNode.LEASE_SECONDS),
-                                    replica.process.nowNanos()));
+                                    replica.nowNanos()));
         } else if (change.path().startsWith(SimNode.NODES)) {
             replica.submit(
                     deleted
@@ -198,7 +198,7 @@ final class Informers {
     }
 
     private void reconcile(FailureGroup group, String path) {
-        sync.sync(group, replica.process.nowNanos(), world.wall())
+        sync.sync(group, replica.nowNanos(), world.wall())
                 .filter(status -> !GroupSync.hasStatus(group, status))
                 .map(status -> GroupSync.document(group, status))
                 .ifPresent(document -> write(group, path, document));

@@ -1,9 +1,11 @@
 package dev.fusebox.world.cluster;
 
 import dev.fusebox.core.member.Notice;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +28,7 @@ public final class NoticeReferee {
 
     private final World world;
     private final Consumer<String> violation;
+    private final List<String> violations = new ArrayList<>();
     private final Map<SimPod, View> views = new LinkedHashMap<>();
     private final Map<SimPod, Set<Long>> burns = new HashMap<>();
     private final Map<SimPod, Set<Long>> heardBurns = new HashMap<>();
@@ -50,7 +53,18 @@ public final class NoticeReferee {
 
     NoticeReferee(World world, Consumer<String> violation) {
         this.world = world;
-        this.violation = violation;
+        this.violation = violation.andThen(violations::add);
+    }
+
+    /** Returns the failures that were not told, or told twice. */
+    public List<String> violations() {
+        return List.copyOf(violations);
+    }
+
+    void forget(SimPod pod) {
+        views.remove(pod);
+        burns.remove(pod);
+        heardBurns.remove(pod);
     }
 
     /** Returns whether the pod was notified of the burn of that epoch. */

@@ -76,6 +76,16 @@ public final class Operators {
                 .findFirst();
     }
 
+    /** Returns the replicas that have not ended. */
+    List<Replica> running() {
+        return replicas.stream().filter(replica -> !replica.process.hasEnded()).toList();
+    }
+
+    /** Ends both replicas. New ones start after that time. */
+    public void loseAll(double seconds) {
+        running().forEach(replica -> replica.lose(seconds));
+    }
+
     /** Makes the watches of all replicas deliver nothing for that long. */
     void delayWatches(double seconds) {
         replicas.forEach(replica -> replica.delayWatches(seconds));
@@ -88,7 +98,7 @@ public final class Operators {
 
     /** Installs the operator anew, which loses the leader's Lease. */
     public void reinstall() {
-        replicas.stream().filter(replica -> !replica.process.hasEnded()).forEach(Replica::crash);
+        running().forEach(Replica::crash);
         world.api.remove(LeaderLease.PATH);
     }
 

@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -16,15 +18,25 @@ import java.util.function.Predicate;
 public final class Program {
     public static final int TIMEOUT_SECONDS = 600;
 
-    /** A defect strikes at this step of a run, before the next checkpoint. */
+    /** Unless {@link #defectStep} draws another, a defect strikes at this step of a run, before the next checkpoint. */
     public static final int CRASH_STEP = 5;
 
     private static final int CHECKPOINT_STEPS = 30;
+    private static final double SLOW_SPEED = 0.8;
 
     /** How long the ranks load after they have met. */
     public int startSeconds = 1;
 
     public boolean reportsSteps;
+
+    /** Draws, for each run, the step from which a defect strikes. */
+    public IntSupplier defectStep = () -> CRASH_STEP;
+
+    /** False while the program has a bug that comes before each checkpoint. */
+    public boolean saves = true;
+
+    /** While this is true, all ranks fail as soon as they load or step. */
+    public boolean storageIsDown;
 
     /** Whether a rank fails as soon as a peer's connection closes, as over TCP. Over InfiniBand it blocks. */
     public boolean failsWithPeers;
@@ -44,6 +56,7 @@ public final class Program {
     private final List<Run> runs = new ArrayList<>();
     private long checkpoint;
     private int steadySeconds;
+    private double slowedSeconds;
     private int starts;
     private double startedAt;
 
@@ -60,11 +73,21 @@ public final class Program {
         void fail(Crash how, OptionalLong step);
     }
 
+    /**
+     * What a probe inside a rank sees.
+     *
+     * @param stillSeconds since the last step; 0 while the rank loads or steps
+     * @param waits whether the rank stands in a collective
+     */
+    record Sight(int stillSeconds, boolean waits) {}
+
     /** Ranks that have met. */
     private final class Run {
         final List<Rank> ranks;
         final long resumed = checkpoint;
-        int steps = -startSeconds;
+        final int strikeStep = defectStep.getAsInt();
+        double steps = -startSeconds;
+        Optional<Rank> hung = Optional.empty();
         int blockedSeconds;
         int pauseSeconds;
 
@@ -77,22 +100,65 @@ public final class Program {
             if (pauseSeconds > 0 && --pauseSeconds == 0 && canCommunicate(ranks)) {
                 onPause.accept(false);
             }
-            if (pauseSeconds > 0 || !canCommunicate(ranks)) {
+            if (hung.isPresent() || pauseSeconds > 0 || !canCommunicate(ranks)) {
                 blockedSeconds++;
                 ranks.stream()
+                        .filter(rank -> !hung.equals(Optional.of(rank)))
                         .filter(rank -> blockedSeconds >= TIMEOUT_SECONDS || seesClosedConnection(rank))
                         .toList()
                         .forEach(rank -> fail(rank, Crash.LOST_PEER));
                 return false;
             }
             blockedSeconds = 0;
-            steps++;
-            if (steps >= CRASH_STEP) {
+            if (storageIsDown) {
+                ranks.forEach(rank -> fail(rank, Crash.STORAGE));
+                return false;
+            }
+            work(1);
+            if (steps >= strikeStep) {
                 defects.forEach((where, how) ->
                         ranks.stream().filter(rank -> where.test(rank.pod())).forEach(rank -> fail(rank, how)));
             }
-            checkpoint = Math.max(checkpoint, resumed + steps - Math.floorMod(steps, CHECKPOINT_STEPS));
+            ranks.forEach(rank -> rank.pod().node.defects.forEach(defect -> strike(rank, defect)));
             return steps > 0;
+        }
+
+        void work(int seconds) {
+            boolean slow = steps >= 0
+                    && ranks.stream().anyMatch(rank -> rank.pod().node.defects.contains(NodeDefect.SLOW));
+            double done = slow ? SLOW_SPEED * seconds : seconds;
+            steps += done;
+            slowedSeconds += seconds - done;
+            if (saves) {
+                checkpoint =
+                        Math.max(checkpoint, resumed + (long) steps - Math.floorMod((long) steps, CHECKPOINT_STEPS));
+            }
+        }
+
+        void strike(Rank rank, NodeDefect defect) {
+            boolean allowsNoStep = defect == NodeDefect.DEAD_LINK || defect == NodeDefect.GPU_LOST;
+            if (steps < (allowsNoStep ? 1 : strikeStep)) {
+                return;
+            }
+            switch (defect) {
+                case GPU_RAISES, GPU_LOST -> fail(rank, Crash.EXCEPTION);
+                case GPU_ABORTS -> fail(rank, Crash.WATCHDOG);
+                case GPU_HANGS -> hung = Optional.of(rank);
+                case DEAD_LINK -> {
+                    // Either end may be the first to complain.
+                    List<Rank> ends = List.of(rank, ranks.get((ranks.indexOf(rank) + 1) % ranks.size()));
+                    (strikeStep % 2 == 0 ? ends : ends.reversed()).forEach(end -> fail(end, Crash.REMOTE_ERROR));
+                }
+                case SLOW -> {}
+            }
+        }
+
+        boolean isSound() {
+            return hung.isEmpty()
+                    && ranks.stream()
+                            .map(Rank::pod)
+                            .allMatch(pod -> pod.node.defects.stream().allMatch(NodeDefect.SLOW::equals)
+                                    && defects.keySet().stream().noneMatch(where -> where.test(pod)));
         }
 
         boolean seesClosedConnection(Rank rank) {
@@ -105,7 +171,9 @@ public final class Program {
 
         void fail(Rank rank, Crash how) {
             if (rank.isUndisturbed()) {
-                rank.fail(how, reportsSteps && steps > 0 ? OptionalLong.of(resumed + steps) : OptionalLong.empty());
+                rank.fail(
+                        how,
+                        reportsSteps && steps > 0 ? OptionalLong.of(resumed + (long) steps) : OptionalLong.empty());
             }
         }
     }
@@ -160,6 +228,12 @@ public final class Program {
         runs.forEach(run -> run.ranks.stream().filter(rank -> rank.pod() == pod).forEach(rank -> run.fail(rank, how)));
     }
 
+    /** Lets the pod's rank stand still for the rest of its run, if it has met its peers. */
+    public void hang(SimPod pod) {
+        runs.forEach(run ->
+                run.ranks.stream().filter(rank -> rank.pod() == pod).forEach(rank -> run.hung = Optional.of(rank)));
+    }
+
     /** Lets the pod's rank crash, and leave a process behind that survives SIGKILL. */
     public void crashAndStay(SimPod pod) {
         onStuck.accept(pod);
@@ -172,6 +246,49 @@ public final class Program {
             runs.forEach(run -> run.pauseSeconds = seconds);
             onPause.accept(true);
         }
+    }
+
+    /** Returns what the rank does; empty before it has met its peers. In a pause, the others wait for the first. */
+    Optional<Sight> sight(Rank rank) {
+        return runs.stream().filter(run -> run.ranks.contains(rank)).findFirst().map(run -> {
+            Optional<Rank> awaited =
+                    run.hung.or(() -> Optional.of(run.ranks.getFirst()).filter(any -> run.pauseSeconds > 0));
+            return new Sight(run.blockedSeconds, !awaited.equals(Optional.of(rank)));
+        });
+    }
+
+    /** Returns whether the job steps, and will go on so until something else happens. */
+    public boolean isSteady() {
+        return steadySeconds > 0
+                && !storageIsDown
+                && !hasLooseEnds()
+                && runs.stream().allMatch(Run::isSound);
+    }
+
+    /** Makes the steps of that much skipped time, if the job is steady. */
+    public void skip(int seconds) {
+        if (isSteady()) {
+            runs.forEach(run -> run.work(seconds));
+            steadySeconds += seconds;
+        }
+    }
+
+    /** Returns the number of saved steps. */
+    public long checkpoint() {
+        return checkpoint;
+    }
+
+    /** Returns the saved steps, and those of a run that goes on. */
+    public double progress() {
+        return runs.stream()
+                .filter(run -> run.blockedSeconds == 0 && canCommunicate(run.ranks))
+                .mapToDouble(run -> run.resumed + run.steps)
+                .reduce(checkpoint, Math::max);
+    }
+
+    /** Returns the time that slow nodes have cost. */
+    public double slowedSeconds() {
+        return slowedSeconds;
     }
 
     /** Returns for how long the job has made its steps without a break. */

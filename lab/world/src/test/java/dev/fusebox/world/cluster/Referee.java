@@ -34,6 +34,7 @@ public final class Referee {
     private final Periods lost = new Periods();
     private final Periods taken = new Periods();
     private final Periods forbidden = new Periods();
+    private boolean onlyNotices;
 
     /** The periods in which something was true of each node, pod or group. */
     private final class Periods {
@@ -63,12 +64,21 @@ public final class Referee {
         this.deadlines = new RepairDeadlines(world, this::violation);
         stop = world.everySecond(() -> {
             notices.sample();
+            if (onlyNotices) {
+                return;
+            }
             replacements.ifPresentOrElse(ReplacementReferee::sample, () -> {
                 sample();
                 forced.sample();
                 deadlines.check();
             });
         });
+    }
+
+    /** Leaves the operator's actions unjudged. Call it again after each new job. */
+    public void judgeOnlyNotices() {
+        onlyNotices = true;
+        replacements = Optional.empty();
     }
 
     /** Returns what the operator did, such as "evicted m0", "held n0" and "released n0". */

@@ -12,6 +12,7 @@ import dev.fusebox.operator.leader.Leadership;
 import dev.fusebox.operator.leader.LeadershipListener;
 import dev.fusebox.operator.leader.Redirects;
 import dev.fusebox.operator.repair.Job;
+import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.status.EventComposer;
 import dev.fusebox.operator.status.GroupEvent;
 import dev.fusebox.proto.v1.AgentMessage;
@@ -42,6 +43,12 @@ public final class Replica implements LeadershipListener {
     private final ExitAnswers exits;
     private final Map<String, AgentStream> streams = new TreeMap<>();
     private final List<HubInput> inbox = new ArrayList<>();
+
+    /** True in a turn of skipped time, until the hub has had an effect. */
+    private boolean idle;
+
+    /** The election's clock leaves skipped time out. This is how much of it there was when the term began. */
+    private long skippedBeforeTermNanos;
 
     Replica(World world, String name) {
         this.world = world;
@@ -121,7 +128,41 @@ public final class Replica implements LeadershipListener {
     }
 
     Moment now() {
-        return new Moment(process.nowNanos(), world.wall(), leadership.isLeader(), leadership.sinceNanos());
+        return new Moment(
+                nowNanos(), world.wall(), leadership.isLeader(), leadership.sinceNanos() + skippedBeforeTermNanos);
+    }
+
+    /** Returns the hub's monotonic time, which includes skipped time. */
+    long nowNanos() {
+        return process.nowNanos() + world.alarms.skippedNanos();
+    }
+
+    boolean rests() {
+        return process.runs() && link.isOpen() && !isRepairing();
+    }
+
+    /** Gives the hub the last of the renewals and the agents' messages that were skipped. */
+    void catchUp() {
+        Moment now = now();
+        receiveInbox(now);
+        hub.receive(new HubInput.LeaseWatch(true, now.nanos()), now);
+        String renewed = String.valueOf(now.nanos());
+        for (SimNode node : world.nodes) {
+            if (node.reachesApi()) {
+                long duration = World.nanos(SimNode.LEASE_SECONDS);
+                hub.receive(new HubInput.LeaseSeen(node.name, renewed, duration, now.nanos()), now);
+            }
+        }
+        streams.forEach((uid, stream) -> hub.receive(new HubInput.AgentReported(uid, stream.repeatedSummary()), now));
+    }
+
+    /** Lets the hub do what is due, and returns whether that has no effect. */
+    boolean turnsWithoutEffect() {
+        idle = true;
+        turn();
+        boolean stayedIdle = idle;
+        idle = false;
+        return stayedIdle;
     }
 
     void submit(HubInput input) {
@@ -133,21 +174,31 @@ public final class Replica implements LeadershipListener {
 
     private void turn() {
         Moment now = now();
-        while (!inbox.isEmpty()) {
-            hub.receive(inbox.removeFirst(), now);
-        }
-        if (hub.advance(now) && world.operators.busy) {
+        receiveInbox(now);
+        if (hub.advance(now) && world.operators.busy && !idle) {
             hub.tickEnded(
                     new Moment(now.nanos() + BUSY_TICK_NANOS, now.wall(), now.leading(), now.leadingSinceNanos()));
         }
     }
 
+    private void receiveInbox(Moment now) {
+        while (!inbox.isEmpty()) {
+            hub.receive(inbox.removeFirst(), now);
+        }
+    }
+
     private void tick() {
         turn();
-        process.after(hub.nextDeadlineNanos() - process.nowNanos(), this::tick);
+        process.after(hub.nextDeadlineNanos() - nowNanos(), this::tick);
     }
 
     private void execute(HubEffect effect) {
+        if (idle && effect instanceof HubEffect.RunJob(Job.Ask review) && world.api.forbidden.isEmpty()) {
+            // The hub reviews its rights every ten minutes, and the model grants them all.
+            inbox.add(new HubInput.JobEnded(review, Result.DONE));
+            return;
+        }
+        idle = false;
         switch (effect) {
             case HubEffect.Send(AgentPush push) -> send(push);
             case HubEffect.AnswerExit question -> exits.answer(question);
@@ -205,6 +256,7 @@ public final class Replica implements LeadershipListener {
     @Override
     public void leading(long term) {
         world.log("operator " + name + " leads, term " + term);
+        skippedBeforeTermNanos = world.alarms.skippedNanos();
         submit(new HubInput.RoleChanged(true));
         informers.reconcileAll();
     }

@@ -18,7 +18,7 @@ final class ReplicaWorkloads {
                 (namespace, subject, event) -> world.log("  event " + event.reason() + ": " + event.message()),
                 replica::submit,
                 replica.leadership::isLeader,
-                replica.process::nowNanos,
+                replica::nowNanos,
                 world::wall,
                 world.planned::nextDouble);
         replica.process.every(TICK_NANOS, new GroupsByLabel(informers.pods, informers::groups, environment)::tick);

@@ -9,9 +9,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.ToIntBiFunction;
 
 /** Places the pods of an {@link IndexedWorkload} on nodes with limited room, and models an autoscaler. */
 public final class Scheduler {
@@ -27,7 +29,13 @@ public final class Scheduler {
     /** The nodes in each pool, of which the job may use only one at a time. */
     public int poolSize = Integer.MAX_VALUE;
 
-    /** The nodes whose room another tenant has taken. */
+    /** Whether a PreferNoSchedule taint has no effect, as under Kueue's own placement. */
+    public boolean ignoresSoftTaints;
+
+    /** Orders the nodes for a start of all pods, given the number of restarts so far. The least comes first. */
+    public ToIntBiFunction<Integer, SimNode> orderForAllPods = (restarts, node) -> 0;
+
+    /** The nodes that the job does not fit, or whose room another tenant has taken. */
     public final Set<SimNode> taken = new HashSet<>();
 
     private final World world;
@@ -40,13 +48,20 @@ public final class Scheduler {
         this.podsPerNode = podsPerNode;
     }
 
-    /** Chooses the node for the next pod with that index, given the nodes of the job's other pods. */
-    Optional<SimNode> place(int index, List<SimNode> used) {
+    /**
+     * Chooses the node for the next pod with that index, given the nodes of the job's other pods.
+     *
+     * @param startOfAll the number of restarts, if the pod is part of a start of all pods
+     */
+    Optional<SimNode> place(int index, OptionalInt startOfAll, List<SimNode> used) {
         List<SimNode> earlier = placed.computeIfAbsent(index, first -> new ArrayList<>());
         Optional<SimNode> found = world.nodes.stream()
                 .filter(node -> hasRoom(node) && (!pinned || earlier.isEmpty() || earlier.getFirst() == node))
                 .filter(node -> used.stream().allMatch(other -> pool(other) == pool(node)))
                 .min(Comparator.<SimNode>comparingLong(node -> -freeInPoolOf(node))
+                        .thenComparingLong(node -> ignoresSoftTaints ? 0 : node.softTaints())
+                        .thenComparingInt(node ->
+                                startOfAll.isPresent() ? orderForAllPods.applyAsInt(startOfAll.getAsInt(), node) : 0)
                         .thenComparingLong(node -> draw(index, earlier.size(), node)));
         found.ifPresent(earlier::add);
         if (found.isEmpty() && !pinned && autoscalerSeconds.isPresent() && provisioning.add(index)) {
@@ -66,13 +81,16 @@ public final class Scheduler {
     }
 
     private long freeInPoolOf(SimNode node) {
+        if (poolSize == Integer.MAX_VALUE) {
+            return 0;
+        }
         return world.nodes.stream()
                 .filter(other -> pool(other) == pool(node) && hasRoom(other))
                 .count();
     }
 
     private int pool(SimNode node) {
-        return world.nodes.indexOf(node) / poolSize;
+        return poolSize == Integer.MAX_VALUE ? 0 : world.nodes.indexOf(node) / poolSize;
     }
 
     boolean hasRoom(SimNode node) {

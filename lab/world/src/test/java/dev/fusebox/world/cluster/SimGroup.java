@@ -41,18 +41,21 @@ public final class SimGroup {
 
     private final World world;
     private boolean evictionsRefused;
-    private int generation = 1;
+    private boolean deleted;
+    private final Runnable stopController;
+    private int generation;
     private JsonNode lastSpec = MissingNode.getInstance();
     private RemediationPolicy policy = RemediationPolicy.DEFAULT;
     private String loggedStatus = "";
 
-    SimGroup(World world, String name, int replicas, String remediation) {
+    SimGroup(World world, String name, int replicas, String remediation, int generation) {
+        this.generation = generation;
         this.world = world;
         this.name = name;
         this.path = path(name);
         this.replicas = replicas;
         world.api.model.watch(change -> {
-            if (change.path().equals(path)) {
+            if (change.path().equals(path) && !deleted) {
                 onChange(change.after());
             }
         });
@@ -62,7 +65,7 @@ public final class SimGroup {
                  'detection':{'heartbeatIntervalMilliseconds':1000,'timeoutMilliseconds':5000,
                   'suspicionTimeoutMilliseconds':1000,'unresponsiveTimeoutMilliseconds':3000}}
                 """.formatted(name, remediation));
-        world.everySecond(this::replacePods);
+        stopController = world.everySecond(this::replacePods);
     }
 
     static String path(String name) {
@@ -82,6 +85,14 @@ public final class SimGroup {
             world.api.model.end(path);
             create(lastSpec.toString());
         });
+    }
+
+    void delete() {
+        deleted = true;
+        stopController.run();
+        String pods = "/api/v1/namespaces/" + name + "/pods/";
+        world.api.model.paths().stream().filter(each -> each.startsWith(pods)).forEach(world.api::remove);
+        world.api.remove(path);
     }
 
     /** Changes fields of the spec. */

@@ -58,6 +58,7 @@ public final class SimJob {
     final JobSettings settings;
     double agentWaitSeconds = 5;
     Consumer<SimCommand> onStart = command -> {};
+    Consumer<CommandAlone> onStartAlone = command -> {};
 
     /** The longest detection timeout of the group, or more. */
     double timeoutSeconds = 5;

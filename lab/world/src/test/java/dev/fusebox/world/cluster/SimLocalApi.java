@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -111,6 +112,18 @@ final class SimLocalApi implements NoticeListener {
                                         .setEpoch(epoch))
                                 .setBurntFuse(burntFuse)))
                 .build()));
+    }
+
+    boolean stepAside(Caller caller) {
+        return lifecycle.supervision().stepAside(caller.process());
+    }
+
+    /** Returns the limit that has run out, if a hang has burnt that epoch. */
+    OptionalInt hungSeconds(long epoch) {
+        return causeOf(epoch).filter(cause -> cause.trigger() == Trigger.HANG).stream()
+                .mapToInt(cause ->
+                        cause.lifeless().map(BurnCause.Lifeless::limitSeconds).orElse(0))
+                .findFirst();
     }
 
     boolean hasGroup() {

@@ -34,6 +34,8 @@ public final class SimNode {
     /** Whether applications crash here soon after each start, as on a broken GPU. */
     public boolean crashesApplications;
 
+    public final List<NodeDefect> defects = new ArrayList<>();
+
     boolean onIsland;
     private final World world;
 
@@ -79,6 +81,11 @@ public final class SimNode {
     /** Ends one {@link #powerOff}. */
     public void powerOn() {
         powerCuts--;
+    }
+
+    /** Shows a new boot in the Node's status. */
+    public void reportNewBoot() {
+        world.api.mergeStatus(path, "{'nodeInfo':{'bootID':'boot-" + (long) world.now() + "'}}");
     }
 
     public void setCutOff(boolean now) {
@@ -143,6 +150,12 @@ public final class SimNode {
 
     public Stream<JsonNode> taints() {
         return world.api.model.stored(path).at("/spec/taints").valueStream();
+    }
+
+    /** Returns the number of PreferNoSchedule taints. */
+    public long softTaints() {
+        return taints().filter(taint -> taint.path("effect").asText().equals("PreferNoSchedule"))
+                .count();
     }
 
     boolean isShutDown() {

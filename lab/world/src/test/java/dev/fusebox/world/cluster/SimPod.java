@@ -21,6 +21,9 @@ public final class SimPod {
             "{'phase':%s,'containerStatuses':[{'name':'app','state':{'terminated':{'exitCode':%d}}}]}";
     private static final String FAILED = ENDED.formatted("'Failed','reason':'Evicted'", 137);
     private static final String EXITED = ENDED.formatted("'Failed'", 1);
+    private static final String KILLED_FOR_MEMORY =
+            ENDED.formatted("'Failed'", 137).replace("137", "137,'reason':'OOMKilled'");
+    private static final String NOT_ADMITTED = "{'phase':'Failed','reason':'UnexpectedAdmissionError'}";
     private static final String SUCCEEDED = ENDED.formatted("'Succeeded'", 0);
 
     public final SimGroup group;
@@ -81,6 +84,9 @@ public final class SimPod {
     /** The status with which the kubelet ends the pod by itself; empty if it does not. */
     private String lastStatus = "";
 
+    /** The status with which the end of the container fails the pod. */
+    private String exitStatus = EXITED;
+
     private boolean failed;
 
     SimPod(World world, PodManifest manifest, SimNode node) {
@@ -125,7 +131,7 @@ public final class SimPod {
 
     /** Returns whether the pod has failed by the end of its container, and not by a disruption. */
     boolean hasExited() {
-        return lastStatus.equals(EXITED);
+        return lastStatus.equals(exitStatus);
     }
 
     int restarts() {
@@ -235,6 +241,12 @@ public final class SimPod {
         application.crash();
     }
 
+    /** Kills the application's container as a whole, as cgroup v2 does when it runs out of memory. */
+    public void killForMemory() {
+        exitStatus = KILLED_FOR_MEMORY;
+        crash();
+    }
+
     public void setFrozen(boolean now) {
         frozen = now;
         application.setFrozen(now);
@@ -320,9 +332,13 @@ public final class SimPod {
                 world.api.mergeStatus(path, lastStatus);
             }
         } else if (isLive() && hasStarted() && !application.runs() && !group.restartsContainers()) {
-            endWith(EXITED);
+            endWith(exitStatus);
         } else if (isLive()) {
             if (world.now() < startsAt) {
+                return;
+            }
+            if (agentStarts == 0 && !started && !hasStarted() && node.defects.contains(NodeDefect.GPU_LOST)) {
+                refuse();
                 return;
             }
             if (!started && !agentImageCrashes) {
@@ -348,6 +364,15 @@ public final class SimPod {
                 world.api.remove(path);
             }
         }
+    }
+
+    private void refuse() {
+        world.log("the kubelet of " + node + " does not admit " + this);
+        exitStatus = NOT_ADMITTED;
+        lastStatus = NOT_ADMITTED;
+        terminating = true;
+        failed = true;
+        world.api.mergeStatus(path, NOT_ADMITTED);
     }
 
     void markNotReady() {

@@ -34,6 +34,8 @@ final class SimSupervisor {
     private final Runnable onExit;
     private final Backoff retry;
     private final Backoff pause;
+    private final FailureCounts failures;
+    private Optional<CommandAlone> alone = Optional.empty();
     private Optional<Execution> execution = Optional.empty();
     private double agentDeadline;
 
@@ -49,11 +51,6 @@ final class SimSupervisor {
     /** The epoch that this supervisor has burnt because it joined late. */
     private long burntEpoch;
 
-    private int failures;
-
-    /** Whether the last command's end is among the failures, until the operator's blame settles that. */
-    private boolean charged;
-
     SimSupervisor(World world, SimPod pod, SimJob job, int number, Runnable onExit) {
         this.world = world;
         this.pod = pod;
@@ -64,6 +61,7 @@ final class SimSupervisor {
         caller = new Caller(pod.name + "-" + number, true);
         retry = new Backoff(world, 0.05, 1);
         pause = new Backoff(world, 1, 30);
+        failures = new FailureCounts(job.restarts);
         agentDeadline = world.now() + job.agentWaitSeconds;
         world.log("the supervisor of " + pod + " starts");
         job.referee.setWaiting(pod, true);
@@ -128,10 +126,27 @@ final class SimSupervisor {
                     .isPresent()) {
                 exit("hands over");
                 job.handedOver();
+            } else if (answer.filter(advice -> advice.getAction() == RunAdvice.Action.STEP_ASIDE)
+                    .isPresent()) {
+                client.call(api -> api.stepAside(caller), TIMEOUT_SECONDS, known -> {
+                    if (known.orElse(false)) {
+                        stepAside();
+                    } else {
+                        goOn.run();
+                    }
+                });
             } else {
                 goOn.run();
             }
         });
+    }
+
+    private void stepAside() {
+        world.log("the supervisor of " + pod + " steps aside");
+        client.close();
+        job.referee.setWaiting(pod, false);
+        alone = Optional.of(new CommandAlone(this));
+        job.onStartAlone.accept(alone.get());
     }
 
     private void awaitEpoch(Runnable again) {
@@ -164,15 +179,12 @@ final class SimSupervisor {
         if (ending) {
             return;
         }
-        if (job.labelled && lastEpoch > 0 && pod.blame.getEpoch() == lastEpoch) {
-            failures += (pod.blame.getChargedList().contains(pod.name) ? 1 : 0) - (charged ? 1 : 0);
-        }
-        if (failures > job.restarts) {
+        if (!failures.settle(pod.name, Optional.of(pod.blame).filter(any -> job.labelled))) {
             exit("gives up");
             return;
         }
         lastEpoch = ranks.epoch();
-        execution = Optional.of(new Execution(this, ranks, renewal, failures < job.restarts));
+        execution = Optional.of(new Execution(this, ranks, renewal, failures.mayRestart()));
         job.referee.setWaiting(pod, false);
     }
 
@@ -235,17 +247,16 @@ final class SimSupervisor {
     }
 
     private void restart(Execution ended) {
-        if (world.now() - ended.command.startedAt >= STEADY_SECONDS) {
-            failures = 0;
+        if (world.now() - ended.command.startedAt - ended.hungSeconds.orElse(0) >= STEADY_SECONDS) {
+            failures.reset();
             pause.reset();
         }
-        charged = ended.burntFuse;
-        failures += charged ? 1 : 0;
+        boolean counts = ended.machine.cause == SupervisorMachine.Cause.FAILED
+                || ended.machine.cause == SupervisorMachine.Cause.EPOCH_OVER;
+        boolean pauses = counts
+                && failures.charge(ended.epoch, ended.burntFuse, ended.isOwnFailure(), ended.hungSeconds.isPresent());
         Runnable backOff = () -> report(State.PAUSED, ended.epoch, () -> process.after(pause.nextNanos(), this::meet));
-        client.post(
-                api -> api.application().restarted(caller),
-                TIMEOUT_SECONDS,
-                ended.burntFuse && failures > 1 ? backOff : this::meet);
+        client.post(api -> api.application().restarted(caller), TIMEOUT_SECONDS, pauses ? backOff : this::meet);
     }
 
     private void awaitPlan() {
@@ -283,7 +294,8 @@ final class SimSupervisor {
     }
 
     void onSigterm() {
-        process.after(0, () -> execution.ifPresentOrElse(Execution::onSigterm, this::endWithoutCommand));
+        Runnable supervised = () -> execution.ifPresentOrElse(Execution::onSigterm, this::endWithoutCommand);
+        process.after(0, () -> alone.ifPresentOrElse(CommandAlone::onSigterm, supervised));
     }
 
     /** A released supervisor does not wait for the preStop hook here. */

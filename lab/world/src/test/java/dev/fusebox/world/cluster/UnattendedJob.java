@@ -59,10 +59,16 @@ public final class UnattendedJob {
 
     /** Adds such a job with {@code --save-within}. */
     public UnattendedJob(World world, Shape shape, String profileName, FailurePolicy policy, int saveWithinSeconds) {
+        this(world, "job", shape, profileName, policy, saveWithinSeconds);
+    }
+
+    /** Adds such a job in that namespace. */
+    public UnattendedJob(
+            World world, String name, Shape shape, String profileName, FailurePolicy policy, int saveWithinSeconds) {
         this.world = world;
         world.log(shape.toString());
         JsonNode profile = LabelledWorkload.settings(profileName);
-        group = world.addGroup("job", shape.pods(), "'podAction':'None'");
+        group = world.addGroup(name, shape.pods(), "'podAction':'None'");
         group.owner = shape.owner();
         job = new SimJob(
                 world,
@@ -93,6 +99,7 @@ public final class UnattendedJob {
     /** Lets the commands run that program. */
     public void run(Program program) {
         job.onStart = program::started;
+        job.onStartAlone = program::started;
         program.onStuck = job.unkillable::add;
     }
 

@@ -64,8 +64,13 @@ public final class WatchedRanks {
         if (start.lock() == Lock.BEFORE_RENDEZVOUS) {
             return new RankSample(nanos, 0, 0, List.of(), OptionalLong.of(still), 0);
         }
+        return sample(command, still, command.rank() > 0, nanos);
+    }
+
+    /** Returns the sample of a rank that has stood still for that many milliseconds. */
+    static RankSample sample(SimCommand command, long still, boolean waits, long nanos) {
         int size = command.ranks.members().size();
-        RankProcess.State standing = command.rank() == 0 ? RankProcess.State.WORKING : RankProcess.State.WAITING;
+        RankProcess.State standing = waits ? RankProcess.State.WAITING : RankProcess.State.WORKING;
         RankProcess.State state = still < 1_000 ? RankProcess.State.MOVING : standing;
         RankProcess.Operation operation = state == RankProcess.State.WAITING
                 ? new RankProcess.Operation("all_reduce", "0", size, 50, "")

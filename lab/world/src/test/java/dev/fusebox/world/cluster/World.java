@@ -23,7 +23,7 @@ public final class World implements AutoCloseable {
     public static final String FENCE = "'nodeAction':'RemediationTemplate','remediationTemplate':"
             + "{'apiVersion':'fence.example/v1','kind':'FenceTemplate','name':'fence'}";
 
-    private static final int MAX_PODS = 128;
+    private static final int FEW_PODS = 128;
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
     public final SplittableRandom random;
@@ -39,12 +39,15 @@ public final class World implements AutoCloseable {
     public final Referee referee;
     public final Hosts hosts;
     final Grants grants;
+    final Alarms alarms;
 
-    /** All pods that ever existed. */
+    /** All pods that ever existed, unless they were forgotten. */
     final List<SimPod> pods = new ArrayList<>();
 
     private final List<String> timeline = new ArrayList<>();
+    private final int maxPods;
     private int usedHosts;
+    private int retiredGroups;
 
     /** Creates a cluster with that many nodes, two replicas of the operator, and no group. */
     public World(long seed, int nodeCount) {
@@ -53,10 +56,17 @@ public final class World implements AutoCloseable {
 
     /** Creates such a cluster, whose operator has those grants. */
     public World(long seed, int nodeCount, Grants grants) {
+        this(seed, nodeCount, grants, FEW_PODS);
+    }
+
+    /** Creates such a cluster, in which that many pods can be created in all. */
+    public World(long seed, int nodeCount, Grants grants, int maxPods) {
+        this.maxPods = maxPods;
         this.grants = grants;
         random = new SplittableRandom(seed);
         planned = new SplittableRandom(seed).split();
-        hosts = new Hosts(MAX_PODS, seed);
+        hosts = new Hosts(maxPods, seed);
+        alarms = new Alarms(hosts);
         api.model.clock(this::wall);
         api.store(TEMPLATE, "{'metadata':{'name':'fence'},'spec':{'template':{'spec':{'how':'off'}}}}");
         for (int i = 0; i < nodeCount; i++) {
@@ -70,14 +80,29 @@ public final class World implements AutoCloseable {
 
     /** Adds a workload and its group in mode Enforce, with further fields of {@code spec.remediation}. */
     public SimGroup addGroup(String name, int members, String remediation) {
-        SimGroup group = new SimGroup(this, name, members, remediation);
+        SimGroup group = new SimGroup(this, name, members, remediation, 1_000 * retiredGroups + 1);
         groups.add(group);
         return group;
     }
 
+    /** Deletes the group and its workload, and its pods by force. A new group may then take its name. */
+    public void retire(SimGroup group) {
+        groups.remove(group);
+        retiredGroups++;
+        group.delete();
+    }
+
+    /** Forgets the pods that have ended and are deleted, which would slow a long run down. */
+    public void forgetDeletedPods() {
+        List<SimPod> deleted =
+                pods.stream().filter(pod -> pod.isGone() && !api.has(pod.path)).toList();
+        pods.removeAll(deleted);
+        deleted.forEach(referee.notices::forget);
+    }
+
     /** Returns whether the network has no room for another pod. */
     public boolean isOutOfHosts() {
-        return usedHosts >= MAX_PODS;
+        return usedHosts >= maxPods;
     }
 
     /** Returns an unused number on the network. */
@@ -116,8 +141,13 @@ public final class World implements AutoCloseable {
         return condition.getAsBoolean();
     }
 
+    /** Runs the task after that time. A wait of up to a second, as in a loop, is put off by skipped time. */
     public void after(double seconds, Runnable task) {
-        hosts.after(nanos(seconds), task);
+        if (seconds > 1) {
+            alarms.add(nanos(seconds), task);
+        } else {
+            hosts.after(nanos(seconds), task);
+        }
     }
 
     /** Runs the task once per second, and returns what stops that. */
@@ -133,11 +163,11 @@ public final class World implements AutoCloseable {
     }
 
     public double now() {
-        return hosts.nowNanos() / 1e9;
+        return alarms.nowNanos() / 1e9;
     }
 
     public Instant wall() {
-        return START.plusNanos(hosts.nowNanos());
+        return START.plusNanos(alarms.nowNanos());
     }
 
     public static long nanos(double seconds) {

@@ -1,0 +1,63 @@
+package dev.fusebox.world.cluster;
+
+import dev.fusebox.lab.sim.world.Hosts;
+import java.util.Comparator;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+
+/** The world's clock, and the tasks that keep their time on it when {@link IdleTime} is skipped. */
+final class Alarms {
+    private final Hosts hosts;
+    private final NavigableSet<Alarm> pending =
+            new TreeSet<>(Comparator.comparingLong(Alarm::atNanos).thenComparingLong(Alarm::order));
+    private long added;
+    private long skippedNanos;
+    private long rangNanos;
+
+    private record Alarm(long atNanos, long order, Runnable task) {}
+
+    Alarms(Hosts hosts) {
+        this.hosts = hosts;
+    }
+
+    long nowNanos() {
+        return hosts.nowNanos() + skippedNanos;
+    }
+
+    long skippedNanos() {
+        return skippedNanos;
+    }
+
+    void add(long nanos, Runnable task) {
+        Alarm alarm = new Alarm(nowNanos() + nanos, added++, task);
+        pending.add(alarm);
+        arm(alarm);
+    }
+
+    long nextNanos() {
+        return pending.isEmpty() ? Long.MAX_VALUE : pending.first().atNanos();
+    }
+
+    /** Returns when the latest alarm has rung. */
+    long rangNanos() {
+        return rangNanos;
+    }
+
+    /** Moves the clock on, while the network's stands still. {@link #rearm} must follow before the network runs again. */
+    void skip(long nanos) {
+        skippedNanos += nanos;
+    }
+
+    void rearm() {
+        pending.forEach(this::arm);
+    }
+
+    private void arm(Alarm alarm) {
+        hosts.after(alarm.atNanos() - nowNanos(), () -> {
+            if (pending.remove(alarm)) {
+                rangNanos = nowNanos();
+                alarm.task().run();
+            }
+        });
+    }
+}

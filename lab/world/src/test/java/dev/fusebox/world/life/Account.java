@@ -1,0 +1,51 @@
+package dev.fusebox.world.life;
+
+import dev.fusebox.world.life.Fault.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+
+/** What one rival has lost in a life. Times are seconds from its start, and the losses of two jobs are added up. */
+final class Account {
+    final List<Loss> losses = new ArrayList<>();
+    final List<Call> calls = new ArrayList<>();
+
+    /** The broken promises: a rank that ran twice, or a failure that was not told. */
+    final List<String> violations = new ArrayList<>();
+
+    /** For how long sound nodes took no pods, and how long they were a last choice. */
+    double closedSeconds;
+
+    double avoidedSeconds;
+
+    /** How long the first job has held its nodes after a bug came; empty if it still did when the life was cut off. */
+    OptionalInt bugSeconds = OptionalInt.empty();
+
+    /** The time that one fault has cost one job, up to the next fault or a call for a person. */
+    record Loss(Kind kind, int at, double seconds) {}
+
+    /** A call for a person, after a fault of that kind. */
+    record Call(Kind kind, int at, boolean jobFailed) {}
+
+    Stream<Loss> of(Kind kind) {
+        return losses.stream().filter(loss -> loss.kind() == kind);
+    }
+
+    long callsAfter(Kind kind) {
+        return calls.stream().filter(call -> call.kind() == kind).count();
+    }
+
+    double meanSeconds(Kind kind) {
+        return of(kind).mapToDouble(Loss::seconds).average().orElse(0);
+    }
+
+    /** Returns all time lost before that moment, with the waits for a person. */
+    double lostBefore(int at) {
+        return losses.stream()
+                        .filter(loss -> loss.at() <= at)
+                        .mapToDouble(Loss::seconds)
+                        .sum()
+                + calls.stream().filter(call -> call.at() <= at).count() * SimulatedJob.PERSON_SECONDS;
+    }
+}

@@ -1,0 +1,42 @@
+package dev.fusebox.world.life;
+
+import dev.fusebox.world.life.Fault.Kind;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What a job under Fusebox should reach in a life. lab/world/README.md lists the bounds. */
+final class Bounds {
+    private static final int SLACK_SECONDS = 180;
+    private static final int BUG_SECONDS = 90 * 60;
+    private static final double CLOSED_SHARE = 0.01;
+    private static final double AVOIDED_SHARE = 0.05;
+
+    /** One bound, and whether the life has kept it. */
+    record Bound(String name, boolean kept) {}
+
+    private Bounds() {}
+
+    static List<Bound> of(Lives lives) {
+        Account ours = lives.of(Rival.FUSEBOX);
+        Settings settings = lives.settings();
+        double serverSeconds = (double) settings.allServers() * settings.seconds();
+        List<Bound> bounds = new ArrayList<>(List.of(
+                new Bound("less time lost than without Fusebox", losesLessThan(Rival.WITHOUT, lives)),
+                new Bound("less time lost than with a checker", losesLessThan(Rival.CHECKED, lives)),
+                new Bound("sound nodes stay open", ours.closedSeconds < CLOSED_SHARE * serverSeconds),
+                new Bound("sound nodes are not avoided", ours.avoidedSeconds < AVOIDED_SHARE * serverSeconds),
+                new Bound("a bug ends the job", ours.bugSeconds.orElse(Integer.MAX_VALUE) <= BUG_SECONDS)));
+        for (Kind kind : Kind.values()) {
+            int times = kind == Kind.HANG || kind == Kind.GPU_HANGS || kind == Kind.DEAD_LINK ? 2 : 1;
+            double allowed = lives.of(Rival.IDEAL).meanSeconds(kind) + times * (settings.loadSeconds() + SLACK_SECONDS);
+            bounds.add(new Bound("no call after " + kind.text(), ours.callsAfter(kind) == 0));
+            bounds.add(new Bound("cost of " + kind.text(), ours.meanSeconds(kind) <= allowed));
+        }
+        return bounds;
+    }
+
+    private static boolean losesLessThan(Rival rival, Lives lives) {
+        return lives.of(Rival.FUSEBOX).lostBefore(Integer.MAX_VALUE)
+                <= lives.of(rival).lostBefore(Integer.MAX_VALUE);
+    }
+}

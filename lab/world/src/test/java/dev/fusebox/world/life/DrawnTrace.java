@@ -1,0 +1,118 @@
+package dev.fusebox.world.life;
+
+import dev.fusebox.world.life.Fault.Kind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+
+/**
+ * Draws faults from published rates. Those of servers are from InfiniteHBD (Shou et al., arXiv 2502.03885), and those
+ * of programs and storage from ByteRobust (arXiv 2509.16293, table 1).
+ */
+final class DrawnTrace {
+    private static final double FAULTS_PER_SERVER_DAY = 0.0042;
+
+    /** The share of faults that hit a server within a day of its last repair. */
+    private static final double RELAPSES = 0.22;
+
+    /** The share of faults that begin within a minute of the previous one. */
+    private static final double IN_BURSTS = 0.14;
+
+    /** Of 584 faults, as {@link TraceFile} labels them. */
+    private static final Map<Kind, Integer> COUNTS = new EnumMap<>(Map.of(
+            Kind.GPU_RAISES, 55,
+            Kind.GPU_ABORTS, 61,
+            Kind.GPU_HANGS, 9,
+            Kind.GPU_LOST, 6,
+            Kind.DEAD_LINK, 60,
+            Kind.SLOW_NODE, 41,
+            Kind.LOST_NODE, 16,
+            Kind.DRAIN, 180,
+            Kind.CRASH, 156));
+
+    /** Each pair is a share of the repairs, and the hours within which they are done. */
+    private static final double[][] REPAIRS = {{0, 0.1}, {0.2, 1}, {0.5, 20}, {0.57, 32}, {0.84, 168}, {1, 1_440}};
+
+    /** Further faults for each fault of a server. No source has a figure for the operator. */
+    private static final Map<Kind, Double> FURTHER = new EnumMap<>(
+            Map.of(Kind.OUT_OF_MEMORY, 0.1, Kind.HANG, 0.1, Kind.STORAGE_OUTAGE, 0.04, Kind.OPERATOR_OUTAGE, 0.04));
+
+    private static final int LONGEST_OUTAGE_SECONDS = 2_700;
+
+    private DrawnTrace() {}
+
+    /** Returns the faults of the servers. */
+    static List<Fault> ofServers(Settings settings, SplittableRandom random) {
+        List<Fault> faults = new ArrayList<>();
+        double gapSeconds = gapSeconds(settings) / (1 - RELAPSES) / (1 - IN_BURSTS);
+        for (double at = gapSeconds * random.nextExponential(); at < settings.seconds(); ) {
+            int server = random.nextInt(settings.allServers());
+            Kind kind = kind(random);
+            for (double start = at; start < settings.seconds(); ) {
+                int end = (int) (start + repairSeconds(random));
+                faults.add(new Fault(kind, server, (int) start, end, random.nextBoolean()));
+                start = random.nextDouble() < RELAPSES ? end + logUniform(random, 60, Settings.DAY) : Double.MAX_VALUE;
+            }
+            at += random.nextDouble() < IN_BURSTS ? random.nextInt(60) : gapSeconds * random.nextExponential();
+        }
+        return faults;
+    }
+
+    /** Returns the faults of programs, storage and operator, which a trace of servers lacks. */
+    static List<Fault> further(Settings settings, SplittableRandom random) {
+        List<Fault> faults = new ArrayList<>();
+        FURTHER.forEach((kind, share) -> {
+            double gapSeconds = gapSeconds(settings) / share;
+            for (double at = gapSeconds * random.nextExponential();
+                    at < settings.seconds();
+                    at += gapSeconds * random.nextExponential()) {
+                int seconds = kind.hitsServer() ? 0 : (int) logUniform(random, 60, LONGEST_OUTAGE_SECONDS);
+                faults.add(new Fault(kind, random.nextInt(settings.allServers()), (int) at, (int) at + seconds, false));
+            }
+        });
+        return faults;
+    }
+
+    /** Returns all faults of the life, in the order of their starts. */
+    static List<Fault> all(Settings settings) {
+        SplittableRandom random = new SplittableRandom(settings.seed());
+        List<Fault> faults = further(settings, random.split());
+        faults.addAll(settings.trace()
+                .map(path -> TraceFile.read(path, settings, random))
+                .orElseGet(() -> ofServers(settings, random)));
+        faults.sort(Comparator.comparingInt(Fault::start));
+        return faults;
+    }
+
+    static double logUniform(SplittableRandom random, double least, double most) {
+        return least * Math.pow(most / least, random.nextDouble());
+    }
+
+    private static double gapSeconds(Settings settings) {
+        return Settings.DAY / (FAULTS_PER_SERVER_DAY * settings.allServers());
+    }
+
+    private static Kind kind(SplittableRandom random) {
+        int left = random.nextInt(
+                COUNTS.values().stream().mapToInt(Integer::intValue).sum());
+        for (Map.Entry<Kind, Integer> count : COUNTS.entrySet()) {
+            left -= count.getValue();
+            if (left < 0) {
+                return count.getKey();
+            }
+        }
+        throw new AssertionError("the draw is below the sum");
+    }
+
+    private static double repairSeconds(SplittableRandom random) {
+        double share = random.nextDouble();
+        int upper = 1;
+        while (REPAIRS[upper][0] < share) {
+            upper++;
+        }
+        return 3_600 * logUniform(random, REPAIRS[upper - 1][1], REPAIRS[upper][1]);
+    }
+}

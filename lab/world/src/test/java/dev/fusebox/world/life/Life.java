@@ -1,0 +1,214 @@
+package dev.fusebox.world.life;
+
+import dev.fusebox.operator.rules.Grants;
+import dev.fusebox.operator.rules.Limits;
+import dev.fusebox.world.cluster.Crash;
+import dev.fusebox.world.cluster.IdleTime;
+import dev.fusebox.world.cluster.SimNode;
+import dev.fusebox.world.cluster.SimPod;
+import dev.fusebox.world.cluster.World;
+import dev.fusebox.world.life.Fault.Kind;
+import dev.fusebox.world.life.Settings.Checker;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** Plays a trace to the jobs of one rival in the simulated cluster, and then gives the first job a bug. It judges only by the world. */
+final class Life implements AutoCloseable {
+    /** The life ends when the job with the bug has held its nodes for this long. */
+    static final int BUG_SECONDS = 3 * 3_600;
+
+    /** A person is called when the ideal has worked for this long, and the job has not. */
+    private static final int PATIENCE_SECONDS = 3_600;
+
+    private static final int MAX_PODS = 16_000;
+    private static final int RETRY_SECONDS = 10;
+
+    final World world;
+    final Account account = new Account();
+
+    /** False lets all idle time run. */
+    boolean skips = true;
+
+    private final Settings settings;
+    private final Ideal ideal;
+    private final Machines machines;
+    private final Servers servers;
+    private final IdleTime idle;
+    private final Deque<Fault> coming;
+    private final List<SimulatedJob> jobs;
+    private final List<Bookkeeper> books = new ArrayList<>();
+    private double begunAt;
+    private int storageOutages;
+
+    Life(Settings settings, List<Fault> faults, Ideal ideal, Rival rival) {
+        this.settings = settings;
+        this.ideal = ideal;
+        coming = new ArrayDeque<>(faults);
+        Grants grants =
+                new Grants(Set.of(), Set.of(SimulatedJob.namespace(0), SimulatedJob.namespace(1)), false, false);
+        world = new World(settings.seed(), Servers.nodeCount(settings), grants, MAX_PODS);
+        world.operators.busy = true;
+        machines = new Machines(world, rival == Rival.CHECKED ? Checker.DRAINS : settings.checker());
+        servers = new Servers(world, settings, machines);
+        jobs = IntStream.range(0, settings.jobs())
+                .mapToObj(number -> new SimulatedJob(world, settings, rival, number, account, servers::place))
+                .toList();
+        idle = new IdleTime(world, this::jobsRest);
+    }
+
+    /** Starts the jobs, and plays the faults of that many seconds. */
+    void playFaults(int seconds) {
+        world.run(Limits.WARM_UP_SECONDS);
+        for (SimulatedJob job : jobs) {
+            job.submit();
+            world.run(2);
+        }
+        if (!world.runUntil(this::jobsRest, settings.loadSeconds() + 300)) {
+            throw new AssertionError("the jobs do not start" + world.timeline());
+        }
+        jobs.forEach(job -> books.add(new Bookkeeper(job.program, account)));
+        begunAt = world.now();
+        scheduleNextFault();
+        while (now() < seconds) {
+            pass(seconds - now());
+            jobs.forEach(this::callPersonIfNeeded);
+        }
+        books.forEach(book -> book.end(now()));
+    }
+
+    /** Lets rank 0 of the first job raise before each checkpoint, from a moment at which the job works. */
+    void playBug() {
+        coming.clear();
+        SimulatedJob job = jobs.getFirst();
+        if (!job.program.isSteady()) {
+            job.delete();
+            machines.cordonAllBroken();
+            job.submit();
+            world.runUntil(job.program::isSteady, PATIENCE_SECONDS);
+        }
+        world.log("FAULT a bug");
+        job.program.saves = false;
+        job.program.alwaysCrash(pod -> pod.index() == 0, Crash.EXCEPTION);
+        int from = now();
+        if (world.runUntil(job::hasFailed, BUG_SECONDS)) {
+            account.bugSeconds = OptionalInt.of(now() - from);
+        }
+    }
+
+    private boolean jobsRest() {
+        return jobs.stream().allMatch(SimulatedJob::rests);
+    }
+
+    private void pass(int atMost) {
+        long closed = machines.sound()
+                .filter(node -> node.isReady() && !node.takesPods())
+                .count();
+        long avoided = machines.sound()
+                .filter(node -> node.takesPods() && node.softTaints() > 0)
+                .count();
+        int skipped = skips ? idle.skip(atMost) : 0;
+        if (skipped > 0) {
+            jobs.forEach(job -> job.program.skip(skipped));
+            world.forgetDeletedPods();
+        }
+        world.run(1);
+        account.closedSeconds += closed * (skipped + 1.0);
+        account.avoidedSeconds += avoided * (skipped + 1.0);
+        if (world.isOutOfHosts()) {
+            throw new AssertionError("the life has created more than " + MAX_PODS + " pods");
+        }
+    }
+
+    private void callPersonIfNeeded(SimulatedJob job) {
+        Bookkeeper book = books.get(job.number);
+        int workedAt = book.workedAt(now());
+        boolean stuck = now() - workedAt >= PATIENCE_SECONDS
+                && ideal.workedSeconds(job.number, workedAt, now()) >= PATIENCE_SECONDS;
+        if (job.workload().isEmpty() || !(stuck || job.hasFailed())) {
+            return;
+        }
+        world.log("CALL a person for " + SimulatedJob.namespace(job.number));
+        book.onCall(job.hasFailed(), now());
+        job.delete();
+        world.after(SimulatedJob.PERSON_SECONDS, () -> {
+            machines.cordonAllBroken();
+            if (job.workload().isEmpty()) {
+                job.submit();
+            }
+        });
+    }
+
+    private void scheduleNextFault() {
+        Optional.ofNullable(coming.peek())
+                .ifPresent(next -> world.after(Math.max(0, next.start() - now()), () -> {
+                    if (coming.remove(next)) {
+                        begin(next);
+                        scheduleNextFault();
+                    }
+                }));
+    }
+
+    private void begin(Fault fault) {
+        int seconds = fault.end() - now();
+        if (fault.kind() == Kind.OPERATOR_OUTAGE) {
+            world.log("FAULT " + fault);
+            world.operators.loseAll(seconds);
+        } else if (fault.kind() == Kind.STORAGE_OUTAGE) {
+            world.log("FAULT " + fault);
+            books.forEach(book -> book.onHit(fault, now()));
+            countStorageOutages(1);
+            world.after(seconds, () -> countStorageOutages(-1));
+        } else {
+            servers.nodeOf(fault.server(), jobs).ifPresentOrElse(node -> hit(node, fault), () -> {
+                if (seconds > RETRY_SECONDS && fault.kind().lasts()) {
+                    world.after(RETRY_SECONDS, () -> begin(fault));
+                }
+            });
+        }
+    }
+
+    private void countStorageOutages(int change) {
+        storageOutages += change;
+        jobs.forEach(job -> job.program.storageIsDown = storageOutages > 0);
+    }
+
+    private void hit(SimNode node, Fault fault) {
+        world.log("FAULT " + fault + " on " + node);
+        for (SimulatedJob job : jobs) {
+            job.podOn(node).ifPresent(pod -> {
+                books.get(job.number).onHit(fault, now());
+                hitRank(job, pod, fault.kind());
+            });
+        }
+        if (fault.kind().lasts()) {
+            machines.breakDown(node, fault, fault.end() - now());
+        }
+    }
+
+    private static void hitRank(SimulatedJob job, SimPod pod, Kind kind) {
+        switch (kind) {
+            case CRASH -> job.program.crash(pod, Crash.SEGFAULT);
+            case HANG -> job.program.hang(pod);
+            case OUT_OF_MEMORY -> pod.killForMemory();
+            default -> {}
+        }
+    }
+
+    private int now() {
+        return (int) Math.round(world.now() - begunAt);
+    }
+
+    /** Completes the account with the broken promises. */
+    @Override
+    public void close() {
+        jobs.forEach(SimulatedJob::delete);
+        account.violations.addAll(world.referee.notices.violations());
+        world.close();
+    }
+}

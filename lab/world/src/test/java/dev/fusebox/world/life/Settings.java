@@ -1,0 +1,97 @@
+package dev.fusebox.world.life;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What a life is made of. lab/world/README.md describes each setting.
+ *
+ * @param servers of each job
+ * @param pods that are simulated for each job
+ */
+record Settings(
+        Optional<Path> trace,
+        int seed,
+        int days,
+        int jobs,
+        int servers,
+        int spares,
+        int pods,
+        int loadSeconds,
+        boolean steps,
+        Checker checker,
+        boolean softTaints,
+        int autoscalerSeconds) {
+    static final int DAY = 86_400;
+    private static final int FEW_PODS = 4;
+
+    /** What another tool does about a broken node. */
+    enum Checker {
+        NONE,
+        CORDONS,
+        DRAINS
+    }
+
+    /** Reads words such as {@code days=30}. Throws an IllegalArgumentException that names the wrong one. */
+    static Settings parse(String words) {
+        Map<String, String> given = new HashMap<>();
+        for (String word : words.strip().split("\\s+", -1)) {
+            int sign = word.indexOf('=');
+            if (sign > 0) {
+                given.put(word.substring(0, sign), word.substring(sign + 1));
+            } else if (!word.isEmpty()) {
+                throw new IllegalArgumentException("'" + word + "' is not of the form NAME=VALUE");
+            }
+        }
+        int servers = number(given, "servers", 128, 2, 1_000);
+        Settings settings = new Settings(
+                Optional.ofNullable(given.remove("trace")).map(Path::of),
+                number(given, "seed", 1, 0, Integer.MAX_VALUE),
+                number(given, "days", 349, 1, 3_650),
+                number(given, "jobs", 1, 1, 2),
+                servers,
+                number(given, "spares", 12, 0, 1_000),
+                number(given, "pods", Math.min(FEW_PODS, servers), 2, servers),
+                number(given, "load", 60, 1, 1_200),
+                choice(given, "steps", "yes", "no").equals("yes"),
+                Checker.valueOf(
+                        choice(given, "checker", "none", "cordons", "drains").toUpperCase(Locale.ROOT)),
+                choice(given, "soft-taints", "weighed", "ignored").equals("weighed"),
+                number(given, "autoscaler", 0, 0, 3_600));
+        if (!given.isEmpty()) {
+            throw new IllegalArgumentException("a life has no setting " + String.join(" or ", given.keySet()));
+        }
+        return settings;
+    }
+
+    private static int number(Map<String, String> given, String name, int usual, int least, int most) {
+        String text = Optional.ofNullable(given.remove(name)).orElse(String.valueOf(usual));
+        if (!text.matches("\\d{1,10}") || Long.parseLong(text) < least || Long.parseLong(text) > most) {
+            throw new IllegalArgumentException(
+                    name + " must be a number from " + least + " to " + most + ", but is '" + text + "'");
+        }
+        return Integer.parseInt(text);
+    }
+
+    /** The first choice is the default. */
+    private static String choice(Map<String, String> given, String name, String... choices) {
+        String text = Optional.ofNullable(given.remove(name)).orElse(choices[0]);
+        if (!List.of(choices).contains(text)) {
+            throw new IllegalArgumentException(
+                    name + " must be " + String.join(" or ", choices) + ", but is '" + text + "'");
+        }
+        return text;
+    }
+
+    int allServers() {
+        return jobs * servers + spares;
+    }
+
+    int seconds() {
+        return days * DAY;
+    }
+}
