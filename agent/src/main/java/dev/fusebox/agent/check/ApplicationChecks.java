@@ -19,7 +19,7 @@ public final class ApplicationChecks {
     /** A missed attempt is repeated with this timeout, which tells a slow application from a hung one. */
     static final int PATIENT_MILLISECONDS = 20_000;
 
-    /** The kubelet's times are coarse, so a pass right after a start could be one of the previous container. */
+    /** A pass is stored only after this long, because an earlier one could belong to the previous container. */
     private static final int STEADY_MILLISECONDS = 5_000;
 
     private final Environment environment;

@@ -21,7 +21,7 @@ final class DrawnTrace {
     /** The share of faults that begin within a minute of the previous one. */
     private static final double IN_BURSTS = 0.14;
 
-    /** Of 584 faults, as {@link TraceFile} labels them. */
+    /** About as {@link TraceFile} labels the trace's 584 faults. */
     private static final Map<Kind, Integer> COUNTS = new EnumMap<>(Map.of(
             Kind.GPU_RAISES, 55,
             Kind.GPU_ABORTS, 61,

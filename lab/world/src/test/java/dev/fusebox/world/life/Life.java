@@ -32,9 +32,6 @@ final class Life implements AutoCloseable {
     final World world;
     final Account account = new Account();
 
-    /** False lets all idle time run. */
-    boolean skips = true;
-
     private final Settings settings;
     private final Ideal ideal;
     private final Machines machines;
@@ -112,7 +109,7 @@ final class Life implements AutoCloseable {
         long avoided = machines.sound()
                 .filter(node -> node.takesPods() && node.softTaints() > 0)
                 .count();
-        int skipped = skips ? idle.skip(atMost) : 0;
+        int skipped = idle.skip(atMost);
         if (skipped > 0) {
             jobs.forEach(job -> job.program.skip(skipped));
             world.forgetDeletedPods();

@@ -45,7 +45,9 @@ final class NamespaceSync {
     /** A pass begins no attempt after this time, so that its facts are fresh and other namespaces get their turn. */
     private static final long PASS_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** While a pod of a hand-written group terminates, the wanted replicas are read this often. */
     private static final long REPLICAS_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private static final long SETTINGS_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final String namespace;
