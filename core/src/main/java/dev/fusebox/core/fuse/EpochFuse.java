@@ -7,10 +7,10 @@ import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.RosterMember;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 /**
@@ -20,7 +20,7 @@ import java.util.function.UnaryOperator;
 public final class EpochFuse {
     private final MemberId self;
     private final boolean kept;
-    private final Set<MemberId> left = new TreeSet<>();
+    private final Set<MemberId> left = new HashSet<>();
 
     /** Indexed by member number in the current roster. */
     private BitSet acknowledged = new BitSet();
