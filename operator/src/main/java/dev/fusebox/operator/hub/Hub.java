@@ -434,14 +434,20 @@ public final class Hub {
         reviewWanted |= !state.toJudge().isEmpty()
                 || controller.ladder().answer().climb().isPresent()
                 || !group.isJudged();
-        boolean returning =
-                controller.isConfirmed() && state.awaitsAgents() && now.nanos() - termBeganNanos < RETURN_NANOS;
-        if (returning || !group.isJudged()) {
+        if ((controller.isConfirmed() && hasReturningAgents(state)) || !group.isJudged()) {
             group.postpone();
         } else if (group.publishIfDue(state.with(forecasts.update(group, state)), now.nanos())) {
             effects.accept(new HubEffect.WriteStatus(state.key()));
         }
         history.evaluated(state, pods, controller.isConfirmed(), now);
+    }
+
+    /** An agent on a silent node does not return. In a group of one, no peer would report it either. */
+    private boolean hasReturningAgents(GroupState state) {
+        return now.nanos() - termBeganNanos < RETURN_NANOS
+                && state.awaitsAgents()
+                && !state.selected().stream().allMatch(pod -> facts.nodeState(pod.node(), now.nanos())
+                        .isSilent());
     }
 
     /** Judges all cases, and begins the next job. */

@@ -134,6 +134,11 @@ class AvailabilityTest {
 
         assertThat(startup(1).phase()).isEqualTo(Phase.FAILS_CHECK);
         assertThat(ready()).contains("Failing the check: cart-1");
+
+        cluster.controller.wanted(OptionalInt.of(3));
+        cluster.pod(1, true, true);
+        cluster.run(1_000);
+        assertThat(ready()).as("after its eviction").startsWith("False MembersMissing: 2 of 3");
     }
 
     @Test

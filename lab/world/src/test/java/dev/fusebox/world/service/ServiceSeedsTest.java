@@ -28,9 +28,14 @@ class ServiceSeedsTest {
         assertThat(ServiceSeeds.run(seed + "-" + seed)).as(although).isEmpty();
     }
 
-    @Test
-    void readyEndsWhenAStatefulSetWantsAPodBackThatCannotTerminate() {
-        assertThat(ServiceSeeds.run("40431-40431")).isEmpty();
+    @ParameterizedTest(name = "{1}")
+    @CsvSource({
+        "40431, a StatefulSet wants a pod back that cannot terminate",
+        "50136, a single replica loses its node before a change of leader",
+        "60148, a hung member is evicted after a restart of its agent"
+    })
+    void groupIsNotReadyAfterAFailure(String seed, String when) {
+        assertThat(ServiceSeeds.run(seed + "-" + seed)).as(when).isEmpty();
     }
 
     @Test

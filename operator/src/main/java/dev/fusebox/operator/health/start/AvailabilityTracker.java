@@ -93,6 +93,8 @@ public final class AvailabilityTracker {
         // A pod whose agent has not started yet loses its node without an incident.
         afterFailure |= selected.stream().anyMatch(pod -> startups.containsKey(pod.uid()) && lost.test(pod.node()));
 
+        // An agent that has restarted finds a failed check outside an epoch, and so without an incident too.
+        afterFailure |= startups.values().stream().anyMatch(startup -> startup.phase() == Startup.Phase.FAILS_CHECK);
         // A new leader may find all pods healthy before it has read how many there should be.
         afterFailure |= inheritedFailure && wanted.isPresent();
         inheritedFailure &= wanted.isEmpty();
