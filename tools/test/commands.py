@@ -16,11 +16,12 @@ _SIMULATION += " -XX:+UnlockExperimentalVMOptions -XX:+UseCompactObjectHeaders -
 
 
 def maven(name: str, options: str, stamps: str = "") -> Suite:
-    """Compiles the modules anew, and runs no test. The stamps tell other commands that they need not build again."""
+    """Compiles the modules, and runs no test. The stamps tell other commands that they need not build again."""
     # Error Prone runs in the compiler, which would skip the classes that a build with -Pquick left.
+    classes = "" if "-Pquick" in options else "$(built '*classes')"
     command = f"""
         built() {{ find . -path ./target -prune -o -path "*/target/$1" -prune -print; }}
-        rm -rf $(built '*classes') $(built test-classpath) $(built tests-built)
+        rm -rf {classes} $(built test-classpath) $(built tests-built)
         touch "$REPORTS/began"
         mvn -B -Dstyle.color=never --no-transfer-progress --threads 1C -Pall-tests -DskipTests {options} || exit 2
         for stamp in agent/target/built {stamps} $(built test-classpath | sed s/test-classpath/tests-built/); do
