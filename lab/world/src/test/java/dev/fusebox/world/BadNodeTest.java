@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.world.cluster.Crash;
+import dev.fusebox.world.cluster.IdleTime;
 import dev.fusebox.world.cluster.SimNode;
 import dev.fusebox.world.cluster.SimOwner;
 import dev.fusebox.world.cluster.UnattendedJob;
@@ -306,7 +307,10 @@ class BadNodeTest extends UnattendedScenario {
         if (leaderChanges) {
             world.after(1_800, () -> leader().crash());
         }
-        await(() -> !node(0).isHeld(), 5 * HOUR);
+        IdleTime idle = new IdleTime(world, job::works);
+        assertThat(idle.runUntil(() -> !node(0).isHeld(), 5 * HOUR, skipped -> {}))
+                .as(world::timeline)
+                .isTrue();
         return world.now() - from;
     }
 

@@ -73,6 +73,8 @@ class CrashPointsTest {
             world.operators.requestFaults =
                     () -> world.operators.requests.size() == request ? fault : RequestFault.NONE;
             world.runUntil(() -> !world.referee.actions().isEmpty(), 360);
+            // Nothing more should happen, so a tick per second will do.
+            world.operators.busy = true;
             // By then a paused replica has woken, and a new leader is past its warm-up and minIntervalSeconds.
             world.run(140);
             assertThat(world.timeline()).contains(fault.name());

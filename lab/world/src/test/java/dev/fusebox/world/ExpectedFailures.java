@@ -12,10 +12,15 @@ import java.util.function.Predicate;
  * The cases that today's product fails, each with its cause. A marked case that passes fails its test, so that the mark
  * goes with the fault.
  */
-public record ExpectedFailures<K>(Map<K, String> causes) {
+public record ExpectedFailures<K>(Map<K, KnownFault> causes) {
+    /** Asserts that this case fails if it is marked, and passes if not. */
+    public void judge(K key, boolean passes) {
+        judge(List.of(key), Function.identity(), any -> passes);
+    }
+
     /** Asserts that, of these results, exactly the marked ones fail. */
     public <T> void judge(List<T> results, Function<T, K> key, Predicate<T> passes) {
-        Map<K, String> mended = new LinkedHashMap<>();
+        Map<K, KnownFault> mended = new LinkedHashMap<>();
         results.stream()
                 .filter(passes)
                 .map(key)

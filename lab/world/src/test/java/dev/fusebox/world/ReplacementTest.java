@@ -210,6 +210,8 @@ class ReplacementTest extends UnattendedScenario {
     @Test
     void backOffGrowsToAnHourAndOutlastsAChangeOfLeader() {
         startWithARankThatIsAlwaysLost();
+        // The gaps are minutes long, so a tick per second will do.
+        world.operators.busy = true;
         List<Double> gaps = new ArrayList<>();
         while (gaps.size() < 10) {
             double from = world.now();

@@ -15,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
@@ -28,7 +27,7 @@ public final class ApiServerModel implements ApiRequests {
     private static final long DEFAULT_GRACE_SECONDS = 30;
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final Map<String, ObjectNode> objects = new TreeMap<>();
+    private final Map<String, ObjectNode> objects = new HashMap<>();
     private final Map<String, ObjectNode> before = new HashMap<>();
     private final Fields fields = new Fields();
     private final List<Consumer<Change>> watchers = new ArrayList<>();
@@ -74,9 +73,9 @@ public final class ApiServerModel implements ApiRequests {
         return object == null ? stored(path) : object;
     }
 
-    /** Returns the paths of all objects. */
+    /** Returns the paths of all objects, in order. */
     public List<String> paths() {
-        return List.copyOf(objects.keySet());
+        return objects.keySet().stream().sorted().toList();
     }
 
     /** Stores an object as it is given, with its own UID. */

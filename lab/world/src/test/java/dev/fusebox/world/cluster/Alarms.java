@@ -12,7 +12,7 @@ final class Alarms {
             new TreeSet<>(Comparator.comparingLong(Alarm::atNanos).thenComparingLong(Alarm::order));
     private long added;
     private long skippedNanos;
-    private long rangNanos;
+    private long stirredNanos;
 
     private record Alarm(long atNanos, long order, Runnable task) {}
 
@@ -38,9 +38,14 @@ final class Alarms {
         return pending.isEmpty() ? Long.MAX_VALUE : pending.first().atNanos();
     }
 
-    /** Returns when the latest alarm has rung. */
-    long rangNanos() {
-        return rangNanos;
+    /** Records that something happens now. An alarm does so when it rings. */
+    void stir() {
+        stirredNanos = nowNanos();
+    }
+
+    /** Returns for how long nothing has happened. */
+    long quietNanos() {
+        return nowNanos() - stirredNanos;
     }
 
     /** Moves the clock on, while the network's stands still. {@link #rearm} must follow before the network runs again. */
@@ -55,7 +60,7 @@ final class Alarms {
     private void arm(Alarm alarm) {
         hosts.after(alarm.atNanos() - nowNanos(), () -> {
             if (pending.remove(alarm)) {
-                rangNanos = nowNanos();
+                stir();
                 alarm.task().run();
             }
         });

@@ -53,7 +53,7 @@ final class BareApplication implements Application {
 
     @Override
     public void start() {
-        kubelet.after(World.nanos(1.0 + backoffSeconds), () -> {
+        kubelet.afterSeconds(1.0 + backoffSeconds, () -> {
             if (!pod.isTerminating()) {
                 world.log("the command of " + pod + " starts");
                 starts++;

@@ -20,6 +20,7 @@ public final class Excuses {
     private final Map<Kind, Integer> seconds = new EnumMap<>(Kind.class);
     private final Set<Kind> lasting = EnumSet.noneOf(Kind.class);
     private final Map<SimPod, Integer> silentSeconds = new HashMap<>();
+    private double sampledAt;
 
     /** The four excuses. */
     public enum Kind {
@@ -34,6 +35,7 @@ public final class Excuses {
         this.world = world;
         this.job = job;
         this.program = program;
+        sampledAt = world.now();
         world.everySecond(this::sample);
     }
 
@@ -43,6 +45,8 @@ public final class Excuses {
     }
 
     private void sample() {
+        int elapsed = (int) Math.round(world.now() - sampledAt);
+        sampledAt = world.now();
         if (job.workload.hasFailed()) {
             return;
         }
@@ -53,7 +57,9 @@ public final class Excuses {
         List<SimPod> pods = job.group.pods();
         boolean blocked = pods.stream().anyMatch(pod -> pod.operatorBlocked && pod.isReachable());
         boolean stranded = blocked && !job.group.allowsActions();
-        if (world.operators.leader().isEmpty() || !world.api.isUp() || stranded) {
+        boolean changesLeader =
+                world.operators.leader().isEmpty() && !world.operators.running().isEmpty();
+        if (changesLeader || !world.api.isUp() || stranded) {
             lasting.add(Kind.NO_OPERATOR);
         }
         if (job.job.referee.wentSilentAsAWhole()) {
@@ -69,7 +75,7 @@ public final class Excuses {
                 .count();
         Stream.concat(lasting.stream(), Stream.of(Kind.FENCE).filter(any -> fenced > 0))
                 .limit(1)
-                .forEach(kind -> seconds.merge(kind, 1, Integer::sum));
+                .forEach(kind -> seconds.merge(kind, elapsed, Integer::sum));
     }
 
     public Map<Kind, Integer> seconds() {

@@ -2,16 +2,19 @@ package dev.fusebox.world.cluster;
 
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 
 /**
- * Skips the time in which all is well. The wall clock and the operators' monotonic clocks jump, in steps of a fiftieth
- * of the quiet time so far. After each step, the hubs get the renewals that they have missed, and do a round of their
- * periodic work. So a deadline of the operator fires at most 2 % and 14 s late, and its first effect ends the skip.
- * Agents and supervisors stand still, and their monotonic clocks leave the time out.
+ * Skips the time in which nothing happens. The wall clock and the operators' monotonic clocks jump, in steps of a
+ * fiftieth of the quiet time so far. After each step, the hubs get the renewals that they have missed, and do a round of
+ * their periodic work. So a deadline of the operator fires at most 2 % and 14 s late, and its first effect ends the skip.
+ *
+ * <p>The agents of a job that works stand still, and their monotonic clocks leave the time out, because they would take
+ * a jump for a freeze. While a job has no command, its agents' clocks jump too, and the world runs after each step.
  */
 public final class IdleTime {
-    /** Outlasts the node controller's grace, and the timeouts of the profiles. */
-    private static final long SETTLE_NANOS = World.nanos(70);
+    /** Outlasts the ten seconds between an agent's summaries, and the delay of a status. */
+    private static final long SETTLE_NANOS = World.nanos(20);
 
     /** Agents renew their contact with the operator in this time before an alarm. */
     private static final long LEAD_NANOS = World.nanos(20);
@@ -20,62 +23,105 @@ public final class IdleTime {
     private static final int TICKS = 25;
 
     private static final long TICK_NANOS = World.nanos(0.56);
+    private static final long ROUND_NANOS = TICKS * TICK_NANOS;
     private static final int STEPS_PER_QUIET_TIME = 50;
 
     private final World world;
+    private final Alarms alarms;
     private final BooleanSupplier workloadsRest;
-    private long busyNanos;
 
     /** Takes the condition under which the workloads would only go on as they are. */
     public IdleTime(World world, BooleanSupplier workloadsRest) {
         this.world = world;
+        this.alarms = world.alarms;
         this.workloadsRest = workloadsRest;
         world.api.model.watch(change -> {
             if (!change.path().contains("/leases/")) {
-                busyNanos = world.alarms.nowNanos();
+                alarms.stir();
             }
         });
     }
 
-    /** Skips up to that many seconds if all has been well for a while, and returns how many. Call it once per second. */
+    /** Runs until the condition holds, at most for that long, and passes the skipped seconds on. Returns whether it holds. */
+    public boolean runUntil(BooleanSupplier condition, int seconds, IntConsumer onSkip) {
+        double end = world.now() + seconds;
+        while (!condition.getAsBoolean() && world.now() < end) {
+            onSkip.accept(skip((int) (end - world.now())));
+            world.run(1);
+        }
+        return condition.getAsBoolean();
+    }
+
+    /** Skips up to that many seconds if nothing has happened for a while, and returns how many. Call it once per second. */
     public int skip(int atMost) {
-        Alarms alarms = world.alarms;
+        if (!workloadsRest.getAsBoolean()) {
+            alarms.stir();
+        }
         long from = alarms.nowNanos();
-        busyNanos = rests() ? Math.max(busyNanos, alarms.rangNanos()) : from;
         long until = Math.min(from + World.nanos(atMost), alarms.nextNanos() - LEAD_NANOS);
-        if (from - busyNanos < SETTLE_NANOS || until - from < TICKS * TICK_NANOS) {
+        if (alarms.quietNanos() < SETTLE_NANOS || until - from < ROUND_NANOS) {
             return 0;
         }
-        List<Replica> replicas = world.operators.running();
-        while (until - alarms.nowNanos() >= TICKS * TICK_NANOS) {
-            long room = until - alarms.nowNanos() - TICKS * TICK_NANOS;
-            long step = replicas.isEmpty() ? room : (alarms.nowNanos() - busyNanos) / STEPS_PER_QUIET_TIME;
-            alarms.skip(World.nanos(Math.floor(Math.min(room, step) / 1e9)));
-            if (!staysIdle(replicas)) {
-                busyNanos = alarms.nowNanos();
-                break;
-            }
+        List<SimGroup> waiting = world.groups.stream()
+                .filter(group -> group.job.filter(job -> job.commands.isEmpty()).isPresent())
+                .toList();
+        if (!clusterRests() || !waiting.stream().allMatch(this::hasOnlySoundPods)) {
+            alarms.stir();
+            return 0;
         }
+
+        List<Replica> replicas = world.operators.running();
+        boolean idle;
+        do {
+            idle = step(replicas, until, replicas.isEmpty() && waiting.isEmpty());
+        } while (idle && waiting.isEmpty() && until - alarms.nowNanos() >= ROUND_NANOS);
+
+        long skipped = alarms.nowNanos() - from;
+        world.pods.stream()
+                .filter(pod -> waiting.contains(pod.group))
+                .flatMap(pod -> pod.agent().stream())
+                .forEach(agent -> agent.process.jump(skipped));
         replicas.forEach(Replica::catchUp);
         alarms.rearm();
-        return (int) Math.round((alarms.nowNanos() - from) / 1e9);
+        return (int) Math.round(skipped / 1e9);
     }
 
-    private boolean rests() {
-        return workloadsRest.getAsBoolean()
-                && world.api.isUp()
+    private boolean clusterRests() {
+        return world.api.isUp()
                 && world.operators.running().stream().allMatch(Replica::rests)
-                && world.pods.stream().noneMatch(pod -> pod.isLive() && !pod.node.reachesApi());
+                && world.nodes.stream().noneMatch(SimNode::isOverdue)
+                && world.pods.stream().allMatch(IdleTime::rests)
+                && world.groups.stream().flatMap(group -> group.job.stream()).allMatch(job -> job.commands.stream()
+                        .allMatch(SimCommand::isUndisturbed));
     }
 
-    private boolean staysIdle(List<Replica> replicas) {
+    /** Kubernetes will evict a live pod from a silent node, and a kubelet will end a terminating one. */
+    private static boolean rests(SimPod pod) {
+        return pod.node.reachesApi() ? pod.isGone() || !pod.isTerminating() : !pod.isLive();
+    }
+
+    /** Without a running job, evidence against a pod comes from probes, which a skip would interrupt. */
+    private boolean hasOnlySoundPods(SimGroup group) {
+        return world.pods.stream()
+                .filter(pod -> pod.group == group && !pod.isGone() && world.api.has(pod.path))
+                .allMatch(pod -> pod.isUntouched() && !pod.operatorBlocked);
+    }
+
+    /** Takes one step, or the whole way if nothing else has a deadline. Returns whether the hubs have had no effect. */
+    private boolean step(List<Replica> replicas, long untilNanos, boolean wholeWay) {
+        long room = untilNanos - alarms.nowNanos() - ROUND_NANOS;
+        long jump = wholeWay ? room : Math.min(room, alarms.quietNanos() / STEPS_PER_QUIET_TIME);
+        alarms.skip(World.nanos(Math.floor(jump / 1e9)));
         replicas.forEach(Replica::catchUp);
         boolean idle = true;
         for (int tick = 0; tick < TICKS && idle; tick++) {
-            world.alarms.skip(TICK_NANOS);
+            alarms.skip(TICK_NANOS);
             for (Replica replica : replicas) {
                 idle &= replica.turnsWithoutEffect();
             }
+        }
+        if (!idle) {
+            alarms.stir();
         }
         return idle;
     }

@@ -155,6 +155,7 @@ public final class IndexedWorkload {
             double at = world.now()
                     + Math.min(LONGEST_JOB_BACKOFF_SECONDS, Math.scalb((double) JOB_BACKOFF_SECONDS, failures - 1));
             (policy.perIndex() ? List.of(place) : places).forEach(each -> each.createAt = at);
+            world.wakeAfter(at - world.now());
         }
     }
 
@@ -177,7 +178,7 @@ public final class IndexedWorkload {
         if (node.isPresent()) {
             SimPod pod = new SimPod(world, manifest, node.get());
             world.log(pod + " has index " + index + ", and is scheduled on " + pod.node);
-            world.pods.add(pod);
+            world.add(pod);
             place.pod = Optional.of(pod);
             place.unscheduled = Optional.empty();
             onScheduled.forEach(listener -> listener.accept(pod));

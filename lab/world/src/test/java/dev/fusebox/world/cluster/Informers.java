@@ -2,6 +2,7 @@ package dev.fusebox.world.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.google.common.base.Suppliers;
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.kubernetes.ApiServerModel;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** A replica's watches and its queue of groups to reconcile, which fabric8 and the Operator SDK provide in a pod. */
@@ -33,7 +35,10 @@ final class Informers {
     private final Replica replica;
     private final GroupSync sync;
     private final List<ApiServerModel.Change> undelivered = new ArrayList<>();
-    private final Map<String, FailureGroup> cache = new TreeMap<>();
+
+    /** A follower reads none of these groups, so each is converted at its first use. */
+    private final Map<String, Supplier<FailureGroup>> cache = new TreeMap<>();
+
     private final Set<String> queued = new HashSet<>();
 
     /** The groups whose slow status write is under way. The SDK reconciles a group only after its previous write. */
@@ -127,16 +132,17 @@ final class Informers {
                         .forEach(group -> replica.submit(group.budgets()));
             }
         } else if (change.path().contains("/failuregroups/")) {
-            FailureGroup group = ApiServer.convert(object, FailureGroup.class);
+            String key = object.path("metadata").path("namespace").asText() + "/" + name;
+            Supplier<FailureGroup> group = Suppliers.memoize(() -> ApiServer.convert(object, FailureGroup.class))::get;
             if (deleted) {
-                cache.remove(GroupSync.key(group));
-                sync.deleted(group);
+                cache.remove(key);
+                sync.deleted(group.get());
             } else {
-                cache.put(GroupSync.key(group), group);
+                cache.put(key, group);
                 if (replica.leadership.isLeader()) {
-                    sync.confirmEpoch(group);
+                    sync.confirmEpoch(group.get());
                 }
-                enqueue(GroupSync.key(group));
+                enqueue(key);
             }
         }
     }
@@ -155,7 +161,7 @@ final class Informers {
     }
 
     Stream<FailureGroup> groups() {
-        return cache.values().stream();
+        return cache.values().stream().map(Supplier::get);
     }
 
     private void readRules(JsonNode pod) {
@@ -183,10 +189,11 @@ final class Informers {
 
     private void reconcile(String key) {
         queued.remove(key);
-        FailureGroup copy = cache.get(key);
-        if (copy == null || !replica.leadership.isLeader()) {
+        Supplier<FailureGroup> cached = cache.get(key);
+        if (cached == null || !replica.leadership.isLeader()) {
             return;
         }
+        FailureGroup copy = cached.get();
         String path = SimGroup.path(copy.getMetadata().getName());
         if (!replica.link.isOpen() || world.operators.groupsDelayed || writing.contains(key)) {
             enqueue(key, World.nanos(1));

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +39,9 @@ public final class NoticeReferee {
         final long epoch;
         final Map<String, Peer> peers = new TreeMap<>();
         boolean intact;
+
+        /** The peers that were not well at the last sample. The counts of all others are 0. */
+        List<SimPod> watched = List.of();
 
         View(long epoch) {
             this.epoch = epoch;
@@ -106,9 +110,16 @@ public final class NoticeReferee {
                 heardBurns.put(pod, Set.copyOf(epochs));
             }
         });
+        Map<Long, List<SimPod>> unwellByEpoch = new HashMap<>();
         views.forEach((member, view) -> {
             if (view.intact && !wasTold(member, view.epoch) && dependsOnPeers(member, view.epoch)) {
-                for (SimPod pod : world.pods) {
+                List<SimPod> unwell = member.isReachable()
+                        ? unwellByEpoch.computeIfAbsent(view.epoch, this::unwellIn)
+                        : List.copyOf(world.pods);
+                Set<SimPod> due = new LinkedHashSet<>(unwell);
+                due.addAll(view.watched);
+                view.watched = unwell;
+                for (SimPod pod : due) {
                     Peer peer = view.peers.get(pod.name);
                     if (peer != null && isOverdue(member, pod, peer, view.epoch)) {
                         view.intact = false;
@@ -118,6 +129,18 @@ public final class NoticeReferee {
                 }
             }
         });
+    }
+
+    /** Leaves out the pods in which a member with a sound network sees no failure. That spares a large job n² checks. */
+    private List<SimPod> unwellIn(long epoch) {
+        return world.pods.stream()
+                .filter(pod -> !pod.isUntouched()
+                        || pod.group
+                                .job
+                                .flatMap(job -> job.command(pod, epoch))
+                                .filter(SimCommand::hasExited)
+                                .isPresent())
+                .toList();
     }
 
     private static boolean dependsOnPeers(SimPod member, long epoch) {

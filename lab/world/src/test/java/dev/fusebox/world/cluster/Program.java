@@ -41,8 +41,8 @@ public final class Program {
     /** Whether a rank fails as soon as a peer's connection closes, as over TCP. Over InfiniBand it blocks. */
     public boolean failsWithPeers;
 
-    /** Is told when the ranks begin and end a silent pause. */
-    public Consumer<Boolean> onPause = paused -> {};
+    /** Is told of the pod for whose rank the others begin to wait. */
+    Consumer<SimPod> onHang = pod -> {};
 
     Consumer<SimPod> onStuck = pod -> pod.outlivesKill = true;
 
@@ -58,6 +58,8 @@ public final class Program {
     private int steadySeconds;
     private double slowedSeconds;
     private int starts;
+    private double furthestStep;
+    private int furthestStart;
     private double startedAt;
 
     /** One command. */
@@ -97,9 +99,7 @@ public final class Program {
 
         /** Returns whether the ranks have made a step. */
         boolean tick() {
-            if (pauseSeconds > 0 && --pauseSeconds == 0 && canCommunicate(ranks)) {
-                onPause.accept(false);
-            }
+            pauseSeconds = Math.max(0, pauseSeconds - 1);
             if (hung.isPresent() || pauseSeconds > 0 || !canCommunicate(ranks)) {
                 blockedSeconds++;
                 ranks.stream()
@@ -129,6 +129,10 @@ public final class Program {
             double done = slow ? SLOW_SPEED * seconds : seconds;
             steps += done;
             slowedSeconds += seconds - done;
+            if (resumed + steps > furthestStep) {
+                furthestStep = resumed + steps;
+                furthestStart = starts;
+            }
             if (saves) {
                 checkpoint =
                         Math.max(checkpoint, resumed + (long) steps - Math.floorMod((long) steps, CHECKPOINT_STEPS));
@@ -143,7 +147,7 @@ public final class Program {
             switch (defect) {
                 case GPU_RAISES, GPU_LOST -> fail(rank, Crash.EXCEPTION);
                 case GPU_ABORTS -> fail(rank, Crash.WATCHDOG);
-                case GPU_HANGS -> hung = Optional.of(rank);
+                case GPU_HANGS -> hang(rank);
                 case DEAD_LINK -> {
                     // Either end may be the first to complain.
                     List<Rank> ends = List.of(rank, ranks.get((ranks.indexOf(rank) + 1) % ranks.size()));
@@ -151,6 +155,15 @@ public final class Program {
                 }
                 case SLOW -> {}
             }
+        }
+
+        void hang(Rank rank) {
+            hung = Optional.of(rank);
+            onHang.accept(rank.pod());
+        }
+
+        boolean loads() {
+            return steps < 0 && hung.isEmpty() && pauseSeconds == 0 && !storageIsDown && canCommunicate(ranks);
         }
 
         boolean isSound() {
@@ -199,6 +212,7 @@ public final class Program {
             met.forEach(waiting::remove);
             runs.add(new Run(met));
             starts++;
+            world.wakeAfter(startSeconds);
         }
         waiting.forEach((rank, since) -> {
             if (world.now() - since >= TIMEOUT_SECONDS && rank.isUndisturbed()) {
@@ -230,8 +244,7 @@ public final class Program {
 
     /** Lets the pod's rank stand still for the rest of its run, if it has met its peers. */
     public void hang(SimPod pod) {
-        runs.forEach(run ->
-                run.ranks.stream().filter(rank -> rank.pod() == pod).forEach(rank -> run.hung = Optional.of(rank)));
+        runs.forEach(run -> run.ranks.stream().filter(rank -> rank.pod() == pod).forEach(run::hang));
     }
 
     /** Lets the pod's rank crash, and leave a process behind that survives SIGKILL. */
@@ -243,8 +256,10 @@ public final class Program {
     /** Lets the ranks that work now stand still for that long, without a sign of life. */
     public void pause(int seconds) {
         if (steadySeconds > 0) {
-            runs.forEach(run -> run.pauseSeconds = seconds);
-            onPause.accept(true);
+            for (Run run : runs) {
+                run.pauseSeconds = seconds;
+                onHang.accept(run.ranks.getFirst().pod());
+            }
         }
     }
 
@@ -265,11 +280,16 @@ public final class Program {
                 && runs.stream().allMatch(Run::isSound);
     }
 
-    /** Makes the steps of that much skipped time, if the job is steady. */
+    /** Returns whether the job is steady, loads undisturbed, or has no command at all. Such time can be skipped. */
+    public boolean rests() {
+        return isSteady() || (!hasLooseEnds() && runs.stream().allMatch(Run::loads));
+    }
+
+    /** Loads or makes the steps for that much skipped time. */
     public void skip(int seconds) {
-        if (isSteady()) {
+        if (rests()) {
+            steadySeconds += isSteady() ? seconds : 0;
             runs.forEach(run -> run.work(seconds));
-            steadySeconds += seconds;
         }
     }
 
@@ -299,6 +319,11 @@ public final class Program {
     /** Returns how often ranks have met. */
     public int starts() {
         return starts;
+    }
+
+    /** Returns how often they have met since the run that got furthest. */
+    public int startsWithoutProgress() {
+        return starts - furthestStart;
     }
 
     /** Returns when the latest command has started. */

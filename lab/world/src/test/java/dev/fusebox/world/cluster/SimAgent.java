@@ -217,11 +217,7 @@ public final class SimAgent implements Hosts.Agent, PeerLinks {
     }
 
     private Message asReceivedBy(MemberId to, Message message) {
-        Release receiver = world.pods.stream()
-                .filter(other -> other.name.equals(to.value()))
-                .findFirst()
-                .map(other -> other.release)
-                .orElse(Release.CURRENT);
+        Release receiver = world.releases.getOrDefault(to.value(), Release.CURRENT);
         return PeerCodec.decode(
                         (receiver == Release.CURRENT ? pod.release() : receiver).known(PeerCodec.encode(message)))
                 .orElseThrow();

@@ -227,7 +227,7 @@ public final class SimGroup {
             world.nodes.stream()
                     .filter(SimNode::takesPods)
                     .min(Comparator.comparingInt(node -> Collections.frequency(used, node)))
-                    .ifPresent(node -> world.pods.add(
+                    .ifPresent(node -> world.add(
                             new SimPod(world, new PodManifest(this, world.nextHost(), OptionalInt.empty()), node)));
         }
     }

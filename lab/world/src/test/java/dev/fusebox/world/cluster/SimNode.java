@@ -37,6 +37,10 @@ public final class SimNode {
     public final List<NodeDefect> defects = new ArrayList<>();
 
     boolean onIsland;
+
+    /** The pods of {@link World#pods} that were placed here. */
+    final List<SimPod> placed = new ArrayList<>();
+
     private final World world;
 
     /** The names of the two pods here that belong to no group. */
@@ -68,9 +72,7 @@ public final class SimNode {
 
     /** Returns the pods that the API server has on this node, or that still run on it. */
     public List<SimPod> pods() {
-        return world.pods.stream()
-                .filter(pod -> pod.node == this && !pod.isGone())
-                .toList();
+        return placed.stream().filter(pod -> !pod.isGone()).toList();
     }
 
     public void powerOff() {
@@ -149,7 +151,7 @@ public final class SimNode {
     }
 
     public Stream<JsonNode> taints() {
-        return world.api.model.stored(path).at("/spec/taints").valueStream();
+        return world.api.model.stored(path).path("spec").path("taints").valueStream();
     }
 
     /** Returns the number of PreferNoSchedule taints. */
@@ -164,7 +166,7 @@ public final class SimNode {
     }
 
     public boolean isUnschedulable() {
-        return world.api.model.stored(path).at("/spec/unschedulable").asBoolean();
+        return world.api.model.stored(path).path("spec").path("unschedulable").asBoolean();
     }
 
     /** Returns whether the node has an object made from the remediation template. */
@@ -175,7 +177,12 @@ public final class SimNode {
     /** Returns whether the node has Fusebox's cordon, taint or remediation. */
     public boolean isHeld() {
         return isFenced()
-                || world.api.model.stored(path).at("/metadata/annotations").has(NodeFact.MARKER);
+                || world.api
+                        .model
+                        .stored(path)
+                        .path("metadata")
+                        .path("annotations")
+                        .has(NodeFact.MARKER);
     }
 
     /** Returns whether the node controller shows the node as Ready. */
@@ -189,6 +196,11 @@ public final class SimNode {
                 && world.api.has(path)
                 && !isUnschedulable()
                 && taints().allMatch(taint -> taint.path("effect").asText().equals("PreferNoSchedule"));
+    }
+
+    /** Returns whether the node controller has yet to notice that the kubelet is silent. */
+    boolean isOverdue() {
+        return ready && !reachesApi();
     }
 
     boolean isCutOff() {

@@ -94,7 +94,7 @@ public final class SimPod {
         this.manifest = manifest;
         this.group = manifest.group();
         this.node = node;
-        this.host = manifest.host();
+        this.host = world.hostOf(manifest.host());
         this.name = manifest.uid();
         this.release = group.job
                 .filter(job -> job.releasedPods.test(host))
@@ -161,7 +161,7 @@ public final class SimPod {
         JsonNode pod = world.api.model.stored(path);
         return failed
                 || pod.isMissingNode()
-                || (pod.at("/metadata/deletionGracePeriodSeconds").asLong(1) == 0
+                || (pod.path("metadata").path("deletionGracePeriodSeconds").asLong(1) == 0
                         && pod.at("/status/phase").asText().equals("Failed"));
     }
 
@@ -188,6 +188,11 @@ public final class SimPod {
 
     boolean isReachable() {
         return agentRuns() && !peersBlocked && splits.isEmpty() && !node.isCutOff();
+    }
+
+    /** Returns whether the pod lives, and nothing has happened to its agent or its network. */
+    boolean isUntouched() {
+        return isLive() && !terminating && isReachable();
     }
 
     boolean hasTerminated() {

@@ -7,7 +7,7 @@ import java.util.List;
 /** The timers of one process. They wait while it is frozen, and end with it. */
 public final class SimProcess implements DelayScheduler {
     private final World world;
-    private final long clockOffsetNanos;
+    private long clockOffsetNanos;
     private final List<Runnable> overdue = new ArrayList<>();
     private boolean ended;
     private boolean frozen;
@@ -47,6 +47,16 @@ public final class SimProcess implements DelayScheduler {
         Timer timer = new Timer(action);
         world.hosts.after(nanos, timer);
         return () -> timer.cancelled = true;
+    }
+
+    /** Runs the action after that time, which includes skipped time. */
+    void afterSeconds(double seconds, Runnable action) {
+        world.after(seconds, new Timer(action));
+    }
+
+    /** Moves the monotonic clock on. The timers keep their delays. */
+    void jump(long nanos) {
+        clockOffsetNanos += nanos;
     }
 
     boolean runs() {

@@ -255,7 +255,8 @@ final class SimSupervisor {
                 || ended.machine.cause == SupervisorMachine.Cause.EPOCH_OVER;
         boolean pauses = counts
                 && failures.charge(ended.epoch, ended.burntFuse, ended.isOwnFailure(), ended.hungSeconds.isPresent());
-        Runnable backOff = () -> report(State.PAUSED, ended.epoch, () -> process.after(pause.nextNanos(), this::meet));
+        Runnable backOff = () ->
+                report(State.PAUSED, ended.epoch, () -> process.afterSeconds(pause.nextNanos() / 1e9, this::meet));
         client.post(api -> api.application().restarted(caller), TIMEOUT_SECONDS, pauses ? backOff : this::meet);
     }
 

@@ -32,7 +32,7 @@ final class SupervisedApplication implements Application {
     @Override
     public void start() {
         double pull = Math.max(0, imageReadyAt - world.now());
-        kubelet.after(World.nanos(pull + job.random.nextDouble(0.1, 4)), this::startContainer);
+        kubelet.afterSeconds(pull + job.random.nextDouble(0.1, 4), this::startContainer);
     }
 
     private void startContainer() {
@@ -52,7 +52,7 @@ final class SupervisedApplication implements Application {
             // The first restart has no back-off.
             double delay = starts == 1 ? job.random.nextDouble(0.2, 2) : backoffSeconds;
             backoffSeconds = Math.min(LONGEST_BACKOFF_SECONDS, starts == 1 ? backoffSeconds : 2 * backoffSeconds);
-            kubelet.after(World.nanos(delay), this::startContainer);
+            kubelet.afterSeconds(delay, this::startContainer);
         }
     }
 

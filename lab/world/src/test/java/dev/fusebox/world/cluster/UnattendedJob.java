@@ -100,6 +100,7 @@ public final class UnattendedJob {
     public void run(Program program) {
         job.onStart = program::started;
         job.onStartAlone = program::started;
+        program.onHang = pod -> referee.onCrash(pod, Crash.EXCEPTION);
         program.onStuck = job.unkillable::add;
     }
 
@@ -161,7 +162,7 @@ public final class UnattendedJob {
     public Optional<String> beyondRecovery() {
         List<SimPod> present =
                 world.pods.stream().filter(pod -> !pod.isReplaceable()).toList();
-        if (workload.lacksRoom()) {
+        if (workload.lacksRoom() && world.nodes.stream().noneMatch(this::isSoundButHeld)) {
             return Optional.of("no node has room");
         }
 
@@ -172,14 +173,18 @@ public final class UnattendedJob {
         if (job.referee.wentSilentAsAWhole()) {
             return Optional.of("the job went silent as a whole");
         }
-        if (present.stream().noneMatch(SimPod::reachesOperator)) {
-            return Optional.of("no agent reaches the operator");
-        }
-        return Optional.of("two nodes are bad")
-                .filter(why -> world.nodes.stream()
-                                .filter(node -> referee.crashesOn(node) > 0)
-                                .count()
-                        > 1);
+        return Optional.of("no agent reaches the operator")
+                .filter(why -> present.stream().noneMatch(SimPod::reachesOperator));
+    }
+
+    /** Returns whether Fusebox keeps the job off a node on which it would work. */
+    private boolean isSoundButHeld(SimNode node) {
+        return node.isHeld()
+                && node.reachesApi()
+                && world.pods.stream()
+                        .filter(pod -> pod.node == node)
+                        .allMatch(pod ->
+                                pod.isReplaceable() && defects.keySet().stream().noneMatch(where -> where.test(pod)));
     }
 
     private boolean isUnheard() {

@@ -40,11 +40,6 @@ public final class WatchedRanks {
         job.workload.scheduled(0).ifPresent(pod -> job.referee.onCrash(pod, Crash.EXCEPTION));
     }
 
-    /** Lets rank 0 go on. */
-    public void resume() {
-        hangs.clear();
-    }
-
     private void report() {
         job.job.commands.stream().filter(SimCommand::isUndisturbed).forEach(command -> {
             Start start = starts.computeIfAbsent(

@@ -6,11 +6,14 @@ import dev.fusebox.lab.sim.world.Hosts;
 import dev.fusebox.operator.rules.Grants;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /**
  * A cluster in virtual time, on the simulator's network. The same seed and calls give the same run. Times are seconds.
@@ -43,6 +46,9 @@ public final class World implements AutoCloseable {
 
     /** All pods that ever existed, unless they were forgotten. */
     final List<SimPod> pods = new ArrayList<>();
+
+    /** The release of each pod, by its name. */
+    final Map<String, Release> releases = new HashMap<>();
 
     private final List<String> timeline = new ArrayList<>();
     private final int maxPods;
@@ -92,17 +98,31 @@ public final class World implements AutoCloseable {
         group.delete();
     }
 
-    /** Forgets the pods that have ended and are deleted, which would slow a long run down. */
-    public void forgetDeletedPods() {
-        List<SimPod> deleted =
-                pods.stream().filter(pod -> pod.isGone() && !api.has(pod.path)).toList();
-        pods.removeAll(deleted);
-        deleted.forEach(referee.notices::forget);
+    void add(SimPod pod) {
+        pods.add(pod);
+        pod.node.placed.add(pod);
+        releases.put(pod.name, pod.release);
     }
 
-    /** Returns whether the network has no room for another pod. */
+    /** Forgets the pods that have ended and are deleted, which would slow a long run down. */
+    public void forgetDeletedPods() {
+        Set<SimPod> deleted =
+                pods.stream().filter(pod -> pod.isGone() && !api.has(pod.path)).collect(Collectors.toSet());
+        pods.removeAll(deleted);
+        for (SimPod pod : deleted) {
+            pod.node.placed.remove(pod);
+            referee.notices.forget(pod);
+        }
+    }
+
+    /** Returns whether the network has no room for another pod with an agent. */
     public boolean isOutOfHosts() {
-        return usedHosts >= maxPods;
+        return usedHosts >= maxPods && groups.stream().anyMatch(group -> group.bare.isEmpty());
+    }
+
+    /** Returns the host of the pod with that number. Pods without an agent send nothing, and so may share one. */
+    int hostOf(int number) {
+        return number % maxPods;
     }
 
     /** Returns an unused number on the network. */
@@ -150,6 +170,11 @@ public final class World implements AutoCloseable {
         }
     }
 
+    /** Keeps {@link IdleTime} from skipping past that time, at which a controller that polls will act. */
+    void wakeAfter(double seconds) {
+        after(seconds, () -> {});
+    }
+
     /** Runs the task once per second, and returns what stops that. */
     public Runnable everySecond(Runnable task) {
         SimProcess controller = new SimProcess(this);
@@ -176,6 +201,7 @@ public final class World implements AutoCloseable {
 
     /** Adds a line to the timeline. */
     public void log(String line) {
+        alarms.stir();
         timeline.add(String.format(Locale.ROOT, "%8.3f %s", now(), line));
     }
 

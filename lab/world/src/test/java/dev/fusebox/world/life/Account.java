@@ -40,6 +40,16 @@ final class Account {
         return of(kind).mapToDouble(Loss::seconds).average().orElse(0);
     }
 
+    /** Returns what the fault of another rival's loss has cost here. If it hit no job here, that is the least of its kind. */
+    double secondsFor(Loss other) {
+        return of(other.kind())
+                .filter(loss -> loss.at() == other.at())
+                .mapToDouble(Loss::seconds)
+                .findFirst()
+                .orElseGet(
+                        () -> of(other.kind()).mapToDouble(Loss::seconds).min().orElse(0));
+    }
+
     /** Returns all time lost before that moment, with the waits for a person. */
     double lostBefore(int at) {
         return losses.stream()

@@ -2,14 +2,20 @@ package dev.fusebox.world.life;
 
 import dev.fusebox.world.life.Fault.Kind;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** What a job under Fusebox should reach in a life. lab/world/README.md lists the bounds. */
 final class Bounds {
     private static final int SLACK_SECONDS = 180;
+    private static final int GROWTH_SECONDS = 60;
     private static final int BUG_SECONDS = 90 * 60;
     private static final double CLOSED_SHARE = 0.01;
     private static final double AVOIDED_SHARE = 0.05;
+
+    /** The kinds of fault that strike at once, and in the same way each time. */
+    private static final List<Kind> STEADY_KINDS =
+            List.of(Kind.LOST_NODE, Kind.DRAIN, Kind.CRASH, Kind.HANG, Kind.OUT_OF_MEMORY);
 
     /** One bound, and whether the life has kept it. */
     record Bound(String name, boolean kept) {}
@@ -21,6 +27,7 @@ final class Bounds {
         Settings settings = lives.settings();
         double serverSeconds = (double) settings.allServers() * settings.seconds();
         List<Bound> bounds = new ArrayList<>(List.of(
+                new Bound("every failure is told, and no rank runs twice", ours.violations.isEmpty()),
                 new Bound("less time lost than without Fusebox", losesLessThan(Rival.WITHOUT, lives)),
                 new Bound("less time lost than with a checker", losesLessThan(Rival.CHECKED, lives)),
                 new Bound("sound nodes stay open", ours.closedSeconds < CLOSED_SHARE * serverSeconds),
@@ -32,7 +39,25 @@ final class Bounds {
             bounds.add(new Bound("no call after " + kind.text(), ours.callsAfter(kind) == 0));
             bounds.add(new Bound("cost of " + kind.text(), ours.meanSeconds(kind) <= allowed));
         }
+        for (Kind kind : STEADY_KINDS) {
+            bounds.add(new Bound("last " + kind.text() + " costs what the first did", costStays(kind, lives)));
+        }
         return bounds;
+    }
+
+    /**
+     * Compares what the faults have cost beyond the ideal, which also waits when no spare is left. A fault that has
+     * cost less than a start met a job that was already down, and is left out.
+     */
+    private static boolean costStays(Kind kind, Lives lives) {
+        Account ideal = lives.of(Rival.IDEAL);
+        double[] beyond = lives.of(Rival.FUSEBOX)
+                .of(kind)
+                .filter(loss -> loss.seconds() >= lives.settings().loadSeconds())
+                .sorted(Comparator.comparingInt(Account.Loss::at))
+                .mapToDouble(loss -> loss.seconds() - ideal.secondsFor(loss))
+                .toArray();
+        return beyond.length == 0 || beyond[beyond.length - 1] <= beyond[0] + GROWTH_SECONDS;
     }
 
     private static boolean losesLessThan(Rival rival, Lives lives) {

@@ -21,7 +21,7 @@ final class DrawnTrace {
     /** The share of faults that begin within a minute of the previous one. */
     private static final double IN_BURSTS = 0.14;
 
-    /** About as {@link TraceFile} labels the trace's 584 faults. */
+    /** As {@link TraceFile} labels the trace's 584 faults. */
     private static final Map<Kind, Integer> COUNTS = new EnumMap<>(Map.of(
             Kind.GPU_RAISES, 55,
             Kind.GPU_ABORTS, 61,
@@ -29,9 +29,9 @@ final class DrawnTrace {
             Kind.GPU_LOST, 6,
             Kind.DEAD_LINK, 60,
             Kind.SLOW_NODE, 41,
-            Kind.LOST_NODE, 16,
-            Kind.DRAIN, 180,
-            Kind.CRASH, 156));
+            Kind.LOST_NODE, 17,
+            Kind.DRAIN, 178,
+            Kind.CRASH, 157));
 
     /** Each pair is a share of the repairs, and the hours within which they are done. */
     private static final double[][] REPAIRS = {{0, 0.1}, {0.2, 1}, {0.5, 20}, {0.57, 32}, {0.84, 168}, {1, 1_440}};

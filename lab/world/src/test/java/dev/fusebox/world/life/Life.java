@@ -34,6 +34,7 @@ final class Life implements AutoCloseable {
 
     private final Settings settings;
     private final Ideal ideal;
+    private final Rival rival;
     private final Machines machines;
     private final Servers servers;
     private final IdleTime idle;
@@ -46,6 +47,7 @@ final class Life implements AutoCloseable {
     Life(Settings settings, List<Fault> faults, Ideal ideal, Rival rival) {
         this.settings = settings;
         this.ideal = ideal;
+        this.rival = rival;
         coming = new ArrayDeque<>(faults);
         Grants grants =
                 new Grants(Set.of(), Set.of(SimulatedJob.namespace(0), SimulatedJob.namespace(1)), false, false);
@@ -56,7 +58,7 @@ final class Life implements AutoCloseable {
         jobs = IntStream.range(0, settings.jobs())
                 .mapToObj(number -> new SimulatedJob(world, settings, rival, number, account, servers::place))
                 .toList();
-        idle = new IdleTime(world, this::jobsRest);
+        idle = new IdleTime(world, () -> jobs.stream().allMatch(job -> job.program.rests()));
     }
 
     /** Starts the jobs, and plays the faults of that many seconds. */
@@ -66,14 +68,15 @@ final class Life implements AutoCloseable {
             job.submit();
             world.run(2);
         }
-        if (!world.runUntil(this::jobsRest, settings.loadSeconds() + 300)) {
+        if (!world.runUntil(
+                () -> jobs.stream().allMatch(job -> job.program.isSteady()), settings.loadSeconds() + 300)) {
             throw new AssertionError("the jobs do not start" + world.timeline());
         }
         jobs.forEach(job -> books.add(new Bookkeeper(job.program, account)));
         begunAt = world.now();
         scheduleNextFault();
         while (now() < seconds) {
-            pass(seconds - now());
+            pass(Math.min(seconds - now(), secondsWithoutCall()));
             jobs.forEach(this::callPersonIfNeeded);
         }
         books.forEach(book -> book.end(now()));
@@ -93,13 +96,18 @@ final class Life implements AutoCloseable {
         job.program.saves = false;
         job.program.alwaysCrash(pod -> pod.index() == 0, Crash.EXCEPTION);
         int from = now();
-        if (world.runUntil(job::hasFailed, BUG_SECONDS)) {
+        while (!job.hasFailed() && now() < from + BUG_SECONDS) {
+            skipAndRun(from + BUG_SECONDS - now());
+        }
+        if (job.hasFailed()) {
             account.bugSeconds = OptionalInt.of(now() - from);
         }
     }
 
-    private boolean jobsRest() {
-        return jobs.stream().allMatch(SimulatedJob::rests);
+    /** A job that waits must meet its person on time. */
+    private int secondsWithoutCall() {
+        boolean waits = jobs.stream().anyMatch(job -> job.workload().isPresent() && !job.program.isSteady());
+        return waits ? PATIENCE_SECONDS / 20 : Integer.MAX_VALUE;
     }
 
     private void pass(int atMost) {
@@ -109,17 +117,26 @@ final class Life implements AutoCloseable {
         long avoided = machines.sound()
                 .filter(node -> node.takesPods() && node.softTaints() > 0)
                 .count();
+        double seconds = skipAndRun(atMost);
+        account.closedSeconds += closed * seconds;
+        account.avoidedSeconds += avoided * seconds;
+    }
+
+    /** Skips up to that many seconds, and runs for one. Returns the time that has passed. */
+    private int skipAndRun(int atMost) {
         int skipped = idle.skip(atMost);
         if (skipped > 0) {
             jobs.forEach(job -> job.program.skip(skipped));
+        }
+        // The referee of notices needs a pod until its peers have been told of its end.
+        if (skipped > 0 || rival != Rival.FUSEBOX) {
             world.forgetDeletedPods();
         }
         world.run(1);
-        account.closedSeconds += closed * (skipped + 1.0);
-        account.avoidedSeconds += avoided * (skipped + 1.0);
         if (world.isOutOfHosts()) {
             throw new AssertionError("the life has created more than " + MAX_PODS + " pods");
         }
+        return skipped + 1;
     }
 
     private void callPersonIfNeeded(SimulatedJob job) {

@@ -9,8 +9,7 @@ import java.util.function.BiConsumer;
 /** The accounts of all rivals for one trace. */
 record Lives(Settings settings, List<Fault> faults, Map<Rival, Account> accounts) {
     /** Plays the life for each rival, and passes its timeline on. */
-    static Lives play(Settings settings, BiConsumer<Rival, String> timelines) {
-        List<Fault> faults = DrawnTrace.all(settings);
+    static Lives play(Settings settings, List<Fault> faults, BiConsumer<Rival, String> timelines) {
         Ideal ideal = new Ideal(settings, faults);
         Map<Rival, Account> accounts = new EnumMap<>(Map.of(Rival.IDEAL, ideal.account));
         for (Rival rival : List.of(Rival.FUSEBOX, Rival.WITHOUT, Rival.CHECKED)) {

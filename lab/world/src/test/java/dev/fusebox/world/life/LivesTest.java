@@ -1,76 +1,93 @@
 package dev.fusebox.world.life;
 
+import static dev.fusebox.world.KnownFault.BROKEN_SPARE;
+import static dev.fusebox.world.KnownFault.EVICTS_WITHOUT_A_SPARE;
+import static dev.fusebox.world.KnownFault.HANG_HAS_NO_SUSPECT;
+import static dev.fusebox.world.KnownFault.HANG_LIMIT_GROWS;
+import static dev.fusebox.world.KnownFault.JOB_BACKOFF;
+import static dev.fusebox.world.KnownFault.LENGTH_COUNTS_AS_PROGRESS;
+import static dev.fusebox.world.KnownFault.LINK_HAS_NO_SUSPECT;
+import static dev.fusebox.world.KnownFault.NODE_STARTS_NO_POD;
+import static dev.fusebox.world.KnownFault.NO_PAUSE_IN_AN_OUTAGE;
+import static dev.fusebox.world.KnownFault.SLOW_NODE;
+import static dev.fusebox.world.KnownFault.THREE_RESTARTS;
 import static java.util.Map.entry;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.world.ExpectedFailures;
+import dev.fusebox.world.KnownFault;
 import dev.fusebox.world.life.Bounds.Bound;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** {@code -Dfusebox.world.life='days=30 seed=2'} chooses another life, which has no expected failures. */
+/** Each drawn life keeps all {@link Bounds} but the marked ones. {@code lab/world/run life} takes the same settings. */
 class LivesTest {
-    private static final Path FOLDER = Path.of("target/life");
-
-    private static final String NO_SUSPECT =
-            "both ends of a link blame the other, so the job restarts on the same nodes until it has no restart left";
-    private static final String BROKEN_SPARE =
-            "Fusebox keeps no record of nodes, so a new pod lands on a spare that is still broken";
-    private static final String SLOW_NODE = "the job stays on a slow node until its repair";
-
-    private static final Map<String, String> SHORT_MARKS = Map.of(
-            "no call after dead link", NO_SUSPECT,
-            "cost of dead link", NO_SUSPECT,
-            "less time lost than without Fusebox", NO_SUSPECT,
-            "less time lost than with a checker", NO_SUSPECT);
-
-    private static final Map<String, String> YEAR_MARKS = Map.ofEntries(
-            entry("no call after dead link", NO_SUSPECT),
-            entry("cost of dead link", NO_SUSPECT),
-            entry("no call after crash", "a dead link has come just before; " + NO_SUSPECT),
-            entry("no call after GPU raises", BROKEN_SPARE),
-            entry("cost of GPU raises", BROKEN_SPARE),
-            entry("no call after drain", BROKEN_SPARE),
-            entry("cost of GPU hangs", "a restart for a hang has no suspect, and the limit for a pause keeps growing"),
-            entry("no call after out of memory", "each killed container spends one of the JobSet's three restarts"),
-            entry("no call after storage outage", "after five failures, each further one spends a restart at once"),
-            entry("a bug ends the job", "runs of different lengths without steps count as getting further"),
-            entry("cost of slow node", SLOW_NODE),
-            entry("less time lost than without Fusebox", SLOW_NODE),
-            entry("less time lost than with a checker", SLOW_NODE));
+    private static final String BESIDE_CHECKER = "less time lost than with a checker";
+    private static final String BESIDE_NOTHING = "less time lost than without Fusebox";
 
     @Test
-    void shortLifeKeepsAllBoundsButTheMarkedOnes() {
-        Optional<String> chosen = Optional.ofNullable(System.getProperty("fusebox.world.life"));
-        judge(chosen.orElse("days=6"), chosen.isPresent() ? Map.of() : SHORT_MARKS);
+    void tenDaysWithFiveKindsOfFault() {
+        judge(
+                "seed=40 days=10",
+                Map.of("no call after storage outage", NO_PAUSE_IN_AN_OUTAGE, BESIDE_CHECKER, NO_PAUSE_IN_AN_OUTAGE));
     }
 
     @Test
     @Tag("long")
-    void drawnYearKeepsAllBoundsButTheMarkedOnes() {
-        judge("steps=no", YEAR_MARKS);
+    void tenDaysWithFourKilledContainers() {
+        judge("seed=29 days=10", Map.of("no call after out of memory", THREE_RESTARTS, BESIDE_CHECKER, THREE_RESTARTS));
     }
 
-    private static void judge(String settings, Map<String, String> marks) {
-        Lives lives = Lives.play(Settings.parse(settings), (rival, timeline) -> write(rival.title + ".txt", timeline));
-        write("progress.svg", LifePicture.of(lives));
-        System.out.println(LifeTable.of(lives) + "\nThe picture and the timelines are in lab/world/" + FOLDER + ".");
+    @Test
+    @Tag("long")
+    void weekWithThreeHangs() {
+        judge("seed=336 days=7", Map.of("last hang costs what the first did", HANG_LIMIT_GROWS));
+    }
 
-        assertThat(lives.of(Rival.FUSEBOX).violations).isEmpty();
+    @Test
+    @Tag("long")
+    void smallPoolWithALostGpu() {
+        judge(
+                "seed=7298 servers=4 spares=1 days=10",
+                Map.ofEntries(
+                        entry("no call after GPU lost", NODE_STARTS_NO_POD),
+                        entry(BESIDE_CHECKER, NODE_STARTS_NO_POD),
+                        entry(BESIDE_NOTHING, NODE_STARTS_NO_POD),
+                        entry("a bug ends the job", EVICTS_WITHOUT_A_SPARE)));
+    }
+
+    @Test
+    @Tag("long")
+    void twoServersWithManyDrains() {
+        judge("seed=15320 servers=2 spares=2 days=900", Map.of("last drain costs what the first did", JOB_BACKOFF));
+    }
+
+    @Test
+    @Tag("long")
+    void yearOfAProgramWithoutSteps() {
+        judge(
+                "steps=no",
+                Map.ofEntries(
+                        entry("no call after dead link", LINK_HAS_NO_SUSPECT),
+                        entry("cost of dead link", LINK_HAS_NO_SUSPECT),
+                        // A dead link comes 17 s before that crash.
+                        entry("no call after crash", LINK_HAS_NO_SUSPECT),
+                        entry("cost of GPU raises", BROKEN_SPARE),
+                        entry("no call after drain", BROKEN_SPARE),
+                        entry("no call after lost node", BROKEN_SPARE),
+                        entry("cost of GPU hangs", HANG_HAS_NO_SUSPECT),
+                        entry("no call after out of memory", THREE_RESTARTS),
+                        entry("no call after storage outage", NO_PAUSE_IN_AN_OUTAGE),
+                        entry("a bug ends the job", LENGTH_COUNTS_AS_PROGRESS),
+                        entry("cost of slow node", SLOW_NODE),
+                        entry(BESIDE_NOTHING, SLOW_NODE),
+                        entry(BESIDE_CHECKER, SLOW_NODE)));
+    }
+
+    private static void judge(String words, Map<String, KnownFault> marks) {
+        Settings settings = Settings.parse(words);
+        Lives lives = LifeCommand.play(settings, DrawnTrace.all(settings), Path.of("target/life"));
         new ExpectedFailures<>(marks).judge(Bounds.of(lives), Bound::name, Bound::kept);
-    }
-
-    private static void write(String name, String text) {
-        try {
-            Files.writeString(Files.createDirectories(FOLDER).resolve(name), text);
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
     }
 }

@@ -114,11 +114,6 @@ final class SimulatedJob {
         return workload().filter(IndexedWorkload::hasFailed).isPresent();
     }
 
-    /** Returns whether the job works undisturbed, or waits for its person. */
-    boolean rests() {
-        return submission.isEmpty() || program.isSteady();
-    }
-
     List<SimPod> pods() {
         return submission.map(current -> current.group().pods()).orElse(List.of());
     }

@@ -8,19 +8,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
  * How a job under Fusebox has fared against its twin. lab/world/README.md defines the verdicts.
  *
- * @param laterSeconds how much later than the twin it worked again, if both have completed
- * @param excuse the excuse without which it would be worse
+ * @param laterSeconds how much more time it has lost than the twin, if both have completed
+ * @param excuse what Fusebox has lost that time to, if it is worse and that is known
+ * @param actions what the operator has done
  * @param violations what the other referees have found
  */
 record Comparison(
-        Plot plot, Verdict verdict, OptionalInt laterSeconds, Optional<Excuses.Kind> excuse, List<String> violations) {
+        Plot plot,
+        Verdict verdict,
+        OptionalInt laterSeconds,
+        Optional<Excuses.Kind> excuse,
+        List<String> actions,
+        List<String> violations) {
     private static final int HOUR = 3_600;
+
+    /** A job is better or worse if it loses this much less or more time than its twin. */
     private static final int SLACK_SECONDS = 180;
+
     private static final int LADDER_STEPS = 4;
 
     /** Five failures in a row, one that no count can tell from progress, and four moves. */
@@ -31,28 +41,32 @@ record Comparison(
         BETTER,
         ALIKE,
         NEITHER_COMPLETES,
-        EXCUSED,
-        DOES_NOT_COMPLETE,
+        NEVER_COMPLETES,
         LATER,
         HOLDS_NODES
     }
 
     /** Runs both sides, and passes their timelines on. */
     static Comparison run(Plot plot, String profile, Consumer<String> timelines) {
-        try (Side twin = new Side(plot, Optional.empty());
-                Side ours = new Side(plot, Optional.of(profile))) {
+        return run(plot, profile, true, timelines);
+    }
+
+    /** Does the same, with or without skipping idle time. */
+    static Comparison run(Plot plot, String profile, boolean skips, Consumer<String> timelines) {
+        try (Side twin = new Side(plot, Optional.empty(), skips);
+                Side ours = new Side(plot, Optional.of(profile), skips)) {
             twin.begin();
             ours.begin();
             Comparison result =
                     switch (twin.runUntil(() -> twin.now() > HOUR + LADDER_STEPS * attemptSeconds(plot))) {
-                        case COMPLETED -> againstCompleted(plot, ours, twin.worksSince());
+                        case COMPLETED -> againstCompleted(plot, ours, twin);
                         case FAILED -> againstFailed(plot, ours);
                         case OPEN ->
                             withoutRival(
                                     plot,
                                     ours,
                                     ours.runUntil(() -> ours.now()
-                                            > plot.calmAt() + Program.TIMEOUT_SECONDS + allowedSeconds(plot)));
+                                            > plot.calmAt() + Program.TIMEOUT_SECONDS + ladderSeconds(plot)));
                     };
             timelines.accept(
                     result + "\nWithout Fusebox:" + twin.world.timeline() + "With Fusebox:" + ours.world.timeline());
@@ -60,25 +74,24 @@ record Comparison(
         }
     }
 
-    private static Comparison againstCompleted(Plot plot, Side ours, int twinSeconds) {
+    private static Comparison againstCompleted(Plot plot, Side ours, Side twin) {
         Excuses excuses = ours.excuses.orElseThrow();
-        int due = twinSeconds + allowedSeconds(plot);
-        Side.Fate fate = ours.runUntil(() -> ours.now() > due + HOUR);
+        Side.Fate fate = ours.runUntil(() -> ours.now() > twin.now() + ladderSeconds(plot) + HOUR);
         if (fate != Side.Fate.COMPLETED) {
-            return worse(plot, ours, Verdict.DOES_NOT_COMPLETE, OptionalInt.empty(), excuses.lasting());
+            return of(plot, ours, Verdict.NEVER_COMPLETES, OptionalInt.empty(), excuses.lasting());
         }
-        int later = ours.worksSince() - twinSeconds;
-        if (ours.worksSince() <= due) {
-            return new Comparison(
+        int later = ours.lostSeconds() - twin.lostSeconds();
+        if (later <= SLACK_SECONDS) {
+            return of(
                     plot,
+                    ours,
                     later < -SLACK_SECONDS ? Verdict.BETTER : Verdict.ALIKE,
                     OptionalInt.of(later),
-                    Optional.empty(),
-                    violations(ours));
+                    Optional.empty());
         }
         int excused =
                 excuses.seconds().values().stream().mapToInt(Integer::intValue).sum();
-        return worse(
+        return of(
                 plot,
                 ours,
                 Verdict.LATER,
@@ -86,19 +99,29 @@ record Comparison(
                 excuses.seconds().entrySet().stream()
                         .max(Map.Entry.comparingByValue())
                         .map(Map.Entry::getKey)
-                        .filter(largest -> ours.worksSince() <= due + excused));
+                        .filter(largest -> later <= SLACK_SECONDS + excused));
     }
 
-    /** Each start that the counts allow is an attempt, and so is each hand-over, which spends a retry. */
+    /**
+     * Each start that the counts allow is an attempt, and so is each hand-over, which spends a retry. A job that saves
+     * work between its failures never completes, but it does not hold its nodes for nothing.
+     */
     private static Comparison againstFailed(Plot plot, Side ours) {
         FailurePolicy policy = plot.manifest().policy;
         UnattendedJob job = ours.job.orElseThrow();
         int attempts = plot.events().size() * COUNTED_ATTEMPTS + policy.backoffLimit() + policy.maxRestarts();
-        Side.Fate fate = ours.runUntil(() -> ours.program.starts() > attempts
+        long saved = ours.program.checkpoint();
+        BooleanSupplier limps = () -> ours.program.starts() > attempts
+                && ours.program.checkpoint() > saved
+                && ours.program.startsWithoutProgress() < COUNTED_ATTEMPTS;
+        Side.Fate fate = ours.runUntil(() -> limps.getAsBoolean()
+                || ours.program.startsWithoutProgress() >= attempts
                 || ours.world.now() - Math.max(ours.program.startedAt() + attemptSeconds(plot), job.job.handedOverAt)
                         > HOUR + plot.calmAt());
-        return fate == Side.Fate.OPEN && !job.group.pods().isEmpty()
-                ? worse(
+        return fate == Side.Fate.OPEN
+                        && !limps.getAsBoolean()
+                        && !job.group.pods().isEmpty()
+                ? of(
                         plot,
                         ours,
                         Verdict.HOLDS_NODES,
@@ -108,39 +131,44 @@ record Comparison(
     }
 
     private static Comparison withoutRival(Plot plot, Side ours, Side.Fate fate) {
-        return new Comparison(
+        return of(
                 plot,
+                ours,
                 fate == Side.Fate.COMPLETED ? Verdict.BETTER : Verdict.NEITHER_COMPLETES,
                 OptionalInt.empty(),
-                Optional.empty(),
-                violations(ours));
+                Optional.empty());
     }
 
-    private static Comparison worse(
-            Plot plot, Side ours, Verdict how, OptionalInt later, Optional<Excuses.Kind> excuse) {
-        return new Comparison(plot, excuse.isPresent() ? Verdict.EXCUSED : how, later, excuse, violations(ours));
+    private static Comparison of(
+            Plot plot, Side ours, Verdict verdict, OptionalInt later, Optional<Excuses.Kind> excuse) {
+        return new Comparison(
+                plot,
+                verdict,
+                later,
+                excuse,
+                ours.world.referee.actions(),
+                ours.job.orElseThrow().violations());
     }
 
-    private static List<String> violations(Side ours) {
-        return ours.job.orElseThrow().violations();
-    }
-
-    private static int allowedSeconds(Plot plot) {
+    /** Returns how much longer a run goes on, so that a recovery can take all its steps. */
+    private static int ladderSeconds(Plot plot) {
         return SLACK_SECONDS + plot.code().graceSeconds() + LADDER_STEPS * attemptSeconds(plot);
     }
 
     /** A failed attempt loads, crashes, and lets the other ranks save. */
     private static int attemptSeconds(Plot plot) {
-        return plot.code().startSeconds() + Program.CRASH_STEP + plot.code().saveSeconds();
+        return plot.code().startSeconds()
+                + Side.LATEST_DEFECT_STEP
+                + plot.code().saveSeconds();
     }
 
     boolean passes() {
-        return verdict.compareTo(Verdict.EXCUSED) <= 0 && violations.isEmpty();
+        return (verdict.compareTo(Verdict.NEVER_COMPLETES) < 0 || excuse.isPresent()) && violations.isEmpty();
     }
 
     @Override
     public String toString() {
-        return verdict + excuse.map(kind -> " " + kind).orElse("")
+        return verdict + excuse.map(kind -> ", excused by " + kind).orElse("")
                 + (laterSeconds.isPresent() ? " %+d s".formatted(laterSeconds.getAsInt()) : "") + ", " + plot
                 + (violations.isEmpty() ? "" : " " + violations);
     }

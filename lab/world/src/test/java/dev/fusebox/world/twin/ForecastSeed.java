@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.operator.rules.Limits;
 import dev.fusebox.world.cluster.Crash;
 import dev.fusebox.world.cluster.Program;
+import dev.fusebox.world.cluster.ProgramProbes;
 import dev.fusebox.world.cluster.SimPod;
 import dev.fusebox.world.cluster.UnattendedJob;
-import dev.fusebox.world.cluster.WatchedRanks;
 import dev.fusebox.world.cluster.World;
 import java.util.List;
 import java.util.Optional;
@@ -65,8 +65,7 @@ final class ForecastSeed implements AutoCloseable {
         job.workload.scheduler.pinned = plot.cluster().placement() == Plot.Placement.PINNED;
         boolean scriptHidesProbes = random.nextInt(5) == 0;
         if (fault.equals("Hang") && !scriptHidesProbes) {
-            WatchedRanks ranks = new WatchedRanks(world, job);
-            program.onPause = paused -> ranks.hang();
+            ProgramProbes.watch(world, job.job, program);
         }
     }
 

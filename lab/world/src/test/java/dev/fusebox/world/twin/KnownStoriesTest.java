@@ -48,7 +48,7 @@ class KnownStoriesTest {
                 1,
                 manifest,
                 pods,
-                new Plot.Cluster(spare, autoscaler, placement, budget),
+                new Plot.Cluster(spare, autoscaler, placement, budget, 0, false),
                 new Plot.Code(20, 30, 1, false, true),
                 events);
         StringBuilder timelines = new StringBuilder(story + ": ");

@@ -13,8 +13,16 @@ record Plot(int seed, Manifest manifest, int pods, Cluster cluster, Code code, L
      *
      * @param autoscalerSeconds 0 for no autoscaler
      * @param budget whether a PodDisruptionBudget refuses all evictions
+     * @param unfitNodes further nodes, which the job does not fit
+     * @param checker whether a health checker cordons a node with a defect
      */
-    record Cluster(int spareNodes, int autoscalerSeconds, Placement placement, boolean budget) {}
+    record Cluster(
+            int spareNodes,
+            int autoscalerSeconds,
+            Placement placement,
+            boolean budget,
+            int unfitNodes,
+            boolean checker) {}
 
     /** How the scheduler chooses among the nodes that have room. */
     enum Placement {
@@ -37,13 +45,15 @@ record Plot(int seed, Manifest manifest, int pods, Cluster cluster, Code code, L
         int pods = pick(random, List.of(2, 2, 2, 3, 3, 4));
         List<TwinFault> faults = List.of(TwinFault.values());
         List<Event> events = new ArrayList<>();
-        events.add(new Event(faults.get(seed % faults.size()), random.nextInt(pods), 0, length(random)));
+        TwinFault first = faults.get(seed % faults.size());
+        events.add(new Event(first, random.nextInt(pods), 0, length(random, first)));
         if (random.nextBoolean()) {
+            TwinFault second = pick(random, faults);
             events.add(new Event(
-                    pick(random, faults),
+                    second,
                     random.nextInt(pods),
                     random.nextInt(pick(random, List.of(2, 20, 60, 200))),
-                    length(random)));
+                    length(random, second)));
         }
         int grace = pick(random, List.of(10, 30, 30, 30, 30, 30, 90, 90, 120, 600));
         int start =
@@ -64,9 +74,10 @@ record Plot(int seed, Manifest manifest, int pods, Cluster cluster, Code code, L
 
     private static Cluster cluster(SplittableRandom random, SimOwner owner, int pods) {
         boolean budget = random.nextInt(10) == 0;
+        boolean checker = random.nextInt(3) == 0;
         boolean special = random.nextInt(5) == 0;
         if (special && owner.isJob() && owner != SimOwner.JOB) {
-            return new Cluster(pods, 0, Placement.ONE_POOL, budget);
+            return new Cluster(pods, 0, Placement.ONE_POOL, budget, 0, checker);
         }
         return new Cluster(
                 pick(random, List.of(0, 1, 1, 2, 3)),
@@ -74,11 +85,13 @@ record Plot(int seed, Manifest manifest, int pods, Cluster cluster, Code code, L
                 special && !owner.finishes()
                         ? Placement.PINNED
                         : pick(random, List.of(Placement.FIRST_FIT, Placement.DRAWN)),
-                budget);
+                budget,
+                random.nextInt(2),
+                checker);
     }
 
-    private static int length(SplittableRandom random) {
-        return random.nextInt(5, pick(random, List.of(20, 90, 300)));
+    private static int length(SplittableRandom random, TwinFault fault) {
+        return random.nextInt(5, pick(random, fault.mayBeLong() ? List.of(90, 900, 2_700) : List.of(20, 90, 300)));
     }
 
     static <T> T pick(SplittableRandom random, List<T> choices) {

@@ -5,15 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.operator.rules.Limits;
 import dev.fusebox.world.cluster.BareJob;
 import dev.fusebox.world.cluster.Excuses;
+import dev.fusebox.world.cluster.IdleTime;
 import dev.fusebox.world.cluster.IndexedWorkload;
+import dev.fusebox.world.cluster.NodeDefect;
 import dev.fusebox.world.cluster.Program;
+import dev.fusebox.world.cluster.ProgramProbes;
 import dev.fusebox.world.cluster.Scheduler;
+import dev.fusebox.world.cluster.SimNode;
 import dev.fusebox.world.cluster.UnattendedJob;
-import dev.fusebox.world.cluster.WatchedRanks;
 import dev.fusebox.world.cluster.World;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 
 /** One side of a twin seed: the plot with one of Fusebox's profiles, or without Fusebox. Times count from the first fault. */
@@ -24,13 +28,22 @@ final class Side implements AutoCloseable {
     /** Outlasts Kubernetes' eviction from a silent node, and NCCL's timeout. The pods' grace is added. */
     private static final int TIMERS_SECONDS = 660;
 
+    /** A defect strikes by this step of a run, so before the job could count as complete. */
+    static final int LATEST_DEFECT_STEP = 60;
+
+    private static final int CHECKER_SECONDS = 30;
+    private static final int MAX_PODS = 1_000;
+    private static final int LONGEST_SKIP_SECONDS = 180;
+
     final World world;
     final Program program;
     final IndexedWorkload workload;
     final Optional<UnattendedJob> job;
     final Optional<Excuses> excuses;
     private final Plot plot;
+    private final IdleTime idle;
     private double begunAt;
+    private double stepsAtBeginning;
     private int pending;
     private int calmAt;
 
@@ -41,9 +54,13 @@ final class Side implements AutoCloseable {
         OPEN
     }
 
-    Side(Plot plot, Optional<String> profile) {
+    Side(Plot plot, Optional<String> profile, boolean skipsIdleTime) {
         this.plot = plot;
-        world = new World(plot.seed(), plot.pods() + plot.cluster().spareNodes(), UnattendedJob.GRANTS);
+        world = new World(
+                plot.seed(),
+                plot.pods() + plot.cluster().spareNodes() + plot.cluster().unfitNodes(),
+                UnattendedJob.GRANTS,
+                MAX_PODS);
         world.operators.busy = true;
         program = new Program(world, plot.pods());
         program.reportsSteps = plot.code().reportsSteps();
@@ -59,6 +76,7 @@ final class Side implements AutoCloseable {
                         program,
                         plot.code().saveSeconds())
                 .workload);
+        idle = new IdleTime(world, () -> skipsIdleTime && program.rests());
         excuses = job.map(ours -> new Excuses(world, ours, program));
     }
 
@@ -70,7 +88,10 @@ final class Side implements AutoCloseable {
                 .as("the job starts")
                 .isTrue();
         program.startSeconds = plot.code().startSeconds();
+        SplittableRandom steps = new SplittableRandom(plot.seed());
+        program.defectStep = () -> steps.nextInt(1, LATEST_DEFECT_STEP + 1);
         begunAt = world.now();
+        stepsAtBeginning = program.progress();
         plot.events().forEach(this::schedule);
     }
 
@@ -94,22 +115,23 @@ final class Side implements AutoCloseable {
         ours.run(program);
         ours.job.saveSeconds = OptionalDouble.of(plot.code().saveSeconds());
         // The reports of the ranks cost time, and change nothing in a job that never pauses.
-        if (plot.events().stream()
-                .anyMatch(event -> event.fault() == TwinFault.HANG || event.fault() == TwinFault.SILENT_PAUSE)) {
-            WatchedRanks ranks = new WatchedRanks(world, ours);
-            program.onPause = paused -> {
-                if (paused) {
-                    ranks.hang();
-                } else {
-                    ranks.resume();
-                }
-            };
+        if (plot.events().stream().anyMatch(event -> event.fault().needsProbes())) {
+            ProgramProbes.watch(world, ours.job, program);
+        }
+    }
+
+    /** Gives the node a defect for good. */
+    void breakDown(SimNode node, NodeDefect defect) {
+        node.defects.add(defect);
+        if (plot.cluster().checker()) {
+            world.after(CHECKER_SECONDS, () -> node.setUnschedulable(true));
         }
     }
 
     private void setUpCluster() {
         Plot.Cluster cluster = plot.cluster();
         Scheduler scheduler = workload.scheduler;
+        scheduler.taken.addAll(world.nodes.subList(plot.pods() + cluster.spareNodes(), world.nodes.size()));
         world.groups.getFirst().setEvictionsRefused(cluster.budget());
         if (cluster.autoscalerSeconds() > 0) {
             scheduler.autoscalerSeconds = OptionalDouble.of(cluster.autoscalerSeconds());
@@ -132,9 +154,17 @@ final class Side implements AutoCloseable {
                 && (program.steadySeconds() > 0
                         || now() < plot.calmAt()
                         || !(world.isOutOfHosts() || over.getAsBoolean()))) {
+            program.skip(idle.skip(secondsWithoutVerdict()));
             world.run(1);
         }
         return fate();
+    }
+
+    /** Returns how much time may be skipped before the side is judged again. */
+    private int secondsWithoutVerdict() {
+        return program.isSteady()
+                ? Math.max(WORK_SECONDS - program.steadySeconds(), calmAt + WORK_SECONDS - now())
+                : LONGEST_SKIP_SECONDS;
     }
 
     private Fate fate() {
@@ -151,9 +181,9 @@ final class Side implements AutoCloseable {
         return (int) (world.now() - begunAt);
     }
 
-    /** Returns since when the job has worked without a break; 0 if no fault has stopped it. */
-    int worksSince() {
-        return Math.max(0, now() - program.steadySeconds());
+    /** Returns the time that has not gone into steps that last. A step that a slow node stretches counts as whole. */
+    int lostSeconds() {
+        return (int) Math.round(now() - (program.progress() - stepsAtBeginning) - program.slowedSeconds());
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.fusebox.world.twin;
 
 import dev.fusebox.world.cluster.Crash;
 import dev.fusebox.world.cluster.Excuses;
+import dev.fusebox.world.cluster.NodeDefect;
 import dev.fusebox.world.cluster.SimNode;
 import dev.fusebox.world.cluster.SimPod;
 import dev.fusebox.world.cluster.World;
@@ -19,6 +20,7 @@ enum TwinFault {
     CRASH,
     UNRELATED_CRASHES,
     OUT_OF_MEMORY,
+    CONTAINER_KILLED,
     HANG,
     SILENT_PAUSE,
     AGENT_STOPPED,
@@ -48,12 +50,19 @@ enum TwinFault {
     NODE_WITHOUT_OPERATOR,
     BAD_NODE,
     BAD_DEVICE,
+    FLAKY_GPU,
+    GPU_ABORTS,
+    GPU_HANGS,
+    GPU_LOST,
+    DEAD_LINK,
+    SLOW_NODE,
     // All
     STORAGE_OUTAGE,
     OUTAGE_OF_ONE_RANK,
     BUG_IN_ONE_RANK,
     BUG_IN_ALL_RANKS,
     LEADER_LOST,
+    OPERATORS_DOWN,
     API_SERVER_DOWN;
 
     boolean passes() {
@@ -65,12 +74,24 @@ enum TwinFault {
                     POD_FROZEN_BRIEFLY,
                     NODE_CUT_OFF_BRIEFLY,
                     NODE_REBOOTED,
+                    FLAKY_GPU,
                     STORAGE_OUTAGE,
                     OUTAGE_OF_ONE_RANK,
                     LEADER_LOST,
+                    OPERATORS_DOWN,
                     API_SERVER_DOWN -> true;
             default -> false;
         };
+    }
+
+    /** Returns whether the fault can last for most of an hour. */
+    boolean mayBeLong() {
+        return this == FLAKY_GPU || this == STORAGE_OUTAGE || this == OPERATORS_DOWN;
+    }
+
+    /** Returns whether the ranks stand still, which only their probes show. */
+    boolean needsProbes() {
+        return this == HANG || this == SILENT_PAUSE || this == GPU_HANGS;
     }
 
     /** A fault needs a process that works, or a pod that lives, so that it misses neither side. */
@@ -103,6 +124,7 @@ enum TwinFault {
                 side.schedule(new Plot.Event(CRASH, pod.index(), seconds, 0));
             }
             case OUT_OF_MEMORY -> side.program.crash(pod, Crash.OUT_OF_MEMORY);
+            case CONTAINER_KILLED -> pod.killForMemory();
             case HANG -> side.program.pause(Integer.MAX_VALUE);
             case SILENT_PAUSE -> {
                 side.program.pause(seconds);
@@ -172,8 +194,17 @@ enum TwinFault {
                 side.allowRestart(Excuses.Kind.AGENT_FAULT, 0);
             }
             case NODE_WITHOUT_POD_NETWORK -> forAllPodsOn(side, node, pod -> cutOff(world, pod));
+            case FLAKY_GPU -> {
+                node.defects.add(NodeDefect.GPU_RAISES);
+                world.after(seconds, () -> node.defects.remove(NodeDefect.GPU_RAISES));
+            }
+            case GPU_ABORTS -> side.breakDown(node, NodeDefect.GPU_ABORTS);
+            case GPU_HANGS -> side.breakDown(node, NodeDefect.GPU_HANGS);
+            case GPU_LOST -> side.breakDown(node, NodeDefect.GPU_LOST);
+            case SLOW_NODE -> side.breakDown(node, NodeDefect.SLOW);
+            case DEAD_LINK -> side.breakDown(node, NodeDefect.DEAD_LINK);
             default -> {
-                side.program.alwaysCrash(pod -> pod.node == node, Crash.EXCEPTION);
+                side.breakDown(node, NodeDefect.GPU_RAISES);
                 forAllPodsOn(side, node, pod -> pod.unhealthyDevice |= this == BAD_DEVICE);
             }
         }
@@ -187,8 +218,11 @@ enum TwinFault {
                 side.program.alwaysCrash(
                         pod -> world.now() < endAt && (this == STORAGE_OUTAGE || pod.index() == index), Crash.STORAGE);
             }
-            case BUG_IN_ONE_RANK -> side.program.alwaysCrash(pod -> pod.index() == index, Crash.EXCEPTION);
-            case BUG_IN_ALL_RANKS -> side.program.alwaysCrash(pod -> true, Crash.EXCEPTION);
+            case BUG_IN_ONE_RANK, BUG_IN_ALL_RANKS -> {
+                side.program.saves = false;
+                side.program.alwaysCrash(pod -> this == BUG_IN_ALL_RANKS || pod.index() == index, Crash.EXCEPTION);
+            }
+            case OPERATORS_DOWN -> world.operators.loseAll(seconds);
             case LEADER_LOST -> world.operators.leader().ifPresent(leader -> leader.lose(seconds));
             default -> {
                 world.api.setUp(false);

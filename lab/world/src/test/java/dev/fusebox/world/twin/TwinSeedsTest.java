@@ -2,7 +2,11 @@ package dev.fusebox.world.twin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.world.ExpectedFailures;
+import dev.fusebox.world.KnownFault;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -10,12 +14,26 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Compares jobs with their twins. {@code -Dfusebox.world.twins=FIRST-LAST} chooses other seeds, and {@code
  * -Dfusebox.world.profile} one profile. A single seed is printed with its timelines.
  */
 class TwinSeedsTest {
+    /** CI runs one seed for each first fault, and all that are marked here. */
+    private static final Map<Integer, KnownFault> UNDER_UNATTENDED = Map.of(
+            33, KnownFault.HANG_HAS_NO_SUSPECT,
+            5278, KnownFault.NO_RESTART_WITHOUT_OPERATOR,
+            12179, KnownFault.LINK_HAS_NO_SUSPECT,
+            17230, KnownFault.UNFIT_NODE_COUNTS_AS_ROOM,
+            49671, KnownFault.LENGTH_COUNTS_AS_PROGRESS,
+            90858, KnownFault.NO_RESTART_WITHOUT_OPERATOR,
+            177263, KnownFault.EVICTS_WITHOUT_A_SPARE);
+
+    private static final Map<Integer, KnownFault> UNDER_TRAINING =
+            Map.of(27, KnownFault.POD_WAITS_FOR_OPERATOR, 33, KnownFault.HANG_HAS_NO_SUSPECT);
+
     static Stream<String> profiles() {
         return Stream.of(System.getProperty("fusebox.world.profile", "unattended,training")
                 .split(","));
@@ -24,22 +42,35 @@ class TwinSeedsTest {
     @ParameterizedTest
     @MethodSource("profiles")
     void noJobFaresWorseThanWithoutFusebox(String profile) {
-        String[] range = System.getProperty("fusebox.world.twins", "0-" + (TwinFault.values().length - 1))
-                .split("-", -1);
-        Consumer<String> timelines = range.length == 1 ? System.out::println : timeline -> {};
-
-        List<Comparison> all = IntStream.rangeClosed(
-                        Integer.parseInt(range[0]), Integer.parseInt(range[range.length - 1]))
+        Map<Integer, KnownFault> marks = profile.equals("training") ? UNDER_TRAINING : UNDER_UNATTENDED;
+        int[] seeds = Optional.ofNullable(System.getProperty("fusebox.world.twins"))
+                .map(chosen -> chosen.split("-", -1))
+                .map(ends -> IntStream.rangeClosed(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1])))
+                .orElseGet(() -> IntStream.concat(
+                        IntStream.range(0, TwinFault.values().length),
+                        marks.keySet().stream().mapToInt(Integer::intValue)))
+                .distinct()
+                .sorted()
+                .toArray();
+        Consumer<String> timelines = seeds.length == 1 ? System.out::println : timeline -> {};
+        List<Comparison> all = IntStream.of(seeds)
                 .parallel()
                 .mapToObj(seed -> Comparison.run(Plot.draw(seed), profile, timelines))
                 .toList();
 
         print(profile, all);
-        assertThat(all).isNotEmpty();
-        assertThat(all.stream().filter(one -> !one.passes()).map(one -> one.plot()
-                        .seed()))
-                .as("the failed seeds")
-                .isEmpty();
+        new ExpectedFailures<>(marks).judge(all, one -> one.plot().seed(), Comparison::passes);
+    }
+
+    /** A wait for room, a wait without an operator, and a hang beside a health checker. */
+    @ParameterizedTest
+    @ValueSource(ints = {25, 90858, 7205})
+    void skippingIdleTimeChangesNeitherTheVerdictNorTheOperatorsActions(int seed) {
+        Comparison whole = Comparison.run(Plot.draw(seed), "unattended", false, timeline -> {});
+        Comparison skipping = Comparison.run(Plot.draw(seed), "unattended", true, timeline -> {});
+
+        assertThat(skipping.verdict()).isEqualTo(whole.verdict());
+        assertThat(skipping.actions()).isEqualTo(whole.actions());
     }
 
     private static void print(String profile, List<Comparison> all) {
@@ -48,7 +79,9 @@ class TwinSeedsTest {
                 + all.stream()
                         .collect(Collectors.groupingBy(
                                 one -> one.verdict()
-                                        + one.excuse().map(kind -> " " + kind).orElse(""),
+                                        + one.excuse()
+                                                .map(kind -> ", excused by " + kind)
+                                                .orElse(""),
                                 TreeMap::new,
                                 Collectors.counting())));
         int[] later = all.stream()
