@@ -54,7 +54,7 @@ final class UnreplacedPods {
                 .filter(pod -> pod.live() || (pod.hasSucceeded() && runs.contains(IncidentRun.idOf(pod))))
                 .toList();
         if (others.size() >= pods.wanted().orElse(Integer.MAX_VALUE)) {
-            return List.of();
+            return RankOrder.gaps(terminating, others);
         }
         if (others.size() < spec.minMembers()) {
             return terminating;

@@ -114,6 +114,10 @@ final class Candidate {
                 decision.blockedBy().isPresent() && wanted.hasLasted(RepairStalls.BLOCKED_SECONDS, nowNanos));
     }
 
+    boolean isForLivePod() {
+        return situation.pod().live();
+    }
+
     Decision shown() {
         return shown.orElseThrow();
     }

@@ -330,9 +330,12 @@ public final class GroupPlanner {
                 candidates().anyMatch(Candidate::isDue));
     }
 
-    /** Returns a wanted repair that has been blocked for too long. That of a pod comes first. */
+    /**
+     * Returns a wanted repair that has been blocked for too long. That of a pod comes first. Once a pod terminates, the
+     * group no longer depends on the repair of its node.
+     */
     Optional<Decision> blockedForLong(Moment now) {
-        return Stream.concat(onPods.values().stream(), onNodes.values().stream())
+        return Stream.concat(onPods.values().stream(), onNodes.values().stream().filter(Candidate::isForLivePod))
                 .flatMap(candidate -> candidate.blockedForLong(now.nanos()).stream())
                 .findFirst();
     }

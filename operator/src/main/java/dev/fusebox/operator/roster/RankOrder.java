@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 public final class RankOrder {
     private static final String JOB_INDEX = "jobset.sigs.k8s.io/job-global-index";
     private static final String POD_INDEX = "batch.kubernetes.io/job-completion-index";
+    private static final String ORDINAL = "apps.kubernetes.io/pod-index";
     private static final Pattern INDEX = Pattern.compile("[0-9]{1,6}");
     private static final long INDEXES = 1_000_000;
 
@@ -36,6 +37,18 @@ public final class RankOrder {
     /** Returns a number from 1 that depends on this pod alone. An absent or invalid index counts as 0. */
     public static long of(PodFact pod) {
         return 1 + index(pod, JOB_INDEX) * INDEXES + index(pod, POD_INDEX);
+    }
+
+    /**
+     * Returns the terminating pods of StatefulSets that have a lower ordinal than a live one. A StatefulSet shrinks from
+     * its highest ordinal, so it wants those back, even if the pods that it has yet to remove make up its replicas.
+     */
+    public static List<PodFact> gaps(List<PodFact> terminating, List<PodFact> live) {
+        return terminating.stream()
+                .filter(pod -> live.stream()
+                        .anyMatch(other ->
+                                pod.owner().equals(other.owner()) && index(pod, ORDINAL) < index(other, ORDINAL)))
+                .toList();
     }
 
     private static long index(PodFact pod, String label) {

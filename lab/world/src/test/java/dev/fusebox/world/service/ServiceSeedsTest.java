@@ -32,10 +32,21 @@ class ServiceSeedsTest {
     @CsvSource({
         "40431, a StatefulSet wants a pod back that cannot terminate",
         "50136, a single replica loses its node before a change of leader",
-        "60148, a hung member is evicted after a restart of its agent"
+        "60148, a hung member is evicted after a restart of its agent",
+        "60947, a StatefulSet shrinks while its first pod terminates on a lost node"
     })
     void groupIsNotReadyAfterAFailure(String seed, String when) {
         assertThat(ServiceSeeds.run(seed + "-" + seed)).as(when).isEmpty();
+    }
+
+    @Test
+    void slowMemberStaysWhileAnotherHasStartedButHasNoCheckYet() {
+        assertThat(ServiceSeeds.run("62162-62162")).isEmpty();
+    }
+
+    @Test
+    void blockedCordonStallsNoGroupThatHasLeftTheNode() {
+        assertThat(ServiceSeeds.run("60866-60866")).isEmpty();
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.ContainerStart.Stage;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RankOrder;
 import dev.fusebox.operator.rules.Startup;
 import java.time.Duration;
 import java.util.HashMap;
@@ -82,9 +83,9 @@ public final class AvailabilityTracker {
         boolean oneByOne = selected.size() < Math.min(wanted.orElse(0), spec.minMembers());
         Map<String, Startup> startups = new HashMap<>();
         starts.forEach((uid, start) -> {
-            // A StatefulSet's first pod has no epoch, and so no check. If it holds a lifeline, it may wait for the
-            // group.
-            boolean awaitsReadiness = recovers || (oneByOne && !agents.applicationHealthy(uid));
+            // A pod has no check before its first epoch. If it holds a lifeline, it may wait for the group.
+            boolean unchecked = oneByOne || spec.application().isPresent();
+            boolean awaitsReadiness = recovers || (unchecked && !agents.applicationHealthy(uid));
             PodFact pod = Objects.requireNonNull(now.byUid().get(uid));
             startups.put(
                     uid, start.update(pod, checks(uid, spec), awaitsReadiness, lost.test(pod.node()), now.nowNanos()));
@@ -99,9 +100,11 @@ public final class AvailabilityTracker {
         afterFailure |= inheritedFailure && wanted.isPresent();
         inheritedFailure &= wanted.isEmpty();
 
-        int failedLeft = countFailedPodsLeft(now.pods(), spec, incidents);
-        int before = size == 0 ? selected.size() + failedLeft : size;
-        int expected = wanted.orElse(failedLeft > 0 ? before : selected.size());
+        List<PodFact> failedLeft = failedPodsLeft(now.pods(), spec, incidents);
+        int before = size == 0 ? selected.size() + failedLeft.size() : size;
+        int expected = Math.max(
+                wanted.orElse(failedLeft.isEmpty() ? selected.size() : before),
+                selected.size() + RankOrder.gaps(failedLeft, selected).size());
         long healthy = well.stream().filter(uid -> !startups.containsKey(uid)).count();
         afterFailure &= healthy < Math.max(expected, selected.size());
         size = afterFailure ? Math.max(expected, selected.size()) : selected.size();
@@ -148,13 +151,13 @@ public final class AvailabilityTracker {
     }
 
     /** If the owner's wish is unknown, a failed pod counts for as long as it terminates. */
-    private static int countFailedPodsLeft(GroupPods pods, GroupSpec spec, List<Incident> incidents) {
-        return (int) incidents.stream()
+    private static List<PodFact> failedPodsLeft(GroupPods pods, GroupSpec spec, List<Incident> incidents) {
+        return incidents.stream()
                 .flatMap(incident -> incident.blamedPods().stream())
                 .distinct()
                 .flatMap(uid -> Stream.ofNullable(pods.byUid().get(uid)))
                 .filter(pod -> pod.ending() && !pod.finished() && spec.selects(pod))
-                .count();
+                .toList();
     }
 
     private static long newestFailure(List<Incident> incidents) {
