@@ -89,7 +89,7 @@ final class GroupStateBuilder {
         List<Incident> kept = incidents.describe();
         Set<String> well = uids(present, uid -> epoch.fuse() == Fuse.INTACT && !cases.isOpen(uid));
         Availability strength = availability.update(
-                now, spec, well, kept, node -> nodes.apply(node).isSilent());
+                now, spec, well, kept, unreplaced, node -> nodes.apply(node).isSilent());
         return new GroupState(
                 spec.key(),
                 spec.generation(),

@@ -33,7 +33,8 @@ class ServiceSeedsTest {
         "40431, a StatefulSet wants a pod back that cannot terminate",
         "50136, a single replica loses its node before a change of leader",
         "60148, a hung member is evicted after a restart of its agent",
-        "60947, a StatefulSet shrinks while its first pod terminates on a lost node"
+        "60947, a StatefulSet shrinks while its first pod terminates on a lost node",
+        "62959, a drain comes right after the loss of a node"
     })
     void groupIsNotReadyAfterAFailure(String seed, String when) {
         assertThat(ServiceSeeds.run(seed + "-" + seed)).as(when).isEmpty();

@@ -66,10 +66,16 @@ public final class AvailabilityTracker {
      *
      * @param well the UIDs of the members that take part in the epoch without a verdict against them
      * @param incidents newest first
+     * @param unreplaced the terminating pods whose replacements the group lacks
      * @param lost whether the node of that name is silent
      */
     public Availability update(
-            Evaluation now, GroupSpec spec, Set<String> well, List<Incident> incidents, Predicate<String> lost) {
+            Evaluation now,
+            GroupSpec spec,
+            Set<String> well,
+            List<Incident> incidents,
+            List<PodFact> unreplaced,
+            Predicate<String> lost) {
         List<PodFact> selected = now.pods().selected();
         OptionalInt wanted = now.pods().wanted();
         int ready = (int) selected.stream()
@@ -91,8 +97,10 @@ public final class AvailabilityTracker {
                     uid, start.update(pod, checks(uid, spec), awaitsReadiness, lost.test(pod.node()), now.nowNanos()));
         });
         startups.values().removeIf(Startup.DONE::equals);
-        // A pod whose agent has not started yet loses its node without an incident.
-        afterFailure |= selected.stream().anyMatch(pod -> startups.containsKey(pod.uid()) && lost.test(pod.node()));
+        // A pod that is starting or terminating loses its node without an incident.
+        afterFailure |= Stream.concat(
+                        selected.stream().filter(pod -> startups.containsKey(pod.uid())), unreplaced.stream())
+                .anyMatch(pod -> lost.test(pod.node()));
 
         // An agent that has restarted finds a failed check outside an epoch, and so without an incident too.
         afterFailure |= startups.values().stream().anyMatch(startup -> startup.phase() == Startup.Phase.FAILS_CHECK);
