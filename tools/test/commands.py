@@ -1,5 +1,6 @@
 """How a suite calls Maven, JUnit's launcher, go test or pytest, and how it selects the tests that have failed."""
 
+import os
 from itertools import takewhile
 
 from results import Case
@@ -13,6 +14,8 @@ _JVM = "-ea -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --enable-native-acce
 # The optimising compiler pays only in a simulation. tools/launch/lab explains these options.
 _SIMULATION = "-XX:+IgnoreUnrecognizedVMOptions -XX:MaxInlineLevel=3 -XX:InlineSmallCode=500"
 _SIMULATION += " -XX:+UnlockExperimentalVMOptions -XX:+UseCompactObjectHeaders -XX:+UseTransparentHugePages"
+# In the quick tier, the seeds of a test run side by side only on the cores that the other lanes leave.
+_SPARE_CORES = f"-Djava.util.concurrent.ForkJoinPool.common.parallelism={max(0, (os.cpu_count() or 1) - 2)}"
 
 
 def maven(name: str, options: str, stamps: str = "") -> Suite:
@@ -45,7 +48,7 @@ def junit(name: str, modules: str, needs: set[str], set_up: str = "", suffix: st
             cd "$root/$module"
             mkdir -p "$REPORTS/$module"
             case $module in
-                core | lab*) tuning="{_SIMULATION}" ;;
+                core | lab*) tuning="{_SIMULATION} {_SPARE_CORES * (not _is_long(name))}" ;;
                 *) tuning="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m" ;;
             esac
             "$JAVA_HOME/bin/java" {_JVM} $tuning "-Dfusebox.root=$root" \

@@ -19,8 +19,9 @@ class Stage:
 
 QUICK = [
     Stage(["build-java", "probe"], is_gate=True),
+    # Two lanes compute, and the third mostly waits. On two cores, each further one would slow the others down.
     Stage(
-        ["modules", "simulated-cluster traces", "fusebox-run python-client java-client", "plugin simulator"],
+        ["modules simulator", "simulated-cluster traces", "fusebox-run python-client java-client plugin"],
         is_gate=True,
     ),
 ]
