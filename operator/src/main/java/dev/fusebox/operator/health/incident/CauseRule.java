@@ -15,49 +15,80 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides what caused the failures of commands in one epoch. Pure; the order of its input does not matter.
+ * Finds the pod that caused a distributed job's failure, when the commands of several pods have failed in one epoch
+ * (one attempt of the job to run). Users see the result as the cause of the incident, and only the pod at fault uses up
+ * one of its {@code --restarts}. Pure; the order of its input does not matter.
  *
- * <p>Being earliest does not show a cause: a victim often ends sooner than the rank that took it down, and a bystander
- * may print a harmless traceback at any time. The first of these that exists is the cause:
+ * <p>When one rank dies, the others soon fail with errors such as "connection closed by peer". They are called victims.
+ * The earliest error is often not the cause: a victim can end sooner than the rank that took it down, and a healthy
+ * rank may print a harmless traceback at any time. So the first of these that exists is the cause:
  *
  * <ol>
- *   <li>a process that was killed by a signal, in a pod that was not lost;
+ *   <li>a process that was killed by a signal, unless its pod had just been lost (deleted, evicted, failed, or declared
+ *       failed by its peers);
  *   <li>a pod that was lost shortly before the first command failed;
- *   <li>a hang that was still reported when a rank that waited for it failed;
- *   <li>a process that ended for a reason other than a lost peer;
- *   <li>a pod whose loss was seen just after that failure;
- *   <li>the pod whose connections the victims lost;
- *   <li>any other pod that was lost in the epoch, or up to a grace period later without having told of the burn.
+ *   <li>a member that was still reported as hung when a rank that waited for it failed;
+ *   <li>a process that ended, and is no victim;
+ *   <li>a pod whose loss the operator saw just after the first command failed;
+ *   <li>the pod to which the addresses in the victims' errors lead;
+ *   <li>a pod that was lost earlier in the epoch, or up to 30 s later without having reported the epoch's end.
  * </ol>
+ *
+ * <p>Otherwise the cause is unclear. docs/reference/incidents.md has these rules as a table.
  */
 final class CauseRule {
     private static final long SECOND_NANOS = 1_000_000_000L;
 
-    /** A pod that is told to end keeps its connections for its grace period, by default this long. */
+    /**
+     * Kubernetes' default grace period. A deleted pod may keep its connections for this long, so its deletion can
+     * precede the errors of its peers by this much.
+     */
     private static final long GRACE_NANOS = 30 * SECOND_NANOS;
 
-    /** A verdict or a watch may show a loss this long after the errors that it caused. */
-    static final long LATE_NANOS = 5 * SECOND_NANOS;
+    /** The peers' votes or the watch of pods may show a pod's loss this long after the errors that the loss caused. */
+    private static final long LATE_LOSS_NANOS = 5 * SECOND_NANOS;
 
-    /** Failures that are closer together have no known order, because errors and reports take time. */
-    private static final long LEAD_NANOS = SECOND_NANOS;
+    /**
+     * When a member has not even reported the epoch's end, its loss may take this long to show, as on a starved node.
+     */
+    private static final long SILENT_LOSS_NANOS = 30 * SECOND_NANOS;
 
-    /** A process that is dying of an exception has closed its connections after this time. */
+    /**
+     * A kill by a signal still counts as the cause if it is dated up to this long after the first failure, because
+     * victims can be noticed sooner than the process that took them down.
+     */
+    private static final long LATE_KILL_NANOS = 5 * SECOND_NANOS;
+
+    /** Two events that are closer together than this have no known order, because errors and reports take time. */
+    private static final long SIMULTANEOUS_NANOS = SECOND_NANOS;
+
+    /**
+     * A process that is dying of an exception has closed its connections after this time. So errors that the exception
+     * causes in other ranks follow it within this time.
+     */
     private static final long DYING_NANOS = 2 * SECOND_NANOS;
 
-    private static final int MAX_CHARGED = 32;
+    /** The most pods that the message {@code Blame} can name to the agents. */
+    private static final int MAX_PODS_AT_FAULT = 32;
 
     /** A member of the epoch, whose pod may be gone. */
     record Member(String uid, String name, String address) {}
 
-    /** The members that a report has named as hung, from the first such report until one that names none. */
+    /**
+     * A hang for which the agents have named the members that the rest of the job waits for.
+     *
+     * @param because the agents' evidence, as text for users
+     * @param fromNanos when the first report named these members
+     * @param untilNanos when a report first named no member; empty while the hang lasts
+     */
     record NamedHang(List<String> uids, String because, long fromNanos, Optional<Long> untilNanos) {}
 
     private final List<CommandReport> reports;
     private final List<PodLoss> losses;
+    /** The pod to which the addresses in the victims' errors lead, if there is one. */
     private final Optional<Member> lostPeer;
 
-    /** The earliest report that is more than a traceback, if there is one. */
+    /** The first failure of a command. A traceback that a command survived is used only if there is nothing else. */
     private final CommandReport earliest;
 
     private CauseRule(Collection<CommandReport> unordered, Collection<PodLoss> anyLosses, Collection<Member> members) {
@@ -78,15 +109,16 @@ final class CauseRule {
     }
 
     /**
-     * Returns the cause. There must be a report.
+     * Applies the rules in the order of the class comment.
      *
-     * @param heard the members that have reported the burn or a failure
+     * @param reports the failures of commands; at least one
+     * @param hasReported tells by UID whether a member has reported the epoch's end, or a failure of its command
      */
     static Finding find(
             Collection<CommandReport> reports,
             Collection<PodLoss> losses,
             Collection<Member> members,
-            Predicate<String> heard,
+            Predicate<String> hasReported,
             Optional<NamedHang> hang) {
         CauseRule rule = new CauseRule(reports, losses, members);
         return rule.killedProcess()
@@ -96,28 +128,31 @@ final class CauseRule {
                 .or(() -> rule.lostPod(rule::isNear))
                 .or(() -> rule.lostPeer.map(rule::ofLostPeer))
                 .or(() -> rule.lostPod(loss -> loss.seenNanos() - rule.earliest.beganNanos()
-                        <= (heard.test(loss.uid()) ? LATE_NANOS : GRACE_NANOS)))
+                        <= (hasReported.test(loss.uid()) ? LATE_LOSS_NANOS : SILENT_LOSS_NANOS)))
                 .orElseGet(rule::withoutCause);
     }
 
+    /** When a pod had just been lost, a kill of one of its processes is ignored, because the loss explains the kill. */
     private Optional<Finding> killedProcess() {
         return first(report -> report.symptom() == Symptom.KILLED
-                        && report.beganNanos() - earliest.beganNanos() <= LATE_NANOS
+                        && report.beganNanos() - earliest.beganNanos() <= LATE_KILL_NANOS
                         && losses.stream().noneMatch(loss -> loss.uid().equals(report.uid()) && isJustBefore(loss)))
                 .map(this::ofCommand);
     }
 
     private boolean isJustBefore(PodLoss loss) {
-        // A verdict takes seconds.
+        // When peers have declared the pod failed, the loss counts as earlier even if it was seen just after the first
+        // error, because their votes take seconds.
         boolean byVerdict = loss.kind() == PodLoss.Kind.DECLARED_FAILED;
         return isNear(loss) && (byVerdict || loss.seenNanos() - earliest.beganNanos() <= 0);
     }
 
     private boolean isNear(PodLoss loss) {
         long afterNanos = loss.seenNanos() - earliest.beganNanos();
-        return afterNanos >= -GRACE_NANOS && afterNanos <= LATE_NANOS;
+        return afterNanos >= -GRACE_NANOS && afterNanos <= LATE_LOSS_NANOS;
     }
 
+    /** Of the losses that count, takes that of the pod which the victims' errors name, or else the earliest. */
     private Optional<Finding> lostPod(Predicate<PodLoss> counts) {
         return losses.stream()
                 .filter(counts)
@@ -125,21 +160,30 @@ final class CauseRule {
                 .map(CauseRule::ofLoss);
     }
 
-    /** A timeout needs no known text. A slow member that fails by itself, as in a save, is an ordinary cause. */
+    /**
+     * When a command fails while a member is reported as hung, the hung member is the cause, whatever the error says.
+     * So a timeout need not have a text that Fusebox knows. The exception is a slow member whose own command failed
+     * first, as in a save: it is judged like any other failed process.
+     */
     private Optional<Finding> ofHang(NamedHang hang) {
         boolean reported = earliest.beganNanos() - hang.fromNanos() >= 0
                 && hang.untilNanos()
-                        .filter(until -> earliest.beganNanos() - until > LEAD_NANOS)
+                        .filter(until -> earliest.beganNanos() - until > SIMULTANEOUS_NANOS)
                         .isEmpty();
         boolean failedItself = first(report -> report.isFatal()
                         && hang.uids().contains(report.uid())
-                        && report.beganNanos() - earliest.beganNanos() < LEAD_NANOS)
+                        && report.beganNanos() - earliest.beganNanos() < SIMULTANEOUS_NANOS)
                 .isPresent();
         return Optional.of(new Finding(
                         Kind.HUNG, hang.uids(), Optional.empty(), Optional.of(earliest), false, hang.uids(), false))
                 .filter(found -> reported && !failedItself);
     }
 
+    /**
+     * Chooses among the processes that ended and are no victims. The one that the victims' errors name is the cause,
+     * unless another ended clearly before it. Otherwise the earliest is, unless a {@link #rival} makes the cause
+     * unclear.
+     */
     private Optional<Finding> failedProcess() {
         return first(report -> report.isFatal() && isLostPeer(report.uid()))
                 .filter(named -> first(CommandReport::isFatal)
@@ -151,11 +195,14 @@ final class CauseRule {
                         .orElseGet(() -> ofCommand(failed))));
     }
 
-    /** Returns a report that explains the epoch as well as the first process that failed. */
+    /**
+     * Returns a report of another pod that explains the epoch's end as well as {@code failed} does: a different error
+     * at the same time, or, when {@code failed} exited without a reason, an exception printed just before.
+     */
     private Optional<CommandReport> rival(CommandReport failed) {
         return first(other -> other.isFatal()
                         && !other.uid().equals(failed.uid())
-                        && other.beganNanos() - failed.beganNanos() < LEAD_NANOS
+                        && other.beganNanos() - failed.beganNanos() < SIMULTANEOUS_NANOS
                         && !other.raisedSameAs(failed))
                 .or(() -> failed.symptom() == Symptom.EXITED ? printedJustBefore(failed) : Optional.empty());
     }
@@ -167,19 +214,27 @@ final class CauseRule {
                 && later.beganNanos() - report.beganNanos() < DYING_NANOS);
     }
 
+    /**
+     * When the pod that the victims name was lost, its loss is the cause. Otherwise its own error, if it has reported
+     * one, is shown as the first error.
+     */
     private Finding ofLostPeer(Member peer) {
         Optional<PodLoss> loss = losses.stream()
-                .filter(one -> one.uid().equals(peer.uid()) && one.seenNanos() - earliest.beganNanos() <= LATE_NANOS)
+                .filter(one ->
+                        one.uid().equals(peer.uid()) && one.seenNanos() - earliest.beganNanos() <= LATE_LOSS_NANOS)
                 .findFirst();
         List<String> uid = List.of(peer.uid());
         Optional<CommandReport> own = first(report -> report.uid().equals(peer.uid()));
         Optional<CommandReport> error = Optional.of(own.orElse(earliest));
-        boolean settled = own.filter(CommandReport::acceptsCharge).isPresent();
+        boolean settled = own.filter(CommandReport::canUseUpRestart).isPresent();
         return loss.map(CauseRule::ofLoss)
                 .orElse(new Finding(Kind.CONNECTIONS_CLOSED, uid, loss, error, own.isPresent(), uid, settled));
     }
 
-    /** Only victims have ended. An exception just before them is shown as the likely cause. */
+    /**
+     * When only victims have ended, the cause is unclear. An exception that another pod printed just before their
+     * errors is shown as the likely cause.
+     */
     private Finding withoutCause() {
         return printedJustBefore(earliest)
                 .map(printed -> unclear(printed, true, Optional.of(earliest)))
@@ -187,16 +242,16 @@ final class CauseRule {
                         unclear(earliest, false, first(other -> !other.uid().equals(earliest.uid()))));
     }
 
-    /** An exception that several commands raise is the failure of each of them. */
+    /** When several commands have raised the same exception, all of their pods are at fault, not only the first. */
     private Finding ofCommand(CommandReport failed) {
-        List<String> charged = Stream.concat(Stream.of(failed), reports.stream().filter(failed::raisedSameAs))
+        List<String> atFault = Stream.concat(Stream.of(failed), reports.stream().filter(failed::raisedSameAs))
                 .map(CommandReport::uid)
                 .distinct()
-                .limit(MAX_CHARGED)
+                .limit(MAX_PODS_AT_FAULT)
                 .toList();
         List<String> uid = List.of(failed.uid());
-        boolean settled = failed.acceptsCharge();
-        return new Finding(Kind.COMMAND_FAILED, uid, Optional.empty(), Optional.of(failed), true, charged, settled);
+        boolean settled = failed.canUseUpRestart();
+        return new Finding(Kind.COMMAND_FAILED, uid, Optional.empty(), Optional.of(failed), true, atFault, settled);
     }
 
     private static Finding ofLoss(PodLoss loss) {
@@ -210,9 +265,12 @@ final class CauseRule {
     }
 
     /**
-     * Follows the addresses in the victims' errors, from the earliest one to the pod that names no further pod. A pod
-     * names itself if one of its own ranks has died. The last pod is no cause if it is a victim too, as of a timeout.
-     * Pods that share an address, as on the host's network, cannot be told apart.
+     * Finds the pod whose closed connections started the chain of errors. Each victim's error may name the address of
+     * the peer that it lost. The search follows these addresses from the earliest victim to a pod that names no further
+     * pod. A pod names itself if one of its own ranks has died.
+     *
+     * <p>When the last pod is itself a victim that names no known peer, as after a timeout, there is no result. An
+     * address that several pods share, as on the host's network, is ignored, because it does not identify a pod.
      */
     private static Optional<Member> lostPeer(List<CommandReport> reports, Collection<Member> members) {
         Map<String, List<Member>> byAddress = members.stream().collect(Collectors.groupingBy(Member::address));

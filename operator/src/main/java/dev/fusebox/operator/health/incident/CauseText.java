@@ -8,10 +8,18 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes an incident's cause for people, after everything is decided. Pure. */
+/**
+ * Writes the sentence that users read in an incident's {@code cause}, such as "Unreachable train-1 (2 of 2 votes)". An
+ * incident is the status's record of one failure of a group. The sentence has a keyword, the names of the pods
+ * concerned, and details in brackets. The cause has already been decided by {@link Explanation}. Pure.
+ *
+ * @param known the evidence about the failed epoch, which supplies pod names, errors and the ends of containers
+ */
 record CauseText(EpochEvidence known) {
+    /** The longest cause that the message {@code Blame} can carry to the agents. */
     private static final int MAX_LENGTH = 300;
 
+    /** Describes a cause in the form in which agents report a burn, which is the end of an epoch. */
     String of(Cause burn) {
         String word =
                 switch (burn.getKind()) {
@@ -23,6 +31,7 @@ record CauseText(EpochEvidence known) {
         return text(word, burn.getSubjectsList(), burn.getDetail());
     }
 
+    /** Describes the cause that {@link CauseRule} has found by comparing the errors of the commands. */
     String of(Finding found) {
         List<String> pods = found.subjects();
         List<CommandReport> reports = pods.stream()
@@ -59,7 +68,8 @@ record CauseText(EpochEvidence known) {
         String ends = uids.stream()
                 .flatMap(uid -> Stream.ofNullable(known.containerEnds.get(uid)))
                 .collect(Collectors.joining("; "));
-        // The text of a failed pod has the exit code too.
+        // When the kubelet has described a container's end, the exit code is cut from the text of a failed pod, because
+        // it would otherwise appear twice.
         String detail = ends.isEmpty() || what.isEmpty()
                 ? what + ends
                 : what.replaceFirst(": \\S+ \\S+, exit code \\d+", "") + "; " + ends;

@@ -9,11 +9,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one {@code fusebox-run} has reported about its command.
+ * The failure of one pod's command, as its supervisor {@code fusebox-run} has reported it. {@link CauseRule} compares
+ * the reports of all pods to find out which failure caused the others.
  *
- * @param symptom never unspecified
+ * @param uid the pod's UID
+ * @param name the pod's name
+ * @param failure the report as it was received
+ * @param symptom how the command failed, such as by a signal or for lack of a peer; never unspecified
  * @param beganNanos when the failure began, on the operator's monotonic clock
- * @param headline the line of the error that says most; may be empty
+ * @param headline the most telling line of the error, usually that of the exception; may be empty
+ * @param traits what the error's text shows: a fingerprint for comparisons, lack of memory, and a lost peer's address
  */
 record CommandReport(
         String uid,
@@ -37,6 +42,7 @@ record CommandReport(
                 failure.hasTraits() ? failure.getTraits() : ErrorLines.traits(lines));
     }
 
+    /** When the report has no symptom that this release knows, as from an older agent, guesses one from the error. */
     private static Symptom symptom(CommandFailure failure, String headline) {
         if (isKnown(failure.getSymptom())) {
             return failure.getSymptom();
@@ -51,7 +57,7 @@ record CommandReport(
         return symptom != Symptom.SYMPTOM_UNSPECIFIED && symptom != Symptom.UNRECOGNIZED;
     }
 
-    /** Returns whether a process has ended, and not visibly because of a peer. */
+    /** Returns whether a process has ended for a reason of its own, as opposed to having lost a peer. */
     boolean isFatal() {
         return symptom == Symptom.KILLED || symptom == Symptom.RAISED || symptom == Symptom.EXITED;
     }
@@ -61,12 +67,17 @@ record CommandReport(
         return Optional.of(traits.getPeerAddress()).filter(address -> !address.isEmpty());
     }
 
+    /** Returns whether the command printed an exception but kept running, so that the exception may be harmless. */
     boolean isOnlyPrinted() {
         return symptom == Symptom.PRINTED;
     }
 
-    /** Returns whether the supervisor accepts a charge. One of release 0.2.0 counts only its own burns. */
-    boolean acceptsCharge() {
+    /**
+     * Returns whether the supervisor will count this failure against its {@code --restarts} if the operator names its
+     * pod as the cause. A supervisor of release 0.2.0, which sends no symptom, does so only if its own failure ended
+     * the epoch.
+     */
+    boolean canUseUpRestart() {
         return isKnown(failure.getSymptom()) || failure.getBurntFuse();
     }
 
@@ -77,7 +88,10 @@ record CommandReport(
                 && traits.getFingerprint() == other.traits.getFingerprint();
     }
 
-    /** Describes the failure for an incident's cause. It leaves out the source path in an error of gloo. */
+    /**
+     * Describes the failure in a few words for an incident's cause. PyTorch's library gloo begins its errors with a
+     * source path in brackets, which is left out.
+     */
     String describe() {
         int code = failure.getError().getExitCode();
         String what =

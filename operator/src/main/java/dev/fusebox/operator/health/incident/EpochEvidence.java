@@ -20,45 +20,66 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Collects what is known of the failures in one epoch, in any order, by the UIDs of the pods. It remembers the members,
- * because their pods may be gone when the last report arrives. Not thread-safe; time is an argument.
+ * Collects everything that the operator learns about the failures in one epoch, which is one attempt of a group of pods
+ * to run. From this evidence, {@link Explanation} derives why the epoch ended. The agents in the pods call that end a
+ * burn, and each of them reports it.
+ *
+ * <p>Reports arrive in any order, some of them after their pods are gone, so this class keeps its own copy of the
+ * members' names and addresses. Pods are identified by their UIDs. Not thread-safe; time is an argument.
  */
 final class EpochEvidence {
+    /**
+     * When a member's report of the burn is dated this much later than its peer's, the member is taken to have been out
+     * of contact in between.
+     */
+    private static final long LATE_BURN_NANOS = 5_000_000_000L;
+
     final Map<String, CauseRule.Member> members = new HashMap<>();
-    /** The members, and the other pods that a burn or report is about. */
+    /** The names and nodes of the members, and of other pods that a burn or a report is about. */
     final Map<String, IncidentDetails.Member> names = new HashMap<>();
 
     final Map<String, CommandReport> reports = new HashMap<>();
+    /** The members about which their peers have reached a verdict, such as that they are unreachable. */
     final Map<String, PodLoss> verdicts = new HashMap<>();
+    /** The members whose pods were deleted, evicted or have failed, in the order in which the operator saw it. */
     final Map<String, PodLoss> endedPods = new LinkedHashMap<>();
-    /** The reports of the burn until the next epoch began. A member that reports later was no survivor. */
+    /**
+     * Each member's report of the burn. Reports that arrive after the next epoch has begun are left out, because their
+     * senders were not among the survivors.
+     */
     final Map<String, ReceivedBurn> burns = new HashMap<>();
-    /** What each observer saw of an unreachable subject, by subject. */
+    /** How contact with an unreachable member failed, such as by refused connections: by member, then by observer. */
     final Map<String, Map<String, LostContact.Symptom>> symptoms = new HashMap<>();
 
     final EpochVotes votes = new EpochVotes();
 
+    /** The members that have reported that they were cut off from their peers. */
     final Set<String> isolated = new HashSet<>();
+    /** The times of the job's current hang, for the incident's timeline. */
     Optional<Hang> hang = Optional.empty();
+    /** The latest hang for which the agents have named the members that the job waited for. */
     Optional<CauseRule.NamedHang> namedHang = Optional.empty();
 
-    /** What the kubelet says about the first container of each member that has ended with the epoch, for display. */
+    /** By member, the kubelet's description of the first container that ended around the burn, for display. */
     final Map<String, String> containerEnds = new HashMap<>();
 
-    /** By member, when the kubelet first told of each end of a container. */
+    /** By member, and then by the kubelet's description of a container's end, when the operator first saw that end. */
     private final Map<String, Map<String, Long>> endsSeenNanos = new HashMap<>();
 
     /** The first rank that began to leave before the burn, although the job needed it. */
     Optional<String> firstToLeave = Optional.empty();
 
-    /** Whether the reported steps have begun anew. */
+    /** Whether the program has begun to count its training steps anew, as in another stage of its work. */
     boolean newStage;
 
     private long lastStep;
 
+    /** Whether evidence has arrived since the epoch's end was last explained. */
     boolean changed = true;
+    /** The members whose pods have finished successfully. */
     private final Set<String> completed = new HashSet<>();
 
+    /** When a hung job last made progress, and when the operator learnt of the hang. */
     record Hang(long progressNanos, long reportedNanos) {}
 
     void add(CommandReport report) {
@@ -73,6 +94,10 @@ final class EpochEvidence {
         names.computeIfAbsent(pod.uid(), uid -> new IncidentDetails.Member(pod.name(), pod.node()));
     }
 
+    /**
+     * Adds a member's report of the burn. A report that is not {@code inTime} is still used to learn that its sender
+     * was cut off, which a member can say only once it is back.
+     */
     void add(String uid, ReceivedBurn burn, boolean inTime) {
         changed |= inTime && burns.putIfAbsent(uid, burn) == null;
         changed |= burn.isByIsolationOf(uid) && isolated.add(uid);
@@ -85,11 +110,14 @@ final class EpochEvidence {
         }
     }
 
-    /** Remembers when a hang began and was reported, in case it burns the fuse. */
+    /**
+     * Follows the job's steps and hangs. A hang's times are kept in case the hang ends the epoch, and are dropped when
+     * the job makes progress again before any burn.
+     */
     void add(ProgressReport report, long nowNanos) {
-        addNames(report, nowNanos);
+        followNamedHang(report, nowNanos);
         if (report.hasStep()) {
-            // Members may be a few steps apart.
+            // Members may be a few steps apart, so only a drop to under half of the last step counts as a new stage.
             newStage |= report.getStep() < lastStep / 2;
             lastStep = report.getStep();
         }
@@ -104,7 +132,8 @@ final class EpochEvidence {
         }
     }
 
-    private void addNames(ProgressReport report, long nowNanos) {
+    /** Opens {@link #namedHang} when a report names hung members, and closes it when a report names none. */
+    private void followNamedHang(ProgressReport report, long nowNanos) {
         Optional<CauseRule.NamedHang> open =
                 namedHang.filter(known -> known.untilNanos().isEmpty());
         List<String> hung = report.getHungMembersList().stream()
@@ -121,12 +150,14 @@ final class EpochEvidence {
             case NO_TRAFFIC, LEARNING, PROGRESSING, NO_MEMBER_NAMED ->
                 open.ifPresent(known -> namedHang = Optional.of(new CauseRule.NamedHang(
                         known.uids(), known.because(), known.fromNanos(), Optional.of(nowNanos))));
-            // Any member may say that it cannot read connections.
+            // The other states say only that some member cannot read its connections, which does not end a hang.
             default -> {}
         }
     }
 
-    /** Takes the first container of the member whose end became known at that time or later. */
+    /**
+     * Adds to {@link #containerEnds} the member's first container whose end was seen at {@code sinceNanos} or later.
+     */
     void addContainerEnd(String uid, long sinceNanos) {
         endsSeenNanos.getOrDefault(uid, Map.of()).entrySet().stream()
                 .filter(end -> end.getValue() >= sinceNanos)
@@ -134,7 +165,10 @@ final class EpochEvidence {
                 .ifPresent(end -> containerEnds.putIfAbsent(uid, end.getKey()));
     }
 
-    /** The ends that a pod shows when it becomes a member belong to an earlier epoch. */
+    /**
+     * Notes when each end of a container is first seen. Ends that a pod already shows when it becomes a member get the
+     * earliest possible time, because they belong to an earlier epoch.
+     */
     private void observeContainers(PodFact pod, long nowNanos) {
         Map<String, Long> before = endsSeenNanos.get(pod.uid());
         Map<String, Long> ends = new LinkedHashMap<>();
@@ -146,6 +180,7 @@ final class EpochEvidence {
         endsSeenNanos.put(pod.uid(), ends);
     }
 
+    /** Compares the members with the pods that exist now, and records those that have gone, failed or completed. */
     void addEndedPods(Map<String, PodFact> pods, long nowNanos) {
         members.forEach((uid, member) -> {
             PodFact pod = pods.get(uid);
@@ -168,6 +203,7 @@ final class EpochEvidence {
         });
     }
 
+    /** Adds the peers' verdicts about members, and removes the verdicts that have been discredited since. */
     void addVerdicts(SuspicionAggregator suspicions, long nowNanos) {
         changed |= verdicts.keySet().removeAll(suspicions.discredited());
         for (Suspicion one : suspicions.all()) {
@@ -180,12 +216,16 @@ final class EpochEvidence {
     }
 
     /** Returns whether the member has reported the burn, or a failure of its command. */
-    boolean hasHeard(String uid) {
+    boolean hasReported(String uid) {
         return burns.containsKey(uid) || reports.containsKey(uid);
     }
 
-    /** Returns whether the member has reported the burn, and the other has not, or only when it was back. */
-    boolean heardOnly(String member, String other) {
+    /**
+     * Returns whether {@code member} has reported the burn while it was connected to the operator, and {@code other}
+     * has reported it much later, only on reconnecting, or not at all. When {@code other} has not reported it, any
+     * report of {@code member} is enough.
+     */
+    boolean reportedBurnWellBefore(String member, String other) {
         ReceivedBurn first = burns.get(member);
         ReceivedBurn second = burns.get(other);
         if (first == null || second == null) {
@@ -194,7 +234,7 @@ final class EpochEvidence {
         long lagNanos = first.notifiedNanos()
                 .flatMap(earlier -> second.notifiedNanos().map(later -> later - earlier))
                 .orElse(0L);
-        return !first.inHello() && (second.inHello() || lagNanos > CauseRule.LATE_NANOS);
+        return !first.inHello() && (second.inHello() || lagNanos > LATE_BURN_NANOS);
     }
 
     /** Returns whether the pods of all members with work left were deleted, and none was evicted or has failed. */

@@ -8,19 +8,22 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Remembers the votes of a burnt epoch for its incident, because agents withdraw them, and forget them with the epoch.
- * Not thread-safe.
+ * Remembers the votes by which members were declared failed in one epoch (one attempt of the group to run), so that the
+ * incident in the status can show them. A vote is the statement of one pod's agent, the observer, that it cannot reach
+ * another pod, the subject. The operator needs its own copy, because agents withdraw votes, and forget them when the
+ * epoch is over. Not thread-safe.
  */
 final class EpochVotes {
-    /** The limits of the CustomResourceDefinition. No member has more observers than an incident has votes. */
+    /** The most votes that the CustomResourceDefinition allows in an incident. No member has more observers. */
     private static final int MAX_VOTES = 16;
 
+    /** The highest level of suspicion (phi, in thousandths) that the CustomResourceDefinition allows. */
     private static final int MAX_PHI_MILLI = 300_000;
 
-    /** The level of each observer's first vote, by the UIDs of subject and observer. */
+    /** The level of suspicion at each observer's first vote: by the subject's UID, then by the observer's. */
     private final Map<String, Map<String, Integer>> levels = new HashMap<>();
 
-    /** Adds a vote, unless its weight says that it does not count. */
+    /** Adds a vote. A vote without weight is left out, because it does not count towards declaring a member failed. */
     void add(String observer, Evidence vote) {
         Map<String, Integer> against = levels.computeIfAbsent(vote.getSubject(), subject -> new HashMap<>());
         if (vote.getVote().getWeight() > 0 && against.size() < MAX_VOTES) {
@@ -29,7 +32,10 @@ final class EpochVotes {
         }
     }
 
-    /** Returns the votes against those pods. If there are too many, each pod gets an equal share. */
+    /**
+     * Returns the votes against the pods with the given UIDs. Each pod gets an equal share of the incident's limit, so
+     * that the votes against one pod do not crowd out the others.
+     */
     List<IncidentDetails.Vote> against(List<String> uids, Map<String, IncidentDetails.Member> names) {
         return uids.stream()
                 .flatMap(uid -> against(uid, names).stream().limit(MAX_VOTES / uids.size()))

@@ -5,25 +5,43 @@ import dev.fusebox.operator.health.input.ReportedValues;
 import dev.fusebox.proto.v1.ProgressReport;
 import java.util.Optional;
 
-/** When the job of one epoch began to work and when it stopped, by the agents' reports. Not thread-safe. */
+/**
+ * Works out from the agents' progress reports when a job began to work in one epoch (one attempt to run), and when it
+ * last made progress. {@link TimeLostTracker} measures the time lost to a failure from the last progress of one epoch
+ * to the first progress of a later one.
+ *
+ * <p>Progress shows in one of three ways: the program reports its training steps, Fusebox watches the collective
+ * operations of its PyTorch ranks, or the agents see network traffic between its pods. Times are on the operator's
+ * monotonic clock. Not thread-safe.
+ */
 final class EpochWork {
-    /** Agents report every 10 s. Two reports that are closer may have the same step although the job went on. */
+    /**
+     * A step that has not changed for this long shows a pause. Agents report every 10 s, and two reports that are
+     * closer together may have the same step although the job is working.
+     */
     private static final long SAME_STEP_NANOS = 9_000_000_000L;
 
-    /** Limits what one wrong report can add to the sum. */
+    /** The longest hang that is believed. It limits what one wrong report can add to the time lost. */
     private static final long MAX_HANG_MILLIS = 30 * 86_400_000L;
 
-    /** The agents sample once a second, and then tell their coordinator. */
+    /**
+     * How inexact a reported time of progress can be. Each agent samples its pod once a second, and then tells the
+     * agent that writes the report.
+     */
     static final long SAMPLE_LAG_NANOS = 2_000_000_000L;
 
     final long epoch;
     private boolean hasSteps;
     private Optional<Long> step = Optional.empty();
+    /** When the current value of {@link #step} was first reported. */
     private long stepNanos;
+
     private Optional<Long> firstStepNanos = Optional.empty();
     private Optional<Long> firstProgressNanos = Optional.empty();
 
+    /** The latest report that said something about the job's work, which arrived at {@link #latestNanos}. */
     private ProgressReport latest = ProgressReport.getDefaultInstance();
+
     private long latestNanos;
 
     EpochWork(long epoch, boolean hasSteps) {
@@ -31,7 +49,7 @@ final class EpochWork {
         this.hasSteps = hasSteps;
     }
 
-    /** Returns whether the report says anything about the job's work. */
+    /** Records the report if it says anything about the job's work, and returns whether it does. */
     boolean record(ProgressReport report, long nowNanos) {
         boolean progresses = report.getState() == ProgressReport.State.PROGRESSING;
         if (report.hasSinceFirstProgressMilliseconds()) {
@@ -42,7 +60,8 @@ final class EpochWork {
             firstProgressNanos = firstProgressNanos.or(() -> Optional.of(nowNanos));
         }
         boolean works = progresses || report.getState() == ProgressReport.State.LEARNING || report.hasStep();
-        // A hang loses its evidence when its ranks time out, but only progress ends it.
+        // When the waiting ranks of a hung job time out, the reports stop showing a hang, although the job has not
+        // moved. A report whose last progress is still that before the hang is ignored, so that the hang goes on.
         boolean sameHang = report.getIdleMilliseconds() > 0
                 && ReportedValues.before(nowNanos, report.getIdleMilliseconds())
                         .flatMap(last -> hangNanos().filter(hang -> last - hang < SAMPLE_LAG_NANOS))
@@ -60,20 +79,25 @@ final class EpochWork {
         return true;
     }
 
+    /** Records that a training step was made at the given time. */
     void stepped(long atNanos) {
         hasSteps = true;
         firstStepNanos = firstStepNanos.filter(known -> known - atNanos < 0).or(() -> Optional.of(atNanos));
     }
 
-    /** Returns what will show that the job works again, if this epoch burns. */
-    TimeLost.End sign() {
+    /** Returns the sign that will show that the job works again, should this epoch fail. */
+    TimeLost.End resumptionSign() {
         if (hasSteps) {
             return TimeLost.End.STEP;
         }
         return isProgressVisible() ? TimeLost.End.PROGRESS : TimeLost.End.INTACT_EPOCH;
     }
 
-    /** Traffic that has been silent for most of the epoch may have been a download before training over InfiniBand. */
+    /**
+     * Returns whether ranks or traffic show this job's progress. When there is only traffic, and it has been silent for
+     * most of the time since it began, it does not count: it may have been a download before training over InfiniBand,
+     * which the agents do not see.
+     */
     private boolean isProgressVisible() {
         return latest.hasSinceFirstProgressMilliseconds()
                 && (latest.getRanksWatched()
@@ -89,26 +113,28 @@ final class EpochWork {
         return firstProgressNanos.or(() -> firstStepNanos);
     }
 
-    /** Returns the last progress before the hang that the latest report shows. */
+    /** If the latest report shows a hang, returns when the job last made progress before it. */
     Optional<Long> hangNanos() {
-        // The duration stands still in a report that outlasts its evidence.
+        // When the agents go on reporting a hang whose evidence has gone, the hang's duration stops growing. So the
+        // longer of that duration and the idle time counts.
         long millis = Math.max(latest.getHangMilliseconds(), latest.getIdleMilliseconds());
         return ReportedValues.before(latestNanos, Math.min(millis, MAX_HANG_MILLIS))
                 .filter(unused -> ProgressTracker.showsHang(latest));
     }
 
-    /** Returns the last progress, if the job stands still. */
+    /** If the job seems to be making no progress now, returns when it last made any. */
     Optional<Long> pausedNanos(long nowNanos) {
         if (latest.hasStep() && latestNanos - stepNanos >= SAME_STEP_NANOS) {
             return hangNanos().filter(hang -> hang - stepNanos < 0).or(() -> Optional.of(stepNanos));
         }
-        // The end of an ordinary pause is not reported at once. One that was shorter than its report is old is over.
+        // Agents do not report the end of an ordinary pause at once. So a reported pause is taken to go on only while
+        // the report's age is less than the time for which the pause had already lasted.
         return hangNanos().or(() -> lastProgressNanos().filter(last -> latestNanos - last > nowNanos - latestNanos));
     }
 
-    /** Returns the last reported progress of a job without steps. */
+    /** Returns when ranks or traffic last showed progress; empty if the job reports steps, or shows no progress. */
     Optional<Long> lastProgressNanos() {
         return ReportedValues.before(latestNanos, latest.getIdleMilliseconds())
-                .filter(unused -> sign() == TimeLost.End.PROGRESS);
+                .filter(unused -> resumptionSign() == TimeLost.End.PROGRESS);
     }
 }

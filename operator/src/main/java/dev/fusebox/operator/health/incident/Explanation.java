@@ -16,12 +16,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the evidence of an epoch says about its end. {@link #of} is pure, and reads no text.
+ * The operator's answer to why an epoch, which is one attempt of a group of pods to run, has ended: which pods failed,
+ * how, and when. The incident in the FailureGroup's status is written from it.
  *
- * @param cause that of the burn, unless other evidence {@code revises} it
- * @param members UIDs of the pods that failed or left
- * @param finding the charge and the first error, if commands have ended the epoch
- * @param times the monotonic times of the events up to the last notification
+ * <p>The agents in the pods report an epoch's end as a burn, with the cause that they saw first. That cause often names
+ * the wrong pod, for example a rank that failed only because its peer was deleted. So {@link #of} checks it against all
+ * other evidence, and revises it if necessary. That method is pure, and parses no text.
+ *
+ * @param cause the cause that the agents reported, or the revised one
+ * @param revises whether {@code cause} replaces the one that the agents reported
+ * @param members the UIDs of the pods that failed or left
+ * @param finding the pods at fault and the first error; present if failures of commands have ended the epoch
+ * @param times the monotonic times of the timeline's events, up to the last member's notification of the burn
+ * @param lastStep the last training step before the burn, if the job reports steps
  */
 record Explanation(
         Cause cause,
@@ -37,16 +44,20 @@ record Explanation(
         Optional<CommandReport> command = finding.filter(Finding::namesError).flatMap(Finding::error);
         boolean unclear =
                 finding.filter(found -> found.kind() == Finding.Kind.UNCLEAR).isPresent();
+        // When the finding only confirms that a command of the pod named by the burn has failed, the burn's cause
+        // stays. Any other finding replaces it.
         Optional<Cause> revised = finding.map(Finding::cause)
                 .filter(found ->
                         unclear || command.isEmpty() || !found.getSubjectsList().equals(burn.getSubjectsList()));
-        revised = revised.or(() ->
-                ofEndedPod(burn, known).or(() -> ofUnheardPeer(burn, known)).filter(any -> finding.isEmpty()));
+        revised = revised.or(() -> ofEndedPod(burn, known)
+                .or(() -> ofSilentPeerInPair(burn, known))
+                .filter(any -> finding.isEmpty()));
         Cause cause = revised.orElse(burn);
         FailureKind how = command.filter(failed -> !unclear)
                 .map(failed -> failed.symptom() == Symptom.KILLED ? FailureKind.KILLED : FailureKind.CRASHED)
                 .orElseGet(() -> how(cause, known));
-        // The subject of such a signal is a survivor.
+        // With the trigger OTHER_DEPARTS, the cause names the survivor that noticed the departure, so the pod that has
+        // ended is named instead.
         List<String> members = cause.getTrigger() == Cause.Trigger.OTHER_DEPARTS
                 ? known.endedPods.keySet().stream().limit(1).toList()
                 : cause.getSubjectsList();
@@ -61,8 +72,9 @@ record Explanation(
     }
 
     /**
-     * Names the rank whose pod ends, if the burn does not. Its successor may join while it saves, a released agent
-     * learns only that the epoch is over, and the survivor of a pair finds itself cut off.
+     * When a rank began to leave before the burn, and the burn does not name it, makes that rank the cause. This
+     * happens in three ways: the replacement pod joins while the old one still saves, an agent learns only that the
+     * epoch is over (a tombstone), or the other member of a pair finds itself cut off.
      */
     private static Optional<Cause> ofEndedPod(Cause burn, EpochEvidence known) {
         boolean survivor = isIsolationInPair(burn, known);
@@ -83,13 +95,17 @@ record Explanation(
                 .map(uid -> cause.addSubjects(uid).build());
     }
 
-    /** Both members of a pair find themselves cut off. The one that could tell the operator so has not failed. */
-    private static Optional<Cause> ofUnheardPeer(Cause burn, EpochEvidence known) {
+    /**
+     * When the two members of a pair lose contact, each reports that it is cut off itself. If only one of them could
+     * tell the operator in time, that one still has a network, so its peer is made the cause.
+     */
+    private static Optional<Cause> ofSilentPeerInPair(Cause burn, EpochEvidence known) {
         if (!isIsolationInPair(burn, known)) {
             return Optional.empty();
         }
         return burn.getSubjectsList().stream()
-                .flatMap(survivor -> known.members.keySet().stream().filter(peer -> known.heardOnly(survivor, peer)))
+                .flatMap(survivor ->
+                        known.members.keySet().stream().filter(peer -> known.reportedBurnWellBefore(survivor, peer)))
                 .findFirst()
                 .map(peer -> burn.toBuilder()
                         .clearSubjects()
@@ -103,14 +119,17 @@ record Explanation(
         return burn.getVerdict() == VerdictKind.ISOLATED && known.members.size() == 2;
     }
 
+    /** Asks {@link CauseRule} for the cause, if failures of commands may have ended the epoch. */
     private static Optional<Finding> finding(Cause burn, EpochEvidence known) {
-        // The replacement of a deleted pod may burn the fuse before a victim of the deletion has ended.
+        // When a pod is deleted, its replacement may join, and so end the epoch, before the other commands have failed.
+        // Their reports are then still examined, but only to find the lost pod.
         boolean byJoin = burn.getTrigger() == Cause.Trigger.JOINED && !known.reports.isEmpty();
         if (!byJoin && !isByCommand(burn, known.reports)) {
             return Optional.empty();
         }
         Map<String, PodLoss> losses = new HashMap<>(known.verdicts);
-        // A supervisor that gives up closes its lifeline, and its pod ends.
+        // When a pod's own command has failed, a verdict about the pod is no separate loss. It follows from the
+        // failure: a supervisor that gives up closes its connection to the agent, and its pod ends.
         losses.values()
                 .removeIf(loss -> known.reports.get(loss.uid()) instanceof CommandReport own
                         && (own.isFatal() || loss.verdict() == VerdictKind.APPLICATION_FAILED));
@@ -119,18 +138,25 @@ record Explanation(
                         known.reports.values(),
                         losses.values(),
                         known.members.values(),
-                        known::hasHeard,
+                        known::hasReported,
                         known.namedHang))
                 .filter(found -> !byJoin || found.error().isEmpty());
     }
 
-    /** The eviction of a pod that was already unreachable is a repair, and no cause. */
+    /**
+     * Chooses between the peers' verdict about a pod and the end of the same pod. The end counts, unless the pod was
+     * evicted after it had become unreachable: that eviction is a repair, and not the cause.
+     */
     private static PodLoss firstLoss(PodLoss verdict, PodLoss end) {
         boolean repair = end.kind() == PodLoss.Kind.EVICTED && verdict.verdict() == VerdictKind.UNREACHABLE;
         return repair && end.seenNanos() - verdict.seenNanos() > 0 ? verdict : end;
     }
 
-    /** A program's own lifeline closes before its supervisor can burn the fuse. Any other verdict names its cause. */
+    /**
+     * Returns whether a command's failure has ended the epoch. A program may hold a connection to its agent (a
+     * lifeline), which closes at a crash before the supervisor can report. So the verdict "application failed" counts
+     * too, if the same pod's command has failed. Any other verdict about a member is itself the cause.
+     */
     private static boolean isByCommand(Cause burn, Map<String, CommandReport> reports) {
         if (burn.getVerdict() == VerdictKind.APPLICATION_FAILED) {
             return burn.getSubjectsList().stream()
@@ -144,7 +170,7 @@ record Explanation(
     private static FailureKind how(Cause cause, EpochEvidence known) {
         Map<String, LostContact.Symptom> seen = new HashMap<>();
         for (String uid : cause.getSubjectsList()) {
-            // Members are told that a failed pod is gone.
+            // When a pod has failed, the members are told only that it is gone. The pod's status shows the crash.
             PodLoss ended = known.endedPods.get(uid);
             if ((cause.getVerdict() == VerdictKind.REPORTED || cause.getTrigger() == Cause.Trigger.DEPARTS)
                     && ended != null
@@ -154,14 +180,17 @@ record Explanation(
             seen.putAll(known.symptoms.getOrDefault(uid, Map.of()));
         }
         known.burns.forEach((uid, burn) -> {
-            if (isWitness(uid, burn, cause) && burn.report().hasLostContact()) {
+            if (isSurvivorWithSameCause(uid, burn, cause) && burn.report().hasLostContact()) {
                 seen.put(uid, burn.report().getLostContact().getSymptom());
             }
         });
         return FailureKind.of(cause, seen.values()).afterIsolation(cause, known);
     }
 
-    /** Adds the times that the reports of the burn give, and returns the last step, if possible a survivor's. */
+    /**
+     * Adds the times from the members' reports of the burn to {@code times}. Returns the last training step that a
+     * survivor has reported, or that of any member if no survivor has one.
+     */
     private static Optional<Long> addBurns(Cause cause, EpochEvidence known, Map<TimelineEvent, Long> times) {
         List<Long> steps = new ArrayList<>();
         boolean survivorsStep = known.burns.entrySet().stream()
@@ -173,12 +202,12 @@ record Explanation(
             if (isSurvivor(uid, burn, cause) && known.burns.size() > 1) {
                 times.merge(TimelineEvent.LAST_NOTIFIED, nanos, Math::max);
             }
-            // A delay of the report, or a stall of its agent, makes a time too late. So the earliest one counts.
+            // A delayed report or a stalled agent can only make a time too late, so the earliest one counts.
             ReportedValues.before(nanos, report.getDetectionMilliseconds())
-                    .filter(at -> isWitness(uid, burn, cause) && report.getDetectionMilliseconds() > 0)
+                    .filter(at -> isSurvivorWithSameCause(uid, burn, cause) && report.getDetectionMilliseconds() > 0)
                     .ifPresent(at -> times.merge(TimelineEvent.SUSPECTED, at, Math::min));
             ReportedValues.before(nanos, report.getLostContact().getSilentMilliseconds())
-                    .filter(at -> isWitness(uid, burn, cause) && report.hasLostContact())
+                    .filter(at -> isSurvivorWithSameCause(uid, burn, cause) && report.hasLostContact())
                     .ifPresent(at -> times.merge(TimelineEvent.LAST_HEARD, at, Math::min));
             if (report.hasLastStep() && (isSurvivor(uid, burn, cause) || !survivorsStep)) {
                 ReportedValues.number(report.getLastStep()).ifPresent(steps::add);
@@ -189,11 +218,13 @@ record Explanation(
         return steps.stream().max(Long::compare);
     }
 
+    /** Returns whether the member that sent the report is neither named by the cause nor was cut off itself. */
     static boolean isSurvivor(String uid, ReceivedBurn burn, Cause cause) {
         return !cause.getSubjectsList().contains(uid) && !burn.isByIsolationOf(uid);
     }
 
-    private static boolean isWitness(String uid, ReceivedBurn burn, Cause cause) {
+    /** Returns whether a survivor's report names the same pods as the cause, so that its details are about them. */
+    private static boolean isSurvivorWithSameCause(String uid, ReceivedBurn burn, Cause cause) {
         return isSurvivor(uid, burn, cause)
                 && burn.report().getCause().getSubjectsList().equals(cause.getSubjectsList());
     }

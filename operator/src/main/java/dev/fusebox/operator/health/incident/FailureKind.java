@@ -7,23 +7,39 @@ import dev.fusebox.proto.v1.VerdictKind;
 import java.util.Collection;
 import java.util.Collections;
 
-/** How the members of an incident failed. docs/reference/incidents.md explains the values. */
+/**
+ * How the pods of an incident failed, as the status shows it in the field {@code how}. An incident is the record of one
+ * failure that ended a group's attempt to run.
+ */
 enum FailureKind {
+    /** A signal killed a process, or the agent's host refuses connections. */
     KILLED,
+    /** A command, a container or the pod has failed. */
     CRASHED,
+    /** The host accepts connections, but the pod's agent does not answer. */
     FROZEN,
+    /** Neither the agent nor its host answers. */
     SILENT,
+    /** The pod kept running, and has reported that it heard too few of its peers. */
     CUT_OFF,
+    /** The pod does not answer, and no peer says more. */
     UNREACHABLE,
+    /** The job made no progress. */
     HUNG,
+    /** The agent's check of the application failed. */
     UNHEALTHY,
+    /** Only some of its peers reached the pod. */
     LINK_BROKEN,
+    /** The member left, or its pod or node was deleted. */
     LEFT,
+    /** Nothing failed: the commands restarted to take in a new member. */
     JOINED,
+    /** An application asked for the attempt to end. */
     REQUESTED,
+    /** The evidence fits none or several of the other kinds. */
     UNCLEAR;
 
-    /** Takes what each observer saw of an unreachable member. */
+    /** Classifies a cause. For an unreachable pod, {@code symptoms} has what each of its observing peers saw. */
     static FailureKind of(Cause cause, Collection<LostContact.Symptom> symptoms) {
         return switch (cause.getTrigger()) {
             case REQUESTED -> REQUESTED;
@@ -44,13 +60,17 @@ enum FailureKind {
         };
     }
 
+    /** Returns whether the cause is a pod's departure, as by a deletion or an eviction, and not a fault. */
     static boolean isDeletion(Cause cause) {
         return cause.getVerdict() == VerdictKind.LEFT
                 || cause.getTrigger() == Cause.Trigger.DEPARTS
                 || cause.getTrigger() == Cause.Trigger.OTHER_DEPARTS;
     }
 
-    /** A lossy link may let one observer's probe through, so the majority decides. A tie goes to the host's answer. */
+    /**
+     * When the observers disagree, the pod is silent only if most of them got no answer from its host. A majority is
+     * enough, because a lossy link may let one peer probe through. In a tie, the host's answer counts.
+     */
     private static FailureKind ofSymptoms(Collection<LostContact.Symptom> symptoms) {
         int refused = Collections.frequency(symptoms, LostContact.Symptom.REFUSED);
         int unresponsive = Collections.frequency(symptoms, LostContact.Symptom.UNRESPONSIVE);
@@ -63,7 +83,10 @@ enum FailureKind {
         return unresponsive > 0 ? FROZEN : UNREACHABLE;
     }
 
-    /** A member that has said that it was cut off has not lost its host. */
+    /**
+     * When a pod that seemed silent or unreachable reports later that it was cut off, returns {@link #CUT_OFF}, because
+     * the report shows that its host kept running.
+     */
     FailureKind afterIsolation(Cause cause, EpochEvidence known) {
         boolean isolated = !Collections.disjoint(known.isolated, cause.getSubjectsList());
         return isolated && (this == SILENT || this == UNREACHABLE) ? CUT_OFF : this;

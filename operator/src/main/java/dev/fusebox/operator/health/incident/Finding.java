@@ -6,13 +6,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What caused the failures of commands in one epoch.
+ * The answer of {@link CauseRule} to which pod caused the failures of a job's commands in one epoch (one attempt to
+ * run). It gives the incident its cause and first error, and tells each pod's supervisor, {@code fusebox-run}, whether
+ * the failure counts against its {@code --restarts}.
  *
- * @param subjects UIDs of the pods that the cause is about
- * @param error the report that counts for {@code --give-up-after}
- * @param namesError whether that report is shown as the first error; a victim's is not
- * @param charged UIDs of the pods that are charged a restart
- * @param settled whether the cause is a lost pod, or a command whose supervisor gives up if it repeats
+ * @param subjects the UIDs of the pods that the cause names; for an unclear cause, up to two candidates
+ * @param loss what happened to the pod, if the kind is {@link Kind#POD_LOST}
+ * @param error the report that is compared with those of earlier epochs for {@code --give-up-after}
+ * @param namesError whether users see {@code error} as the first error; false if it is only the error of a victim,
+ *     which is a command that failed because of another pod
+ * @param charged the UIDs of the pods at fault, each of which uses up one restart
+ * @param settled whether the cause is a lost pod, or a command whose supervisor gives up if it keeps failing.
+ *     Supervisors count all other failures against a separate limit, so that those cannot repeat for ever
  */
 record Finding(
         Kind kind,
@@ -23,14 +28,21 @@ record Finding(
         List<String> charged,
         boolean settled) {
     enum Kind {
+        /** A process was killed, or ended with an error of its own. */
         COMMAND_FAILED,
+        /** Other commands failed because the connections of one pod closed. */
         CONNECTIONS_CLOSED,
+        /** A pod was deleted, was evicted, has failed, or was declared failed by its peers. */
         POD_LOST,
+        /** A member hung, and a rank that waited for it has failed. */
         HUNG,
+        /** The evidence fits several causes, or none. */
         UNCLEAR
     }
 
-    /** Returns the finding in the form of a burn's cause. */
+    /**
+     * Returns the finding in the form in which agents report why an epoch ended, so that it can replace their cause.
+     */
     Cause cause() {
         Cause.Builder cause = Cause.newBuilder().addAllSubjects(subjects);
         if (loss.isPresent()) {

@@ -7,18 +7,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The record of one burn.
+ * The record of one failure of a group, as the FailureGroup's status shows it. A group runs in numbered attempts,
+ * called epochs. The first failure ends, or burns, the epoch, and the agent in each pod then notifies its application.
+ * Each burn leaves one incident.
  *
- * @param epoch the epoch that burnt
- * @param cause for display
- * @param typedCause for decisions
- * @param notifiedMembers number of members that notified their application
- * @param detectionMilliseconds median time from a member's first suspicion to its notification
- * @param at wall-clock time at which the operator learnt of the burn
- * @param replacingPods whether its survivors are being replaced
- * @param firstError present if the failure of a command ended the epoch
+ * @param epoch the number of the epoch that ended
+ * @param cause the cause as a sentence for users
+ * @param typedCause the same cause in the form that code reads
+ * @param notifiedMembers the number of members whose agents notified their application
+ * @param detectionMilliseconds the median time from a member's first suspicion of the failure to that notification
+ * @param at the wall-clock time at which the operator learnt of the burn
+ * @param replacingPods whether the surviving pods are being replaced, under {@code fate: RestartPods}. A new leader
+ *     continues their evictions only if this is set
+ * @param firstError the error that caused the others; present if the failure of a command ended the epoch
  * @param withdrawn whether the burn turned out to be part of a stop of the whole job, so that the status omits it
- * @param details absent if the incident was stored without them
+ * @param details the failed pods, votes and timeline; absent if the incident was stored without them
  */
 public record Incident(
         long epoch,
@@ -42,7 +45,10 @@ public record Incident(
         return FailureKind.isDeletion(typedCause);
     }
 
-    /** Returns the UIDs of the pods that failed; none after a planned change, or if the cause is unclear. */
+    /**
+     * Returns the UIDs of the pods that failed. There are none when a pod was deleted or the members changed, because
+     * those changes are planned, and none when the cause is unclear.
+     */
     public List<String> blamedPods() {
         boolean planned = isByDeletion()
                 || typedCause.getTrigger() == Cause.Trigger.JOINED

@@ -4,11 +4,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How an incident came about, and how the job recovered. It is shown to people, and decides no repair. Its words are
- * strings, so that those of a later release survive a rollback.
+ * The part of an {@link Incident} that tells users how a failure came about, and how the job recovered. No repair
+ * depends on it. Kinds of failure and events are strings instead of enums, so that values which a later release has
+ * stored survive a rollback of the operator.
  *
- * @param votes those against the members, by member and observer
- * @param timeline in the order of time
+ * @param how the name of a {@link FailureKind}, such as "Frozen"
+ * @param members the pods that failed or left
+ * @param votes the votes by which peers declared those pods failed, ordered by pod and then by peer
+ * @param timeline the events of the failure and the recovery, in the order of time
+ * @param lastStep the job's last training step before the failure
+ * @param resumedStep its first training step after the restart
  */
 public record IncidentDetails(
         String how,
@@ -17,12 +22,18 @@ public record IncidentDetails(
         List<Point> timeline,
         Optional<Long> lastStep,
         Optional<Long> resumedStep) {
-    /** A pod, which may be gone. */
+    /** The name and node of a pod, which may no longer exist. */
     public record Member(String name, String node) {}
 
-    /** A vote against the pod of that name, with the observer's level of suspicion at that time, in thousandths. */
+    /**
+     * One peer's statement that it could not reach a pod.
+     *
+     * @param member the name of the pod that did not answer
+     * @param observer the peer that voted
+     * @param phiMilli the peer's level of suspicion (phi) when it voted, in thousandths
+     */
     public record Vote(String member, Member observer, int phiMilli) {}
 
-    /** An event, and the time since the timeline's first one. */
+    /** The name of a {@link TimelineEvent}, and the time from the timeline's first event to this one. */
     public record Point(String event, long milliseconds) {}
 }

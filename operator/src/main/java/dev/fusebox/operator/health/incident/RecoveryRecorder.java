@@ -16,10 +16,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Adds the stages of the recovery to a group's newest incident, until its job works again. */
+/**
+ * Records in the {@link Timeline} of a group's newest incident how the job recovers from that failure: when the old
+ * commands had ended, a pod was repaired, the next epoch (attempt to run) began, and the job worked again. Users see
+ * these times in the status. This class only observes the recovery, and decides nothing about it.
+ *
+ * @param cases the members that have been declared failed, and are not yet back or replaced
+ */
 public record RecoveryRecorder(
         CurrentEpoch epoch, AgentStates agentStates, OpenFailureCases cases, IncidentTracker incidents) {
-    /** Records a member's first step in the current epoch. Returns whether it ends the newest incident. */
+    /**
+     * Records a member's first training step in the current epoch. Returns whether it is the job's first step since the
+     * newest incident, and so completes that incident's timeline.
+     */
     public boolean firstStepReported(FirstStep first, long nowNanos) {
         Optional<Long> step = ReportedValues.number(first.getStep());
         Optional<OpenIncident> ended = incidents
@@ -34,20 +43,23 @@ public record RecoveryRecorder(
         return ended.isPresent();
     }
 
-    /** Adds the stages that were reached since the last call. */
+    /** Adds the stages of the recovery that were reached since the last call. */
     public void observe(Evaluation now, RemediationView remediation) {
+        // While a new leader is still restoring the epoch from the agents' reports, it cannot tell the stage.
         if (epoch.phase() != GroupPhase.TAKING_OVER) {
             incidents.ofThisRun().ifPresent(incident -> observe(incident, now, remediation));
         }
         incidents.ofThisRun().filter(open -> open.epoch < epoch.number()).ifPresent(this::addFirstProgress);
     }
 
+    /** For a job that reports no steps, records when its ranks or its traffic showed that it works again. */
     private void addFirstProgress(OpenIncident incident) {
         TimeLostTracker timeLost = incidents.timeLost();
         timeLost.awaitsProgressSince()
                 .flatMap(unused -> timeLost.work(epoch.number()).firstProgressNanos())
                 .ifPresent(nanos -> incident.timeline.set(TimelineEvent.FIRST_PROGRESS, nanos));
-        // The operator may hear of these stages after the work that follows them.
+        // When the operator hears of the job's progress before it hears that the epoch is intact (all members have
+        // joined) or that the commands run, those stages are moved back, because they must have come first.
         incident.timeline.noLaterThan(TimelineEvent.INTACT, TimelineEvent.FIRST_PROGRESS);
         incident.timeline.noLaterThan(TimelineEvent.COMMANDS_STARTED, TimelineEvent.FIRST_PROGRESS);
     }
@@ -65,7 +77,8 @@ public record RecoveryRecorder(
         }
         timeline.watch(TimelineEvent.NEXT_EPOCH, () -> later, nowNanos);
         timeline.watch(TimelineEvent.INTACT, () -> intact, nowNanos);
-        // An agent counts a first step only in an intact epoch, of which the operator may hear later.
+        // An agent counts a first step only in an intact epoch, so the epoch was intact by then, even if the operator
+        // heard of that later.
         timeline.noLaterThan(TimelineEvent.INTACT, TimelineEvent.FIRST_STEP);
         timeline.watch(TimelineEvent.COMMANDS_STARTED, () -> intact && haveCommandsStarted(now), nowNanos);
     }
@@ -77,7 +90,10 @@ public record RecoveryRecorder(
                 .anyMatch(done -> done.result().equals("Done"));
     }
 
-    /** A lost member cannot report the end of its command, so only those count that have not been declared failed. */
+    /**
+     * Returns whether the commands in the surviving pods have ended. Members that are disconnected or have been
+     * declared failed are left out, because they may never report the end of their command.
+     */
     private boolean haveCommandsEnded(Evaluation now) {
         List<Supervisor> states = supervisors(
                 now.candidates().stream().filter(pod -> agentStates.isAttached(pod.uid()) && !cases.isOpen(pod.uid())));
@@ -89,6 +105,10 @@ public record RecoveryRecorder(
         return !states.isEmpty() && states.stream().allMatch(Supervisor.RUNNING::equals);
     }
 
+    /**
+     * Returns the state of {@code fusebox-run} in each of the pods that has one and is a member. When a new leader does
+     * not know the members of the failed epoch, all the pods count.
+     */
     private List<Supervisor> supervisors(Stream<PodFact> pods) {
         Set<String> members = epoch.members().uids();
         String group = epoch.spec().key();

@@ -5,12 +5,20 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The time that failures have cost one group. The sums count the interruptions that have ended, and never fall.
+ * The time that failures have cost one group's job, as {@code status.timeLost} shows it. An interruption is the time
+ * from the job's last progress before a failure to its first progress afterwards. The sums include only the
+ * interruptions that have ended, and never fall. {@link TimeLostTracker} keeps them.
  *
- * @param memberSeconds the sum of each interruption's duration times its number of members
+ * @param interruptions the number of interruptions that have ended
+ * @param seconds their total duration
+ * @param memberSeconds the sum of each interruption's duration times its number of pods
  * @param lastSeconds the duration of the latest interruption
- * @param measured the interruptions of which the job's progress shows both ends; the others count too little
- * @param remainder the rest of an interruption that ended with the last pod. It goes on if the pods are recreated
+ * @param ongoing the interruption that has not ended
+ * @param measured the number of interruptions of which the job's progress showed both ends. The others are counted as
+ *     shorter than they were
+ * @param remainder present when an interruption was closed because the group's last pod had gone. If the job gets new
+ *     pods, the same interruption goes on from there
+ * @param hangs the pauses that ended without a failure, which have sums of their own
  */
 public record TimeLost(
         long interruptions,
@@ -21,23 +29,26 @@ public record TimeLost(
         long measured,
         Optional<Interruption> remainder,
         Hangs hangs) {
-    /** The value of a group that has never burnt or hung. */
+    /** The value of a group that has never failed or hung. */
     public static final TimeLost NONE = new TimeLost(0, 0, 0, 0, Optional.empty(), 0, Optional.empty(), Hangs.NONE);
 
-    /** What ends an interruption. */
+    /** The sign that a job works again, which ends its interruption. */
     public enum End {
+        /** The program reports a training step. */
         STEP,
-        /** Work that watched ranks or traffic show. */
+        /** The program reports no steps, but its PyTorch ranks or its network traffic show that it works. */
         PROGRESS,
-        /** The job's progress cannot be seen. */
+        /** The job's progress cannot be seen, so it counts as working once all members have joined its next attempt. */
         INTACT_EPOCH
     }
 
     /**
      * An interruption that has not ended.
      *
-     * @param since wall-clock time, so that another leader can end it
-     * @param epoch the epoch whose burn began it
+     * @param since its start, on the wall clock, so that another leader of the operator can end it
+     * @param epoch the number of the attempt whose failure began it
+     * @param members the group's size at that failure
+     * @param awaits the sign that will end it
      */
     public record Interruption(Instant since, long epoch, int members, End awaits) {
         Interruption from(Instant other) {
@@ -66,7 +77,11 @@ public record TimeLost(
         return new TimeLost(interruptions, seconds, memberSeconds, lastSeconds, ongoing, measured, rest, hangs);
     }
 
-    /** Adds an interruption that has ended. A killed pod may have left before the burn, so the larger size counts. */
+    /**
+     * Adds an interruption that has ended at {@code wall}. When it continues the {@link #remainder}, it adds time, but
+     * is not counted a second time. Of the group's sizes at the failure and now, the larger counts, because a killed
+     * pod may have left the group before its failure was noticed.
+     */
     public TimeLost plus(Interruption ended, int membersNow, Instant wall) {
         double duration = Math.max(0, Duration.between(ended.since(), wall).toMillis()) / 1e3;
         Optional<Interruption> counted = remainder.filter(rest -> rest.epoch() == ended.epoch());

@@ -16,18 +16,31 @@ import java.util.Optional;
 import java.util.function.LongPredicate;
 
 /**
- * Measures the time from a job's last progress to its next: as an interruption if the fuse burns in between, and
- * otherwise as a hang, if one was reported. No time counts twice. Where progress cannot be seen, an interruption lasts
- * from the first sign of the failure until an epoch is intact.
+ * Measures how much time failures and hangs cost one group's job, for {@code status.timeLost}.
  *
- * <p>The result has no running clock, so a job that works causes no status write. Not thread-safe; time is an argument.
+ * <p>It measures each gap from the job's last progress to its next. If a failure ends the job's current attempt in that
+ * gap (the epoch "burns"), the gap is an interruption. Otherwise it is a hang, provided that the agents have reported
+ * one. No time counts twice. When the job's progress cannot be seen, an interruption lasts from the first sign of the
+ * failure until a later epoch is intact, which means that all its members have joined.
+ *
+ * <p>The result holds no running clock, so a job that works causes no status write. Not thread-safe; time is an
+ * argument.
  */
 public final class TimeLostTracker {
-    /** A Job waits for up to six minutes before it replaces a failed pod. */
+    /**
+     * When a group loses all its pods during an interruption, new pods continue it if they come within this time. A Job
+     * waits for up to six minutes before it replaces a failed pod.
+     */
     private static final Duration PODS_RETURN_WITHIN = Duration.ofMinutes(10);
 
-    /** A job that shows neither progress nor a wait for this long may work unseen, as a server without requests does. */
+    /**
+     * When a restarted job shows neither progress nor a wait for this long, its interruption ends without this time,
+     * because the job may be working unseen, as a server without requests does.
+     */
     private static final long UNSEEN_NANOS = Duration.ofMinutes(30).toNanos();
+
+    /** Agents report a pause of up to two of their samples, which are a second apart, as no pause at all. */
+    private static final long UNREPORTED_PAUSE_NANOS = 2_000_000_000L;
 
     private TimeLost lost;
     private EpochWork work;
@@ -35,18 +48,29 @@ public final class TimeLostTracker {
     /** Whether a report about the job's work has arrived since the last evaluation. */
     private boolean reported;
 
-    /** The evaluation that saw the latest such report, or else this leader's first. */
+    /** The time of the evaluation that saw the latest report about the job's work, or else of this leader's first. */
     private Optional<Long> heardNanos = Optional.empty();
 
-    /** When the epoch became intact, or its job was last known not to have begun. */
+    /**
+     * The timer for {@link #UNSEEN_NANOS}. It starts when the epoch becomes intact, and starts again at each report
+     * which shows that the job is not working unseen.
+     */
     private final Since unseen = new Since();
 
-    /** The hang with which the ongoing interruption began. It still counts if the burn turns out to be no failure. */
+    /**
+     * The hang with which the ongoing interruption began. If the burn turns out to be no failure, the interruption is
+     * dropped, and this is counted as a hang after all.
+     */
     private Optional<Span> burntHang = Optional.empty();
 
+    /** The end of the last time that was added to a sum. No later interruption or hang may begin before it. */
     private Instant countedUntil;
 
-    /** Continues from a stored status. {@code stepEpoch} is its epoch if it has a step, and otherwise 0. */
+    /**
+     * Continues from the stored status, which an earlier leader may have written.
+     *
+     * @param stepEpoch the epoch of that status if it shows a training step, and otherwise 0
+     */
     public TimeLostTracker(TimeLost stored, long stepEpoch) {
         lost = stored;
         work = new EpochWork(stepEpoch, stepEpoch > 0);
@@ -81,15 +105,17 @@ public final class TimeLostTracker {
         return lost.ongoing().filter(one -> one.awaits() == End.PROGRESS).map(Interruption::since);
     }
 
-    /** Returns whether ranks or traffic were watched, and showed no progress after that time. */
+    /** Returns whether the job's ranks or traffic are watched, and have shown no progress after the given time. */
     boolean hasStoodStillSince(long nanos) {
-        // A report also rounds a pause of up to two samples down to none.
         return work.lastProgressNanos()
-                .filter(last -> last - nanos < 2 * EpochWork.SAMPLE_LAG_NANOS)
+                .filter(last -> last - nanos < EpochWork.SAMPLE_LAG_NANOS + UNREPORTED_PAUSE_NANOS)
                 .isPresent();
     }
 
-    /** Begins an interruption, unless one is ongoing. It includes a hang that has lasted until now. */
+    /**
+     * Begins an interruption because the epoch has burnt, unless one is ongoing. When the job had already paused or
+     * hung, the interruption begins at its last progress, and that time is not also counted as a hang.
+     */
     void burnt(long epoch, int members, Evaluation now) {
         if (isInterrupted()) {
             return;
@@ -104,10 +130,13 @@ public final class TimeLostTracker {
         Instant since = burntHang.map(Span::since).filter(paused::isAfter).orElse(paused);
         lost = lost.with(lost.hangs().with(Optional.empty()))
                 .withRemainder(Optional.empty())
-                .with(Optional.of(new Interruption(since, epoch, members, ended.sign())));
+                .with(Optional.of(new Interruption(since, epoch, members, ended.resumptionSign())));
     }
 
-    /** Moves the start of the epoch's interruption back to that time, because its detection is lost time too. */
+    /**
+     * Moves the start of the epoch's interruption back to an earlier sign of the failure, because the time that it took
+     * to detect the failure is lost too.
+     */
     void beganBy(long epoch, long nanos, Evaluation now) {
         Instant since = uncounted(nanos, now);
         lost.ongoing()
@@ -116,7 +145,9 @@ public final class TimeLostTracker {
                 .ifPresent(ongoing -> lost = lost.with(Optional.of(ongoing.from(since))));
     }
 
-    /** Records that the job was suspended or another has taken its place, so that new pods continue no interruption. */
+    /**
+     * Records that the job was suspended or replaced by another, so that later pods do not continue its interruption.
+     */
     void runEnded() {
         if (!isInterrupted()) {
             lost = lost.withRemainder(Optional.empty());
@@ -133,6 +164,7 @@ public final class TimeLostTracker {
         boolean intact = life.fuse() == Fuse.INTACT;
         unseen.update(intact, now.nowNanos());
         if (!isInterrupted() && !now.pods().isIdle()) {
+            // When pods have returned soon after the last one had gone, their job's interruption goes on.
             Instant earliest = now.wall().minus(PODS_RETURN_WITHIN);
             Optional<Interruption> rest = lost.remainder().filter(one -> earliest.isBefore(one.since()));
             lost = lost.withRemainder(rest).with(rest);
@@ -142,6 +174,7 @@ public final class TimeLostTracker {
                 lost = lost.with(Optional.empty()).withRemainder(Optional.empty());
                 burntHang.ifPresent(this::count);
             } else if (members == 0) {
+                // The job may never get new pods, so the time up to now is counted, and the rest is kept aside.
                 end(ongoing, 0, now.nowNanos(), now);
                 lost = lost.withRemainder(Optional.of(ongoing.from(countedUntil)));
             } else if (intact) {
@@ -178,6 +211,10 @@ public final class TimeLostTracker {
         burntHang = Optional.empty();
     }
 
+    /**
+     * Begins, extends or ends the ongoing hang according to the latest report. When the reports have stopped, the hang
+     * is counted up to the last one.
+     */
     private void followHang(Evaluation now) {
         if (reported || heardNanos.isEmpty()) {
             heardNanos = Optional.of(now.nowNanos());
@@ -191,13 +228,17 @@ public final class TimeLostTracker {
     }
 
     private void extendHang(Instant since, Evaluation now) {
-        // The job has progressed in between, as while there was no leader.
+        // When the reported hang began after the end of the known one, the job has made progress in between, as while
+        // there was no leader. The two are then counted separately.
         lost.hangs().ongoing().filter(known -> since.isAfter(known.end())).ifPresent(this::count);
         Span hang = lost.hangs().ongoing().orElse(new Span(since, 0));
         lost = lost.with(lost.hangs().with(Optional.of(hang.until(now.wall()))));
     }
 
-    /** A hang whose end no leader saw counts up to its last report. */
+    /**
+     * Counts the ongoing hang up to now. When its last report has expired, no leader saw its end, so it counts only up
+     * to that report.
+     */
     private void endHang(Evaluation now) {
         lost.hangs().ongoing().ifPresent(hang -> count(isCurrent(hang, now) ? hang.until(now.wall()) : hang));
     }
@@ -211,7 +252,7 @@ public final class TimeLostTracker {
         countedUntil = hang.end();
     }
 
-    /** Returns that time on the wall clock, or the end of what has been counted if that is later. */
+    /** Converts a monotonic time to the wall clock, but to no earlier than {@link #countedUntil}. */
     private Instant uncounted(long nanos, Evaluation now) {
         Instant wall = now.wall().plusNanos(nanos - now.nowNanos()).truncatedTo(ChronoUnit.MILLIS);
         return wall.isBefore(countedUntil) ? countedUntil : wall;

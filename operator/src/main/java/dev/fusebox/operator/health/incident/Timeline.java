@@ -12,35 +12,41 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * The points of one incident, on this leader's monotonic clock. Agents report ages, so no wall clocks are compared. A
- * stored timeline takes new points only once {@link #align} has tied it to that clock. Not thread-safe.
+ * Collects when each stage of one failure and its recovery happened, for the {@code timeline} of an incident in the
+ * FailureGroup's status.
+ *
+ * <p>Times are taken on the monotonic clock of the operator's leader. Agents report how long ago something happened, so
+ * no wall clocks are compared. The status stores only the offsets between the points. So when a new leader continues a
+ * stored timeline, it can add no points until {@link #align} has tied the offsets to its own clock. Not thread-safe.
  */
 final class Timeline {
-    /** The limit of the CustomResourceDefinition. */
+    /** The most points that the CustomResourceDefinition allows in a timeline. */
     private static final int MAX_POINTS = 24;
 
+    /** The usual order of the events, which sorts points that have the same time. */
     private static final List<String> ORDER =
             Stream.of(TimelineEvent.values()).map(TimelineEvent::word).toList();
 
-    /** Milliseconds since the origin, by event. */
+    /** Milliseconds since {@link #originNanos}, by the event's name in the status. */
     private final Map<String, Long> offsets = new LinkedHashMap<>();
-    /** Events that this leader has seen to be still ahead. Any other may have happened at an unknown time. */
+    /** The events of which this leader has seen that they had not happened yet. */
     private final Set<TimelineEvent> awaited = EnumSet.noneOf(TimelineEvent.class);
 
+    /** The monotonic time of offset 0; empty for a stored timeline that has not been aligned. */
     private Optional<Long> originNanos = Optional.empty();
 
     Timeline(List<Point> stored) {
         stored.forEach(point -> offsets.put(point.event(), point.milliseconds()));
     }
 
-    /** Begins the timeline of a burn of which the operator learns now. */
+    /** Begins the timeline of a failure of which the operator learns now. */
     void begin(long nowNanos) {
         originNanos = Optional.of(nowNanos);
         set(TimelineEvent.RECORDED, nowNanos);
         awaited.add(TimelineEvent.COMMANDS_ENDED);
     }
 
-    /** Ties a stored timeline to this leader's clock by the time of one of its points. */
+    /** Ties a stored timeline to this leader's clock, given the time on that clock of one of the stored events. */
     void align(TimelineEvent event, long atNanos) {
         originNanos = originNanos.or(() -> offsetMillis(event).map(millis -> atNanos - millis * 1_000_000L));
     }
@@ -57,7 +63,9 @@ final class Timeline {
         originNanos.ifPresent(origin -> offsets.put(event.word(), Math.floorDiv(atNanos - origin, 1_000_000L)));
     }
 
-    /** Moves a known event back to the time of another one that cannot precede it. */
+    /**
+     * When an event is dated after its own consequence, as by a late report, moves it back to the consequence's time.
+     */
     void noLaterThan(TimelineEvent event, TimelineEvent consequence) {
         offsetMillis(consequence)
                 .ifPresent(limit -> offsets.computeIfPresent(event.word(), (word, known) -> Math.min(known, limit)));
@@ -67,7 +75,10 @@ final class Timeline {
         offsets.remove(event.word());
     }
 
-    /** Adds the event when its condition turns from false to true. */
+    /**
+     * Adds the event when its condition turns from false to true. When the condition is already true at the first look,
+     * as it can be for a new leader, the event is left out, because its time is unknown.
+     */
     void watch(TimelineEvent event, BooleanSupplier condition, long nowNanos) {
         if (has(event)) {
             return;
@@ -79,6 +90,7 @@ final class Timeline {
         }
     }
 
+    /** Returns the points for the status, in the order of time, with the earliest at 0. */
     List<Point> points() {
         long first = offsets.values().stream().min(Long::compare).orElse(0L);
         return offsets.entrySet().stream()

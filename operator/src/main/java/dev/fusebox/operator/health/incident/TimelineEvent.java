@@ -2,22 +2,41 @@ package dev.fusebox.operator.health.incident;
 
 import dev.fusebox.operator.rules.Reason;
 
-/** The points of an incident's timeline, in their usual order. docs/reference/incidents.md explains them. */
+/**
+ * The stages of a failure and of the job's recovery, in their usual order. An incident in the FailureGroup's status has
+ * a timeline with the time of each stage that was observed. A failure ends the group's current attempt to run, called
+ * an epoch, and the agent in each pod then notifies its application.
+ */
 public enum TimelineEvent {
+    /** The job's last training step before the failure, or else its last known progress. */
     LAST_PROGRESS,
+    /** The last sign of life of the member that became unreachable. */
     LAST_HEARD,
+    /** The command whose error caused the others began to fail. */
     COMMAND_FAILED,
+    /** The first peer voted that it could not reach the member. */
     SUSPECTED,
+    /** The operator learnt that the job hangs. */
     HANG_REPORTED,
+    /** The epoch ended, and the first agent notified its application. */
     FIRST_NOTIFIED,
+    /** The last surviving member notified its application. */
     LAST_NOTIFIED,
+    /** The operator learnt that the epoch had ended. */
     RECORDED,
+    /** The commands in the surviving pods had ended. */
     COMMANDS_ENDED,
+    /** The operator had carried out a repair, such as an eviction. */
     REPAIRED,
+    /** The next epoch began to form. */
     NEXT_EPOCH,
+    /** All members had joined the new epoch. */
     INTACT,
+    /** The supervisor {@code fusebox-run} ran its command again in every pod. */
     COMMANDS_STARTED,
+    /** PyTorch ranks or network traffic showed that a job which reports no steps works again. */
     FIRST_PROGRESS,
+    /** A member reported its first training step of the new epoch. */
     FIRST_STEP;
 
     private final String word = Reason.camelCase(name());
