@@ -5,10 +5,13 @@ import dev.fusebox.operator.health.model.Protection.Outcome;
 import java.util.Optional;
 
 /**
- * What follows a fault that has been noticed.
+ * What would happen to a job after one kind of fault, such as a crash or a lost node. The forecasters build and combine
+ * these values, and {@link #of} turns the result into an entry of {@code status.protection}.
  *
- * @param follows tells a stranger whether the job runs again without a person; for a job, one line of the plugin's output
- * @param improve the one change that would help, or empty
+ * @param outcome the result in one word, such as Restart or Wait
+ * @param follows sentences that tell a user whether the job runs again without a person; for a job, they must fit one
+ *     line of {@code kubectl fusebox check}
+ * @param improve the one change of configuration that would help; empty if there is none
  */
 record Consequence(Outcome outcome, String follows, String improve) {
 
@@ -20,7 +23,10 @@ record Consequence(Outcome outcome, String follows, String improve) {
         return new Consequence(Outcome.UNKNOWN, why, improve);
     }
 
-    /** Returns the other consequence, if there is one and this one promises a recovery. */
+    /**
+     * Applies a caveat: when this consequence promises that the job recovers, {@code other} replaces it, if present.
+     * When the job would not recover anyway, the caveat does not matter, and this consequence stays.
+     */
     Consequence unless(Optional<Consequence> other) {
         return outcome.recovers() ? other.orElse(this) : this;
     }
@@ -30,7 +36,10 @@ record Consequence(Outcome outcome, String follows, String improve) {
         return new Consequence(outcome, follows + " " + sentence, improve);
     }
 
-    /** Returns both in a row. The later outcome and advice count, unless it only reports or has no advice. */
+    /**
+     * Returns this consequence followed by a later one. The later outcome counts, unless it is only that the status
+     * reports the fault. The later suggestion counts, unless it is empty.
+     */
     Consequence then(Consequence later) {
         return new Consequence(
                 later.outcome == Outcome.REPORT ? outcome : later.outcome,
@@ -38,6 +47,7 @@ record Consequence(Outcome outcome, String follows, String improve) {
                 later.improve.isEmpty() ? improve : later.improve);
     }
 
+    /** Returns the forecast for the fault. {@code noticed} says when Fusebox would notice it, as in "after 10 s". */
     Protection.Forecast of(Protection.Fault fault, String noticed) {
         return new Protection.Forecast(fault, outcome, noticed, follows, improve);
     }

@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the PodDisruptionBudgets would answer to the eviction of a failed pod. Pure.
+ * Predicts whether the PodDisruptionBudgets would let Fusebox evict a failed pod of a group. The forecast of what a
+ * fault would do needs this, because it must not promise a new pod when Kubernetes would refuse to evict the old one.
+ * When both components are empty, the eviction would be allowed. Pure.
  *
- * @param refusal present if a budget refuses for good
- * @param doubt present if the answer is not known; it then stands for the promise
+ * @param refusal present if the eviction would always be refused; it tells the user which setting to change
+ * @param uncertainty present if the answer is not known; the forecast then shows this instead of promising a new pod
  */
-record Evictions(Optional<WorkloadGap> refusal, Optional<Consequence> doubt) {
+record Evictions(Optional<WorkloadGap> refusal, Optional<Consequence> uncertainty) {
     private static final Evictions ALLOWED = new Evictions(Optional.empty(), Optional.empty());
 
     /**
@@ -24,7 +26,7 @@ record Evictions(Optional<WorkloadGap> refusal, Optional<Consequence> doubt) {
      */
     static Evictions of(Optional<List<DisruptionBudget>> read, List<PodFact> pods, boolean groupReadiness) {
         if (read.isEmpty()) {
-            return doubtful(
+            return uncertain(
                     "The operator cannot read the disruption budgets, which may refuse the eviction.",
                     "Check that the operator may list PodDisruptionBudgets.");
         }
@@ -41,7 +43,7 @@ record Evictions(Optional<WorkloadGap> refusal, Optional<Consequence> doubt) {
                     "Several PodDisruptionBudgets select one pod, so Kubernetes refuses to evict it, and Fusebox cannot replace it. Keep only one of them.");
         }
         for (DisruptionBudget budget : budgets) {
-            // The status may be from a time at which not all pods existed.
+            // A budget's status may date from a time at which not all pods existed, so the larger count is used.
             long size = Math.max(
                     budget.expectedPods(), pods.stream().filter(budget::selects).count());
             if (!budget.releasesUnready() && (budget.broken() || budget.desiredHealthy() >= size)) {
@@ -50,10 +52,12 @@ record Evictions(Optional<WorkloadGap> refusal, Optional<Consequence> doubt) {
                                 + " allows no eviction, so Fusebox cannot replace a pod. Set its minAvailable to a number below that of its pods, or delete it.");
             }
         }
+        // When a failure makes all pods unready, a budget that allows a disruption now may refuse it then, unless it
+        // always lets unready pods go.
         return budgets.stream()
                         .allMatch(budget -> budget.allowsDisruption() && (budget.releasesUnready() || !groupReadiness))
                 ? ALLOWED
-                : doubtful("A PodDisruptionBudget may refuse the eviction, depending on which pods are ready.", "");
+                : uncertain("A PodDisruptionBudget may refuse the eviction, depending on which pods are ready.", "");
     }
 
     /** Returns whether the budgets are known to let one pod go, even a ready one. */
@@ -61,6 +65,7 @@ record Evictions(Optional<WorkloadGap> refusal, Optional<Consequence> doubt) {
         return equals(ALLOWED);
     }
 
+    /** Returns the refusal in the form in which the rules for repairs name an obstacle. */
     Optional<Reason> obstacle() {
         return refusal.map(any -> Reason.PDB_BLOCKED);
     }
@@ -69,7 +74,7 @@ record Evictions(Optional<WorkloadGap> refusal, Optional<Consequence> doubt) {
         return new Evictions(Optional.of(new WorkloadGap(WorkloadGap.Kind.EVICTIONS_REFUSED, why)), Optional.empty());
     }
 
-    private static Evictions doubtful(String why, String improve) {
+    private static Evictions uncertain(String why, String improve) {
         return new Evictions(Optional.empty(), Optional.of(Consequence.unknown(why, improve)));
     }
 }

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.forecast;
 
 import dev.fusebox.api.v1alpha1.HangSpec;
-import dev.fusebox.operator.forecast.SetUp.Spare;
-import dev.fusebox.operator.forecast.SetUp.Wrapping;
+import dev.fusebox.operator.forecast.GroupSetUp.Spare;
+import dev.fusebox.operator.forecast.GroupSetUp.Wrapping;
 import dev.fusebox.operator.health.model.Protection.BlockedRepair;
 import dev.fusebox.operator.health.model.Protection.Fault;
 import dev.fusebox.operator.health.model.Protection.Forecast;
@@ -26,10 +26,22 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Says what each fault would do to a job, if it were the only one. Whether the operator would repair is answered by
- * its real {@linkplain Rehearsal rules}. A promise needs an observation, and is unknown without it. Pure.
+ * Predicts what each kind of fault would do to a job, if it were the only fault: when Fusebox would notice it, whether
+ * the job would run again without a person, and which change would help. Users read the result in
+ * {@code status.protection}. A clustered service is passed on to {@link ServiceForecaster}. Pure.
+ *
+ * <p>Whether a repair would be allowed is not decided here. The operator's real rules are asked about an imagined
+ * fault, so that the forecast follows them. A recovery is promised only once the pods have reported what it needs;
+ * until then the outcome is Unknown.
+ *
+ * <p>Three terms recur. A burn is the end of the group's current attempt to run, of which all members are notified. The
+ * spec's {@code fate} says what then happens to the members that did not fail. A command is wrapped, or supervised, if
+ * it runs under {@code fusebox-run}, which restarts it after a burn.
+ *
+ * @param rules answers whether the rules for repairs would allow an action
+ * @param work the signs of progress that the agents have seen, on which the detection of hangs depends
  */
-record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
+record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWork work) {
     static final String NEVER = "never";
     static final String CHECK_NOT_PASSED =
             "The application check counts only after a success, which not every pod has reported.";
@@ -39,17 +51,21 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
     private static final String UNKNOWN = "unknown";
 
     private static final Consequence NO_AGENT =
-            new Consequence(Outcome.UNNOTICED, "No pod has an agent, so Fusebox does nothing.", Advice.ADD_AGENT);
+            new Consequence(Outcome.UNNOTICED, "No pod has an agent, so Fusebox does nothing.", Suggestions.ADD_AGENT);
     private static final Consequence NO_BURN = new Consequence(
-            Outcome.REPORT, "Only the status shows it. The members are not told, and nothing restarts.", Advice.NOTIFY);
+            Outcome.REPORT,
+            "Only the status shows it. The members are not told, and nothing restarts.",
+            Suggestions.NOTIFY);
     private static final Consequence AWAITS_RESUME = new Consequence(
-            Outcome.WAIT, "All programs stop. The job does not run again until a person resumes it.", Advice.REFORM);
+            Outcome.WAIT,
+            "All programs stop. The job does not run again until a person resumes it.",
+            Suggestions.REFORM);
     private static final Consequence ENDS_THE_JOB = new Consequence(
             Outcome.WAIT,
             "The pod is evicted, which ends the job. A person must start it again.",
-            Advice.ALLOW_EVICTIONS);
+            Suggestions.ALLOW_EVICTIONS);
 
-    /** Returns one forecast for each fault, in their order. */
+    /** Returns one forecast for each {@link Fault}, in the order of that enum. */
     List<Forecast> all() {
         ServiceForecaster service = new ServiceForecaster(this, spec, setUp, repairs());
         return Stream.of(Fault.values())
@@ -58,18 +74,22 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
                 .toList();
     }
 
-    /** Returns the blocked repairs that a service asks for. A group that cannot form has another problem first. */
+    /**
+     * Returns the repairs that a service's spec asks for, but that the rules would never allow. When the group lacks
+     * agents or members, none is listed, because the user has to solve that problem first.
+     */
     List<BlockedRepair> blockedRepairs() {
         boolean forms = setUp.wrapping() != Wrapping.NO_AGENT && setUp.pods() >= spec.minMembers();
         return setUp.isClusteredService(spec) && forms ? repairs().blocked() : List.of();
     }
 
-    private Repairs repairs() {
-        return new Repairs(spec, setUp, rules);
+    private ServiceRepairs repairs() {
+        return new ServiceRepairs(spec, setUp, rules);
     }
 
+    /** When no pod has reported yet, replaces the promise of a recovery by the outcome Unknown. */
     private Forecast onceStarted(Forecast forecast) {
-        return forecast.outcome().recovers() && !setUp.reported().started()
+        return forecast.outcome().recovers() && !setUp.reports().started()
                 ? Consequence.unknown("No pod has reported yet. Check again when the job runs.", "")
                         .of(forecast.fault(), UNKNOWN)
                 : forecast;
@@ -83,9 +103,9 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
         return switch (fault) {
             case CRASH -> crash();
             case HANG -> hang();
-            case FROZEN_POD -> silence(Scene.FROZEN_POD).of(fault, after(frozenMillis(spec.detection())));
+            case FROZEN_POD -> afterSilence(Scene.FROZEN_POD).of(fault, after(frozenMillis(spec.detection())));
             case LOST_NODE ->
-                silence(Scene.LOST_NODE)
+                afterSilence(Scene.LOST_NODE)
                         .of(fault, setUp.nodes() == 1 ? "by Kubernetes" : after(verdictMillis(spec.detection())));
             case BAD_NODE -> badNode();
             case DRAIN -> drain().unless(tiedToNode()).of(fault, AT_ONCE);
@@ -97,15 +117,18 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
             return new Consequence(
                             Outcome.REPORT,
                             "If the container with the devices crashes, Fusebox restarts nothing.",
-                            Advice.NAME_CONTAINER)
+                            Suggestions.NAME_CONTAINER)
                     .of(Fault.CRASH, SOON);
         }
         return afterFailure().of(Fault.CRASH, setUp.isSupervised() ? AT_ONCE : SOON);
     }
 
-    /** Returns what follows a crash or a hang, which both count against {@code --restarts}. */
+    /**
+     * Returns what follows a crash or a hang. Both count against the supervisors' {@code --restarts}, so with
+     * {@code --restarts=0} the programs exit instead of starting again.
+     */
     private Consequence afterFailure() {
-        return setUp.wrapping() == Wrapping.ALL && !setUp.reported().restarts()
+        return setUp.wrapping() == Wrapping.ALL && !setUp.reports().restarts()
                 ? new Consequence(
                         Outcome.NOTIFY,
                         "All programs exit, and their controller decides whether the job runs again.",
@@ -113,7 +136,7 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
                 : burn();
     }
 
-    /** Returns what follows a burn after which all pods still answer. */
+    /** Returns what follows a burn after which all pods still answer, so that no pod has to be replaced as lost. */
     Consequence burn() {
         if (spec.fate() == Fate.NONE) {
             return NO_BURN;
@@ -131,11 +154,14 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
                 Outcome.NOTIFY,
                 setUp.wrapping() == Wrapping.SOME
                         ? "Only the wrapped programs start again, so the job may stay stuck."
-                        : told() + "Fusebox does not restart the job.",
-                Advice.wrap(spec, setUp));
+                        : notifiedSentence() + "Fusebox does not restart the job.",
+                Suggestions.wrap(spec, setUp));
     }
 
-    /** The agents restart their own pods, under the conditions that the roster gives them. */
+    /**
+     * Returns whether the agents would restart the containers of their own pods, under the fate RestartContainers.
+     * These are the conditions under which the operator allows them to.
+     */
     private boolean restartsContainers() {
         PodFact pod = setUp.weakest();
         return spec.fate() == Fate.RESTART_CONTAINERS
@@ -145,10 +171,14 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
                 && !pod.owner().restartsItsOwnGroup();
     }
 
-    private String told() {
+    private String notifiedSentence() {
         return spec.groupReadiness() ? "The pods leave their Service. " : "The other members are told. ";
     }
 
+    /**
+     * Of the settings that end a hang, the shortest that is known to work gives the forecast. When one is set but none
+     * is known to work yet, the outcome is Unknown. When none is set, a hang is only reported.
+     */
     private Forecast hang() {
         Detection limits = spec.withHangSettings(spec.detection());
         Map<Boolean, List<HangLimit>> bySeen = hangLimits(limits).collect(Collectors.partitioningBy(HangLimit::seen));
@@ -168,9 +198,16 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
                         .of(Fault.HANG, after(1_000L * reportSeconds(limits))));
     }
 
-    /** A setting that ends a hang, once what it {@code needs} has been {@code seen}. */
+    /**
+     * A setting that restarts a hung job.
+     *
+     * @param millis how long the hang must last
+     * @param seen whether the agents have seen the sign of progress or health on which the setting depends
+     * @param needs tells the user what is missing while they have not
+     */
     private record HangLimit(long millis, boolean seen, String needs) {}
 
+    /** Returns the limits that are set: two that need watched PyTorch ranks, a fixed one, and the application check. */
     private Stream<HangLimit> hangLimits(Detection limits) {
         Stream<HangLimit> ofRanks = Stream.of(
                         setUp.oldAgents() ? 0 : limits.getHangBurnWhenLifelessAfterSeconds(),
@@ -187,18 +224,18 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
         Stream<HangLimit> ofCheck = spec.application().stream()
                 .map(check -> new HangLimit(
                         (long) check.getPeriodMilliseconds() * check.getFailureThreshold(),
-                        setUp.reported().checksPassed(),
+                        setUp.reports().checksPassed(),
                         CHECK_NOT_PASSED));
         return Stream.of(ofRanks, Stream.of(fixed), ofCheck)
                 .flatMap(each -> each)
                 .filter(limit -> limit.millis() > 0);
     }
 
-    /** Returns whether probes may still report. */
+    /** Returns whether rank probes, which watch PyTorch processes from inside, may still report for this job. */
     private boolean awaitsRanks() {
         return setUp.isSupervised()
                 && !work.blind()
-                && (setUp.reported().watchesRanks() || !setUp.reported().complete());
+                && (setUp.reports().watchesRanks() || !setUp.reports().complete());
     }
 
     private static int reportSeconds(Detection limits) {
@@ -207,15 +244,17 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
                 : new HangSpec().reportAfterSeconds;
     }
 
+    /** Returns the first change that is needed for a hung job to be restarted. */
     private String againstHangs() {
+        // The two differ only while the group is paused, which switches its limits on hangs off.
         if (!spec.withHangSettings(spec.detection()).equals(spec.detection())) {
-            return Advice.RESUME;
+            return Suggestions.RESUME;
         }
         if (setUp.isServer() && spec.groupReadiness()) {
-            return setUp.isSupervised() ? Advice.UNWRAP_SERVER : Advice.PROBE_SERVER;
+            return setUp.isSupervised() ? Suggestions.UNWRAP_SERVER : Suggestions.PROBE_SERVER;
         }
         if (!setUp.isSupervised()) {
-            return Advice.wrap(spec, setUp);
+            return Suggestions.wrap(spec, setUp);
         }
         if (!work.ranks() && !awaitsRanks()) {
             return work.blind()
@@ -224,17 +263,17 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
         }
         return setUp.oldAgents()
                 ? "Replace the pods, so that they get the current agent."
-                : Advice.unattended(spec, setUp, "Set detection.hang.burnWhenLifelessAfterSeconds.");
+                : Suggestions.unattended(spec, setUp, "Set detection.hang.burnWhenLifelessAfterSeconds.");
     }
 
-    /** Returns what follows when a pod stops answering for good. */
-    private Consequence silence(Scene scene) {
+    /** Returns what follows when a pod stops answering for good, because it is frozen or its node is lost. */
+    private Consequence afterSilence(Scene scene) {
         boolean lostNode = scene == Scene.LOST_NODE;
         if (lostNode && setUp.nodes() == 1) {
             return new Consequence(
                     setUp.isSupervised() ? Outcome.WAIT : Outcome.REPORT,
                     "All pods share that node. The job waits for a person, or for Kubernetes.",
-                    Advice.SPREAD);
+                    Suggestions.SPREAD);
         }
         if (setUp.isSupervised() && spec.fate() != Fate.NONE && !spec.reformsAutomatically()) {
             return AWAITS_RESUME;
@@ -244,7 +283,7 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
             return new Consequence(
                     Outcome.WAIT,
                     "An eviction would end the job, so the pod stays. The job fails unless it returns.",
-                    Advice.ALLOW_EVICTIONS);
+                    Suggestions.ALLOW_EVICTIONS);
         }
         if ((setUp.isSupervised() && spec.fate() != Fate.NONE && acts(obstacle)) || removesPod(scene)) {
             return replaced(
@@ -256,10 +295,14 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
         if (spec.fate() == Fate.NONE) {
             return NO_BURN;
         }
-        return unrepaired(lostNode, Advice.replace(spec, setUp, obstacle));
+        return unrepaired(lostNode, Suggestions.replace(spec, setUp, obstacle));
     }
 
-    /** Returns whether podAction or nodeAction lead to a new pod. On a lost node, an eviction alone ends no pod. */
+    /**
+     * Returns whether podAction or nodeAction would lead to a new pod. On a lost node, an evicted pod cannot finish
+     * terminating. A new pod then comes only if the node is fenced, the pod is deleted by force, or its owner is a
+     * Deployment, which does not wait.
+     */
     private boolean removesPod(Scene scene) {
         boolean evicts = acts(againstPodAction(scene));
         if (scene != Scene.LOST_NODE) {
@@ -270,6 +313,7 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
         return fences || (evicts && (ownerIs("Deployment") || acts(rules.againstForcedDeletion())));
     }
 
+    /** Returns what follows when a pod has stopped answering, and Fusebox is not sure to get it replaced. */
     private Consequence unrepaired(boolean lostNode, String improve) {
         boolean hasSpare = lostNode ? setUp.spare() == Spare.NODE : setUp.spare() != Spare.NOTHING;
         if (hasSpare && burn().outcome() == Outcome.RESTART) {
@@ -283,7 +327,8 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
                     "Set remediation.forceDelete.");
         }
         if (!setUp.isSupervised()) {
-            return new Consequence(Outcome.NOTIFY, told() + "Fusebox neither replaces nor restarts a pod.", improve);
+            return new Consequence(
+                    Outcome.NOTIFY, notifiedSentence() + "Fusebox neither replaces nor restarts a pod.", improve);
         }
         return new Consequence(
                 Outcome.WAIT, "All programs stop. " + (lostNode ? waitForNode() : waitForPod()), improve);
@@ -298,7 +343,11 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
                 : "The job does not run again until a person removes the node.";
     }
 
-    /** Commands that a label has wrapped exit when no epoch comes, which ends no frozen pod. */
+    /**
+     * Says how long a job waits for a frozen pod. When the label {@code fusebox.dev/run} has wrapped the commands, they
+     * exit after a time without a restart, so that the workload's controller acts. That removes the frozen pod only if
+     * the controller recreates all pods.
+     */
     private String waitForPod() {
         if (setUp.weakest().command().rules().newPod().hasSpareRestart()) {
             return "After 2 minutes they fail, and the controller recreates all pods.";
@@ -308,6 +357,10 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
                 : "The job waits until the pod wakes, or a person deletes it.";
     }
 
+    /**
+     * Forecasts a node that looks healthy, but on which the pod keeps failing. Fusebox can find it in two ways: by the
+     * repeated failures, under {@code remediation.replace}, or by one of the spec's {@code nodeConditions}.
+     */
     private Forecast badNode() {
         Optional<Reason> obstacle = rules.againstMoving();
         boolean burns = burn().outcome() == Outcome.RESTART && crash().outcome() == Outcome.RESTART;
@@ -318,12 +371,12 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
                     "The pod cannot move, and the job goes back to its controller.",
                     setUp.evictions()
                             .refusal()
-                            .map(any -> Advice.RELAX_BUDGET)
-                            .orElse(ladder.keepsLostPod() ? Advice.ALLOW_EVICTIONS : Advice.SELECT_POOL));
+                            .map(any -> Suggestions.RELAX_BUDGET)
+                            .orElse(ladder.keepsLostPod() ? Suggestions.ALLOW_EVICTIONS : Suggestions.SELECT_POOL));
             return (ladder.leavesBadNode(setUp.evictions()) ? moved() : stays)
                     .unless(Optional.of(Consequence.unknown(
                                     "The workload survives only one eviction, and the new pod can land on the same node.",
-                                    Advice.ALLOW_EVICTIONS))
+                                    Suggestions.ALLOW_EVICTIONS))
                             .filter(any -> ladder.hasOneEvictionLeft()))
                     .of(Fault.BAD_NODE, "at the third failure");
         }
@@ -338,10 +391,11 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
                         "The pod stays on that node, and keeps failing there.",
                         acts(obstacle) && setUp.isSupervised()
                                 ? crash().improve()
-                                : Advice.replace(spec, setUp, obstacle))
+                                : Suggestions.replace(spec, setUp, obstacle))
                 .of(Fault.BAD_NODE, NEVER);
     }
 
+    /** Returns what follows when Fusebox closes a bad node to new pods, and evicts the pod. */
     private Consequence moved() {
         if (setUp.has(WorkloadGap.Kind.TOLERATES_TAINT)) {
             return new Consequence(
@@ -354,10 +408,13 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
                 : new Consequence(
                                 Outcome.MOVE, "The node is closed to new pods, and the pod moves to another by itself.")
                         .unless(tiedToNode())
-                        .unless(setUp.evictions().doubt());
+                        .unless(setUp.evictions().uncertainty());
     }
 
-    /** Returns what follows instead of a new pod on another node, if something may hold the pod on its own. */
+    /**
+     * When the pod's template or volume may tie its replacement to the same node, returns what follows instead of a new
+     * pod on another node.
+     */
     private Optional<Consequence> tiedToNode() {
         return switch (setUp.has(WorkloadGap.Kind.PINNED_TO_NODE) ? Placement.PINNED : setUp.placement()) {
             case FREE -> Optional.empty();
@@ -366,10 +423,13 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
                         "The new pod needs the same volume. If that cannot leave the node, the job waits.", ""));
             case PINNED ->
                 Optional.of(new Consequence(
-                        Outcome.WAIT, "The new pod needs the same node, so the job waits for it.", Advice.SELECT_POOL));
+                        Outcome.WAIT,
+                        "The new pod needs the same node, so the job waits for it.",
+                        Suggestions.SELECT_POOL));
         };
     }
 
+    /** Returns what follows a planned eviction, as in a node's drain, and whether the programs can save first. */
     private Consequence drain() {
         if (spec.fate() == Fate.NONE) {
             return NO_BURN;
@@ -378,16 +438,18 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
             return new Consequence(
                     setUp.isSupervised() ? Outcome.WAIT : Outcome.NOTIFY,
                     "No controller replaces the pod. A person must create it again.",
-                    Advice.ADD_CONTROLLER);
+                    Suggestions.ADD_CONTROLLER);
         }
         if (setUp.wrapping() != Wrapping.ALL) {
             return new Consequence(
-                    Outcome.NOTIFY, told() + "The rest is up to the pod's controller.", Advice.wrap(spec, setUp));
+                    Outcome.NOTIFY,
+                    notifiedSentence() + "The rest is up to the pod's controller.",
+                    Suggestions.wrap(spec, setUp));
         }
         if (!spec.reformsAutomatically() || endsAtEviction()) {
             return spec.reformsAutomatically() ? ENDS_THE_JOB : AWAITS_RESUME;
         }
-        long askedMillis = setUp.reported().saveMillis();
+        long askedMillis = setUp.reports().saveMillis();
         if (askedMillis > 0 && spec.fate() == Fate.NOTIFY) {
             long millis = Math.min(askedMillis, 1_000 * setUp.graceSeconds());
             return new Consequence(
@@ -396,7 +458,7 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
                             + " s, and start again by themselves with the new pod.",
                     millis < askedMillis ? "Raise terminationGracePeriodSeconds above --save-within." : "");
         }
-        if (!setUp.reported().complete()) {
+        if (!setUp.reports().complete()) {
             return new Consequence(
                     Outcome.REPLACE, "All programs start again with the new pod. Whether they save first is unknown.");
         }
@@ -405,24 +467,29 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
                 "The controller replaces the pod, and all programs start again by themselves.",
                 setUp.isServer()
                                 || askedMillis > 0
-                                || !setUp.reported().ignored().isEmpty()
+                                || !setUp.reports().ignored().isEmpty()
                         ? ""
                         : "To save first, add --save-within to the annotation fusebox.dev/run-options.");
     }
 
+    /** Promises a new pod, unless the eviction would end the workload, or a PodDisruptionBudget may refuse it. */
     private Consequence replaced(String follows) {
         return endsAtEviction()
                 ? ENDS_THE_JOB
                 : new Consequence(Outcome.REPLACE, follows)
-                        .unless(setUp.evictions().doubt());
+                        .unless(setUp.evictions().uncertainty());
     }
 
+    /** Returns whether one evicted pod would make the workload fail for good, as by a Job's limit on failures. */
     private boolean endsAtEviction() {
         return setUp.has(WorkloadGap.Kind.ENDS_AT_FIRST_REPLACEMENT)
                 || new LadderQuestions(setUp.weakest()).keepsLostPod();
     }
 
-    /** A deletion passes every disruption budget. */
+    /**
+     * Returns what blocks podAction, or the eviction of a survivor. With podAction Delete, PodDisruptionBudgets are
+     * ignored, because Kubernetes applies them only to evictions.
+     */
     private Optional<Reason> againstPodAction(Scene scene) {
         boolean evicts =
                 scene == Scene.SURVIVOR || spec.remediation().podAction() != RemediationPolicy.PodAction.DELETE;
@@ -430,7 +497,10 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
                 .or(() -> setUp.evictions().obstacle().filter(any -> evicts));
     }
 
-    /** The rules also allow a dry run, which the worker only reports. */
+    /**
+     * Returns whether an action would really be carried out. The mode is checked here, because the rules also allow an
+     * action under DryRun, where it is only reported.
+     */
     private boolean acts(Optional<Reason> obstacle) {
         return spec.remediation().mode() == Mode.ENFORCE && obstacle.isEmpty();
     }
@@ -439,12 +509,15 @@ record Forecaster(GroupSpec spec, SetUp setUp, Rehearsal rules, SeenWork work) {
         return setUp.weakest().owner().kind().equals(kind);
     }
 
-    /** Returns for how long a pod can be frozen before the verdict. */
+    /** Returns for how long a pod can be frozen before its peers declare it failed. */
     static long frozenMillis(Detection detection) {
         return Math.max(verdictMillis(detection), detection.getUnresponsiveTimeoutMilliseconds());
     }
 
-    /** Returns the time from a pod's last heartbeat to the verdict. An adaptive detector takes about two intervals. */
+    /**
+     * Returns the time from a pod's last heartbeat until its peers declare it failed. A failure detector without a
+     * fixed timeout is taken to need two heartbeat intervals.
+     */
     private static long verdictMillis(Detection detection) {
         boolean fixed = detection.getDetector() == Detection.Detector.PING
                 || detection.getDetector() == Detection.Detector.HEARTBEAT_DEADLINE;

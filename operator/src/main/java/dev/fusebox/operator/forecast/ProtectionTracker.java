@@ -22,29 +22,40 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Keeps one group's {@link Protection} up to date, and still while its pods come and go: once the group has been at
- * rest with minMembers, it reads the pods only in that state. So a failure does not change it. Not thread-safe.
+ * Keeps one group's {@link Protection} up to date. That is the part of the status which tells users what each kind of
+ * fault would do to their job, and which settings weaken its protection.
+ *
+ * <p>The forecast should describe the healthy job, and not change while a failure makes pods come and go. So once the
+ * group has been at rest (running, with at least {@code minMembers} pods and no suspected failure), its pods are read
+ * only in that state. Changes of the spec, and of the operator's rights, apply at any time. Not thread-safe.
  */
 public final class ProtectionTracker {
+    /** The most versions of agents that the status lists. */
     private static final int MAX_VERSIONS = 8;
 
-    /** A healthy pod of a job can stand still for this long, as when it writes a checkpoint. */
+    /**
+     * A healthy pod of a job can fail to answer for this long, as when it writes a checkpoint. A job with shorter
+     * timeouts would be restarted needlessly, so they are reported as a weakness.
+     */
     private static final long ORDINARY_STALL_MILLIS = 5_000;
 
-    private Optional<SetUp> setUp = Optional.empty();
+    private Optional<GroupSetUp> setUp = Optional.empty();
     private boolean hasRested;
-    private SeenWork work = SeenWork.NOTHING;
+    private ObservedWork work = ObservedWork.NOTHING;
     private List<String> versions = List.of();
+    /** The inputs of the last forecast. It is computed again only when they change. */
     private Optional<Forecaster> forecaster = Optional.empty();
+
     private List<Protection.Forecast> forecasts = List.of();
     private List<Protection.BlockedRepair> blockedRepairs = List.of();
 
     /**
-     * What the operator knows beyond a group's state.
+     * What the forecast needs to know beyond the group's own spec and state.
      *
-     * @param forbidden the actions for which it lacks a right in this group
-     * @param gaps the settings of a created group's workload that defeat its protection
-     * @param budgets those of the group's namespace; empty if they were not read
+     * @param grants what the administrator allows the groups of each namespace to do
+     * @param forbidden the actions for which the operator lacks a right in this group
+     * @param gaps the settings of the workload that defeat its protection; known only for a group created from a label
+     * @param budgets the PodDisruptionBudgets of the group's namespace; empty if they were not read
      */
     public record Surroundings(
             ClusterFacts facts,
@@ -56,7 +67,7 @@ public final class ProtectionTracker {
 
     /** Records what the agents see of the job's work. Returns whether the forecast may change. */
     public boolean progressReported(ProgressReport report) {
-        SeenWork before = work;
+        ObservedWork before = work;
         work = before.after(report);
         return !work.equals(before);
     }
@@ -66,7 +77,7 @@ public final class ProtectionTracker {
         boolean rests = state.atRest() && state.selected().size() >= spec.minMembers();
         if (rests || (!hasRested && !state.selected().isEmpty())) {
             hasRested = rests;
-            setUp = Optional.of(SetUp.of(spec, state, around));
+            setUp = Optional.of(GroupSetUp.of(spec, state, around));
             versions = versions(state, around.agents());
         }
         setUp.ifPresent(known -> forecast(spec, state, known, around));
@@ -77,12 +88,15 @@ public final class ProtectionTracker {
                         blockedRepairs,
                         gaps(spec, known),
                         weaknesses(spec, known),
-                        known.reported().watchesRanks() || work.ranks(),
-                        known.reported().ignored()))
+                        known.reports().watchesRanks() || work.ranks(),
+                        known.reports().ignored()))
                 .orElse(Protection.UNKNOWN);
     }
 
-    /** The earlier versions stay until every agent has named its own. */
+    /**
+     * Returns the versions of the group's agents. While some agent has not reported its version, the versions known
+     * before stay in the list, because that agent may still have one of them.
+     */
     private List<String> versions(GroupState state, AgentStates agents) {
         List<Optional<String>> named = state.selected().stream()
                 .filter(PodFact::injected)
@@ -97,7 +111,7 @@ public final class ProtectionTracker {
                 .toList();
     }
 
-    private void forecast(GroupSpec spec, GroupState state, SetUp known, Surroundings around) {
+    private void forecast(GroupSpec spec, GroupState state, GroupSetUp known, Surroundings around) {
         Rehearsal rules = new Rehearsal(
                 spec,
                 known.weakest(),
@@ -116,19 +130,22 @@ public final class ProtectionTracker {
         }
     }
 
-    /** A limit on replacements is no gap for a group that asks for none. It still shapes the forecast. */
-    private static List<WorkloadGap> gaps(GroupSpec spec, SetUp known) {
+    /**
+     * Returns the gaps that the status reports. When a group does not ask for {@code remediation.replace}, settings
+     * that only hinder the replacement of pods are left out. The forecast still takes them into account.
+     */
+    private static List<WorkloadGap> gaps(GroupSpec spec, GroupSetUp known) {
         return Stream.concat(known.gaps().stream(), known.evictions().refusal().stream())
                 .filter(gap -> spec.remediation().replace() || gap.kind() == WorkloadGap.Kind.READINESS_NOT_APPLIED)
                 .toList();
     }
 
-    private static Set<Weakness> weaknesses(GroupSpec spec, SetUp known) {
+    private static Set<Weakness> weaknesses(GroupSpec spec, GroupSetUp known) {
         boolean replace = spec.remediation().replace();
         return Stream.of(Weakness.values())
                 .filter(weakness -> switch (weakness) {
-                    case PARTLY_WRAPPED -> known.wrapping() == SetUp.Wrapping.SOME;
-                    case REPLACES_WITHOUT_WRAPPER -> replace && known.wrapping() == SetUp.Wrapping.NONE;
+                    case PARTLY_WRAPPED -> known.wrapping() == GroupSetUp.Wrapping.SOME;
+                    case REPLACES_WITHOUT_WRAPPER -> replace && known.wrapping() == GroupSetUp.Wrapping.NONE;
                     case REPLACES_WITHOUT_CONTROLLER ->
                         replace && !known.weakest().owner().present();
                     case NO_RESTART_RULE ->

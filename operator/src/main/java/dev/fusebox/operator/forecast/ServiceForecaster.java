@@ -1,6 +1,6 @@
 package dev.fusebox.operator.forecast;
 
-import dev.fusebox.operator.forecast.SetUp.Wrapping;
+import dev.fusebox.operator.forecast.GroupSetUp.Wrapping;
 import dev.fusebox.operator.health.model.Protection.Fault;
 import dev.fusebox.operator.health.model.Protection.Forecast;
 import dev.fusebox.operator.health.model.Protection.Outcome;
@@ -8,20 +8,24 @@ import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.proto.v1.Fate;
 
 /**
- * Says what each fault would do to a clustered service: first to the other members, and then by {@link Repairs} to the
- * failed one. A fault is noticed as in a job. Pure.
+ * Predicts what each kind of fault would do to a clustered service, such as a replicated database, for
+ * {@code status.protection}. Unlike a job, a service goes on without a failed member. So each forecast has two parts:
+ * what happens to the other members, which the spec's {@code fate} sets, and how the failed member is repaired. Pure.
+ *
+ * @param job the forecaster for jobs, which supplies what is the same for both, such as when a fault is noticed
+ * @param repairs predicts the repair of the failed member
  */
-record ServiceForecaster(Forecaster job, GroupSpec spec, SetUp setUp, Repairs repairs) {
+record ServiceForecaster(Forecaster job, GroupSpec spec, GroupSetUp setUp, ServiceRepairs repairs) {
     private static final Consequence NO_AGENT =
-            new Consequence(Outcome.UNNOTICED, "No pod has an agent, so Fusebox does nothing.", Advice.INJECT);
+            new Consequence(Outcome.UNNOTICED, "No pod has an agent, so Fusebox does nothing.", Suggestions.INJECT);
     private static final Consequence TOO_FEW =
             new Consequence(Outcome.UNNOTICED, "The group cannot form, because it has fewer members than minMembers.");
     private static final Consequence UNCHECKED_HANG = new Consequence(
             Outcome.REPORT,
             "It is reported if the traffic shows it. Without an application check, podAction does not apply.",
-            Advice.CHECK_APPLICATION);
+            Suggestions.CHECK_APPLICATION);
     private static final Consequence ONE_NODE = new Consequence(
-            Outcome.REPORT, "All pods share that node, so no member is left to confirm its loss.", Advice.SPREAD);
+            Outcome.REPORT, "All pods share that node, so no member is left to confirm its loss.", Suggestions.SPREAD);
     private static final Consequence UNSEEN_BAD_NODE =
             new Consequence(Outcome.UNNOTICED, "Without remediation.nodeConditions, only the pod counts as failed.");
 
@@ -48,7 +52,10 @@ record ServiceForecaster(Forecaster job, GroupSpec spec, SetUp setUp, Repairs re
         };
     }
 
-    /** Only the agent's own report of a failed application leads to podAction. Peers still reach such a pod. */
+    /**
+     * When a server crashes, its peers still reach the agent in its pod. So podAction applies only if that agent itself
+     * reports the failure, and the forecast promises it only once the agent's application check is known to work.
+     */
     private Consequence crash() {
         Consequence burn = burn();
         if (burn.outcome().recovers()) {
@@ -59,16 +66,20 @@ record ServiceForecaster(Forecaster job, GroupSpec spec, SetUp setUp, Repairs re
             return restarted.then(new Consequence(
                     Outcome.REPORT,
                     "Without an application check or a lifeline, podAction does not apply.",
-                    Advice.CHECK_APPLICATION));
+                    Suggestions.CHECK_APPLICATION));
         }
         return restarted.then(
-                setUp.reported().checksPassed()
+                setUp.reports().checksPassed()
                         ? repairs.crash()
                         : Consequence.unknown(Forecaster.CHECK_NOT_PASSED, ""));
     }
 
+    /**
+     * When the agents have a working application check, a hang fails it, and podAction applies. Otherwise the hang is
+     * noticed only as it would be in a job, and the hung member is not repaired.
+     */
     private Forecast hang(Forecast ofJob) {
-        if (spec.application().isPresent() && setUp.reported().checksPassed()) {
+        if (spec.application().isPresent() && setUp.reports().checksPassed()) {
             Consequence burn = burn();
             return (burn.outcome().recovers() ? burn : burn.then(repairs.hang())).of(Fault.HANG, ofJob.noticed());
         }
@@ -79,7 +90,7 @@ record ServiceForecaster(Forecaster job, GroupSpec spec, SetUp setUp, Repairs re
         };
     }
 
-    /** Returns what the fate does to the members after a burn. */
+    /** Returns what the spec's {@code fate} does to the members once a failure has been declared, which is a burn. */
     private Consequence burn() {
         Consequence ofJob = job.burn();
         return switch (ofJob.outcome()) {
@@ -90,7 +101,10 @@ record ServiceForecaster(Forecaster job, GroupSpec spec, SetUp setUp, Repairs re
         };
     }
 
-    /** A restart of the other members does not bring back a member that is silent. */
+    /**
+     * Returns what happens to the other members when one has become unreachable. Even if they restart, the outcome is
+     * not a recovery, because their restart does not bring the unreachable member back.
+     */
     private Consequence withoutMember() {
         Consequence burn = burn();
         return burn.outcome().recovers() ? new Consequence(Outcome.NOTIFY, burn.follows()) : burn;

@@ -69,12 +69,12 @@ class ForecasterTest {
         assertThat(job.outcomes()).containsExactly(RESTART, REPORT, WAIT, WAIT, UNNOTICED, REPLACE);
         assertThat(job.forecast(LOST_NODE).noticed()).isEqualTo("within 1 s");
         assertThat(job.forecast(LOST_NODE).improve()).contains("replace: true");
-        assertThat(job.forecast(HANG).improve()).isEqualTo(Advice.UNWRAP_SERVER);
+        assertThat(job.forecast(HANG).improve()).isEqualTo(Suggestions.UNWRAP_SERVER);
 
         job.allPods(pod -> pod.command(CommandFact.PLAIN));
         assertThat(job.forecast(LOST_NODE).follows()).contains("leave their Service");
         assertThat(job.forecast(LOST_NODE).improve()).isEmpty();
-        assertThat(job.forecast(HANG).improve()).isEqualTo(Advice.PROBE_SERVER);
+        assertThat(job.forecast(HANG).improve()).isEqualTo(Suggestions.PROBE_SERVER);
     }
 
     @Test
@@ -152,7 +152,7 @@ class ForecasterTest {
         assertThat(job.outcomes()).containsExactly(RESTART, REPORT, WAIT, WAIT, UNNOTICED, REPLACE);
         assertThat(List.of(job.forecast(HANG), job.forecast(LOST_NODE)))
                 .extracting(Forecast::improve)
-                .containsOnly(Advice.RESUME);
+                .containsOnly(Suggestions.RESUME);
     }
 
     @Test

@@ -8,8 +8,12 @@ import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.rules.Reason;
 import java.util.Optional;
 
-/** The changes that a forecast recommends. Each is one line of the plugin's output. */
-final class Advice {
+/**
+ * The changes of configuration that a forecast suggests to the user. A forecast says what a fault, such as a lost node,
+ * would do to a job. When the job would not recover by itself, the forecast names the one change that would help. Each
+ * suggestion is one line in the output of {@code kubectl fusebox check}; an empty string means none.
+ */
+final class Suggestions {
     static final String ADD_AGENT = "Label each pod template fusebox.dev/group, and replace the pods.";
     static final String INJECT = "Label the pod template fusebox.dev/inject: \"true\", and replace the pods.";
     static final String CHECK_APPLICATION = "Set detection.application, so that the agent checks the server.";
@@ -28,10 +32,14 @@ final class Advice {
     static final String PROBE_SERVER = "Keep the server's own timeout or liveness probe, which ends a hang.";
     static final String UNWRAP_SERVER = "Run the server without fusebox-run, and with a liveness probe.";
 
-    private Advice() {}
+    private Suggestions() {}
 
-    /** Returns how to get every command under fusebox-run. A server with readiness is better left to its own probes. */
-    static String wrap(GroupSpec spec, SetUp setUp) {
+    /**
+     * Returns how to get every command wrapped, which means run under the supervisor {@code fusebox-run} that restarts
+     * it. There is no suggestion for a kind of workload whose commands Fusebox never restarts. Nor is there one for an
+     * unwrapped server whose readiness follows its group, which is better left to its own liveness probe.
+     */
+    static String wrap(GroupSpec spec, GroupSetUp setUp) {
         CommandFact command = setUp.weakest().command();
         if (command.rules().watchedOnly()) {
             return "";
@@ -50,8 +58,13 @@ final class Advice {
                 : "Wrap the command of each pod template with the label fusebox.dev/run.";
     }
 
-    /** Returns how to get a setting of the profile unattended. {@code byHand} is for a group that cannot use it. */
-    static String unattended(GroupSpec spec, SetUp setUp, String byHand) {
+    /**
+     * Returns how to get a setting of {@code unattended}, the profile (set of defaults) for jobs that recover without a
+     * person. An administrator must allow that profile for the namespace.
+     *
+     * @param byHand the suggestion for a group that cannot use the profile, or has it and still lacks the setting
+     */
+    static String unattended(GroupSpec spec, GroupSetUp setUp, String byHand) {
         return switch (spec.remediation().unattended()) {
             case NOT_GRANTED -> "Have the namespace added to the chart's unattended.namespaces.";
             case AWAITS_UPGRADE -> "Finish the operator's upgrade.";
@@ -63,8 +76,12 @@ final class Advice {
         };
     }
 
-    /** Returns how to get lost pods replaced and bad nodes left, given the rule that forbids it. */
-    static String replace(GroupSpec spec, SetUp setUp, Optional<Reason> obstacle) {
+    /**
+     * Returns the first change that is needed for Fusebox to replace lost pods and move pods off bad nodes.
+     *
+     * @param obstacle the rule for repairs that would forbid the action, if there is one
+     */
+    static String replace(GroupSpec spec, GroupSetUp setUp, Optional<Reason> obstacle) {
         RemediationPolicy policy = spec.remediation();
         if (!setUp.isSupervised()) {
             return wrap(spec, setUp);
@@ -79,7 +96,7 @@ final class Advice {
         if (policy.mode() != RemediationPolicy.Mode.ENFORCE) {
             return ENFORCE;
         }
-        return spec.reformsAutomatically() ? obstacle.map(Advice::against).orElse("") : REFORM;
+        return spec.reformsAutomatically() ? obstacle.map(Suggestions::against).orElse("") : REFORM;
     }
 
     private static String against(Reason obstacle) {

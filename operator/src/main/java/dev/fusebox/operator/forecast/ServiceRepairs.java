@@ -17,15 +17,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Words the answers of the {@linkplain Rehearsal rules} about podAction and nodeAction of a service. Pure. */
-record Repairs(GroupSpec spec, SetUp setUp, Rehearsal rules) {
+/**
+ * Predicts how Fusebox would repair the failed member of a clustered service, such as a replicated database, after each
+ * kind of fault. The repairs are those that the spec asks for in {@code remediation.podAction} and
+ * {@code remediation.nodeAction}. This class asks the operator's real rules about an imagined fault, through
+ * {@link Rehearsal}, and puts their answer into sentences for {@link ServiceForecaster}. Pure.
+ */
+record ServiceRepairs(GroupSpec spec, GroupSetUp setUp, Rehearsal rules) {
 
-    /** Returns what follows when the application check fails. A pod whose container has ended is unready. */
+    /** Returns the repair after a crash, which makes the pod unready and fails the agent's check of the application. */
     Consequence crash() {
         return onPod(Scene.FAILED_APPLICATION, "If the check keeps failing, ");
     }
 
-    /** A hung pod may still be ready, and its restart then needs the consent of its disruption budget. */
+    /**
+     * Returns the repair after a hang. It is that of a crash, except that a hung pod may still be ready. Fusebox
+     * restarts a ready pod only if its PodDisruptionBudget allows it, so the outcome is unknown unless the budgets are
+     * known to.
+     */
     Consequence hang() {
         Consequence unready = crash();
         return unready.outcome() == Outcome.RESTART && !setUp.evictions().allowed()
@@ -35,7 +44,11 @@ record Repairs(GroupSpec spec, SetUp setUp, Rehearsal rules) {
                 : unready;
     }
 
-    /** The operator does not know whether the pod has a readiness probe, by which Kubernetes would see the fault. */
+    /**
+     * Returns the repair of a pod that stops answering its peers on a healthy node. Without {@code actOnPeersOnly},
+     * Kubernetes must see the fault too. The operator does not know whether the pod has a readiness probe that would
+     * fail, so the forecast names that condition.
+     */
     Consequence frozenPod() {
         if (againstPodAction(Scene.FROZEN_POD).filter(Reason.PEERS_ONLY::equals).isPresent()) {
             return new Consequence(
@@ -46,6 +59,7 @@ record Repairs(GroupSpec spec, SetUp setUp, Rehearsal rules) {
         return onPod(Scene.FROZEN_POD, "If that lasts, ");
     }
 
+    /** Returns the repair after the pod's node has stopped. To fence a node is to have another tool take it down. */
     Consequence lostNode() {
         Consequence onPod = onPod(Scene.LOST_NODE, "");
         if (policy().nodeAction() == NodeAction.REMEDIATION_TEMPLATE && actsOnNode(Scene.LOST_NODE)) {
@@ -54,6 +68,10 @@ record Repairs(GroupSpec spec, SetUp setUp, Rehearsal rules) {
         return withNodeAction(Scene.LOST_NODE, onPod.unless(heldByLostNode()));
     }
 
+    /**
+     * Returns the repair of a pod that fails on a node with one of the spec's {@code nodeConditions}. The pod is sure
+     * to move only if {@code nodeAction} also keeps new pods off that node.
+     */
     Consequence badNode() {
         Consequence both = withNodeAction(Scene.BAD_NODE, onPod(Scene.BAD_NODE, ""));
         if (both.outcome() != Outcome.REPLACE) {
@@ -64,7 +82,10 @@ record Repairs(GroupSpec spec, SetUp setUp, Rehearsal rules) {
                 : both.and("The new pod can land on the same node.");
     }
 
-    /** Returns the settings that ask for a repair which the rules allow after no fault. */
+    /**
+     * Returns the settings that can have no effect: each asks for a repair that a rule would block after every kind of
+     * fault. The status warns of them.
+     */
     List<BlockedRepair> blocked() {
         RemediationPolicy policy = policy();
         Map<String, Optional<Reason>> asked = new LinkedHashMap<>();
@@ -83,7 +104,8 @@ record Repairs(GroupSpec spec, SetUp setUp, Rehearsal rules) {
         if (spec.fate() == Fate.RESTART_PODS) {
             asked.put("fate RestartPods", againstPodAction(Scene.SURVIVOR));
         }
-        // Restart is the default, so it counts as asked for only if the mode can mean nothing else.
+        // Restart is the default podAction, so the user may never have chosen it. It counts as asked for only when the
+        // mode allows repairs and the spec asks for no other.
         boolean onlyRestart =
                 asked.isEmpty() && policy.mode() != Mode.OBSERVE && spec.fate() != Fate.RESTART_CONTAINERS;
         if (policy.podAction() == PodAction.RESTART ? onlyRestart : policy.podAction() != PodAction.NONE) {
@@ -94,6 +116,7 @@ record Repairs(GroupSpec spec, SetUp setUp, Rehearsal rules) {
                 .toList();
     }
 
+    /** Returns what blocks podAction after a lost node, unless it works after a failed check or a frozen pod. */
     private Optional<Reason> againstEveryPodAction() {
         boolean afterCheck = spec.application().isPresent()
                 && againstPodAction(Scene.FAILED_APPLICATION).isEmpty();
@@ -101,6 +124,7 @@ record Repairs(GroupSpec spec, SetUp setUp, Rehearsal rules) {
         return againstPodAction(Scene.LOST_NODE).filter(any -> !afterCheck && !afterFreeze);
     }
 
+    /** Returns what podAction would do. {@code condition} begins the sentence, as in "If that lasts, ". */
     private Consequence onPod(Scene scene, String condition) {
         Action.Kind kind = rules.podAction(scene);
         if (kind == Action.Kind.NONE) {
@@ -111,11 +135,14 @@ record Repairs(GroupSpec spec, SetUp setUp, Rehearsal rules) {
             case DELETE -> new Consequence(Outcome.REPLACE, condition + "Fusebox deletes the pod.");
             default ->
                 new Consequence(Outcome.REPLACE, condition + "Fusebox evicts the pod.")
-                        .unless(setUp.evictions().doubt());
+                        .unless(setUp.evictions().uncertainty());
         });
     }
 
-    /** A pod on a lost node cannot finish terminating. Of the controllers of servers, only a Deployment does not wait. */
+    /**
+     * Returns the wait that follows when a pod on a lost node is not deleted by force. Without its kubelet, the pod
+     * cannot finish terminating, and among the controllers of servers only a Deployment replaces it before that.
+     */
     private Optional<Consequence> heldByLostNode() {
         Optional<Reason> obstacle = rules.againstForcedDeletion();
         if (obstacle.isEmpty() || setUp.weakest().owner().kind().equals("Deployment")) {
@@ -124,9 +151,10 @@ record Repairs(GroupSpec spec, SetUp setUp, Rehearsal rules) {
         return Optional.of(new Consequence(
                 Outcome.WAIT,
                 "Fusebox removes the pod, but it stays Terminating until the node returns or is deleted.",
-                policy().forceDelete() ? sentence(obstacle.get()) : Advice.FORCE_DELETE));
+                policy().forceDelete() ? sentence(obstacle.get()) : Suggestions.FORCE_DELETE));
     }
 
+    /** Puts what nodeAction would do before {@code onPod}. When one rule blocks both actions, it is named only once. */
     private Consequence withNodeAction(Scene scene, Consequence onPod) {
         if (policy().nodeAction() == NodeAction.NONE) {
             return onPod;
@@ -150,7 +178,7 @@ record Repairs(GroupSpec spec, SetUp setUp, Rehearsal rules) {
         return obstacle.map(rule -> new Consequence(
                         Outcome.REPORT, "The rule " + rule.text() + " blocks " + field + ".", sentence(rule)))
                 .or(() -> Optional.of(new Consequence(
-                                Outcome.REPORT, "Mode DryRun only reports " + field + ".", Advice.ENFORCE))
+                                Outcome.REPORT, "Mode DryRun only reports " + field + ".", Suggestions.ENFORCE))
                         .filter(any -> policy().mode() == Mode.DRY_RUN));
     }
 
@@ -158,7 +186,7 @@ record Repairs(GroupSpec spec, SetUp setUp, Rehearsal rules) {
         return policy().mode() == Mode.ENFORCE && rules.againstNodeAction(scene).isEmpty();
     }
 
-    /** Returns what blocks podAction. A disruption budget refuses only an eviction for good. */
+    /** Returns what blocks podAction for good. A PodDisruptionBudget counts only when the action is an eviction. */
     private Optional<Reason> againstPodAction(Scene scene) {
         return rules.againstPodAction(scene)
                 .or(() -> setUp.evictions().obstacle().filter(any -> rules.podAction(scene) == Action.Kind.EVICT));

@@ -10,17 +10,23 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What a group's supervisors and agents have said about themselves. Pure.
+ * Sums up what the Fusebox processes in a group's pods have reported about their own configuration. A pod has an agent,
+ * and may have a supervisor, {@code fusebox-run}, which runs and restarts the job's command. The forecast of what a
+ * fault would do promises a restart or a save only once these reports show that the pods can do it. Pure.
  *
- * @param started whether some agent has connected, and awaits no first report of a supervisor
- * @param complete whether every supervisor has stated its options
- * @param watchesRanks whether some supervisor has {@code --watch-ranks}; the ranks' own reports show whether that is enough
- * @param saveMillis the shortest {@code --save-within}; 0 unless all have stated one
- * @param restarts false if some supervisor has {@code --restarts=0}
- * @param ignored the options that a supervisor has left out, with the reasons
- * @param checksPassed whether the application checks have passed in all pods
+ * @param started whether at least one pod has reported: its agent has connected, and so has its supervisor if it has
+ *     one
+ * @param complete whether every pod has a supervisor that has reported its options
+ * @param watchesRanks whether some supervisor has {@code --watch-ranks}, which detects hung PyTorch ranks.
+ *     {@link ObservedWork} says whether that really covers the job
+ * @param saveMillis the shortest {@code --save-within}, which is a program's time to save before a planned stop; 0
+ *     unless every supervisor has reported one
+ * @param restarts false if some supervisor has {@code --restarts=0}. For a pod that has not reported its options, the
+ *     pod's spec is read instead
+ * @param ignored the options that one supervisor has left out, with its reasons, as text for users; empty if none has
+ * @param checksPassed whether the agent's check of the application has passed in every pod
  */
-record Reported(
+record PodReports(
         boolean started,
         boolean complete,
         boolean watchesRanks,
@@ -29,8 +35,8 @@ record Reported(
         String ignored,
         boolean checksPassed) {
 
-    /** Linear in the pods. */
-    static Reported of(List<PodFact> pods, AgentStates agents, String group) {
+    /** Reads the latest reports of the pods. Linear in their number. */
+    static PodReports of(List<PodFact> pods, AgentStates agents, String group) {
         List<SupervisorOptions> stated = new ArrayList<>();
         List<PodFact> unstated = new ArrayList<>();
         for (PodFact pod : pods) {
@@ -42,7 +48,7 @@ record Reported(
                 reports.forEach(report -> stated.add(report.getOptions()));
             }
         }
-        return new Reported(
+        return new PodReports(
                 pods.stream()
                         .anyMatch(pod -> agents.version(pod.uid()).isPresent()
                                 && agents.supervisors(pod.uid()).state(pod, group) != Supervisor.EXPECTED),

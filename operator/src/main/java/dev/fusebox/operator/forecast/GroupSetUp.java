@@ -20,17 +20,26 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * What a group's pods and workload mean for its protection. Where pods differ, the least protected one counts.
+ * The facts about a group's pods and workload that decide how well Fusebox can protect the job: whether the commands
+ * run under the supervisor {@code fusebox-run}, how the pods are spread over nodes, whether they can be evicted, and so
+ * on. {@link Forecaster} predicts from them what each kind of fault would do. Where pods differ, the least protected
+ * one counts, so that the forecast holds whichever pod fails.
  *
- * @param weakest the pod for which the rules allow least
- * @param node the node of that pod; empty if the operator does not watch nodes
- * @param pods the number of pods with an agent, or of all if none has one
- * @param minMembers the fewest members with which an epoch forms, which is 1 for a single replica
- * @param nodes the number of nodes, with one for each pod that has none yet
- * @param graceSeconds the shortest grace period of a pod
- * @param devicesUnwatched whether a container with devices can crash without a burn
+ * @param weakest the pod for which the fewest repairs are allowed; the forecast assumes that this one fails
+ * @param node the node of the weakest pod; empty if the operator does not watch nodes
+ * @param hasWorkers whether the cluster has a node outside the control plane
+ * @param pods the number of pods with a Fusebox agent, or of all pods if none has one
+ * @param minMembers the fewest members with which the group can run, which is 1 for a single replica
+ * @param nodes the number of nodes that the pods run on; each unscheduled pod counts as one more
+ * @param containers the names of the containers whose commands {@code fusebox-run} wraps, for the status
+ * @param evictions what the PodDisruptionBudgets would answer to an eviction
+ * @param placement how closely the most restricted pod's replacement is tied to the old node
+ * @param graceSeconds the shortest termination grace period among the pods
+ * @param devicesUnwatched whether a container with devices, such as GPUs, can crash without Fusebox restarting the job
+ * @param oldAgents whether some agent is too old to fully support remediation.replace and the limits on hangs
+ * @param gaps the settings of the workload that defeat the protection, such as a template that names its node
  */
-record SetUp(
+record GroupSetUp(
         PodFact weakest,
         Optional<NodeFact> node,
         boolean hasWorkers,
@@ -40,7 +49,7 @@ record SetUp(
         Spare spare,
         Wrapping wrapping,
         List<String> containers,
-        Reported reported,
+        PodReports reports,
         Evictions evictions,
         Placement placement,
         long graceSeconds,
@@ -48,9 +57,10 @@ record SetUp(
         boolean oldAgents,
         List<WorkloadGap> gaps) {
 
+    /** The most names of containers that the status lists. */
     private static final int MAX_CONTAINERS = 8;
 
-    /** Which commands run under fusebox-run. */
+    /** How many of the pods run their command under {@code fusebox-run}, which can restart it. */
     enum Wrapping {
         ALL,
         SOME,
@@ -59,15 +69,15 @@ record SetUp(
         NO_AGENT
     }
 
-    /** What the group can lose, and still have minMembers. */
+    /** The most that the group can lose and still have {@code minMembers}: nothing, any one pod, or any one node. */
     enum Spare {
         NOTHING,
         POD,
         NODE
     }
 
-    /** Reads a group that has a selected pod. Linear in its pods. */
-    static SetUp of(GroupSpec spec, GroupState state, ProtectionTracker.Surroundings around) {
+    /** Reads the facts of a group, which must have at least one pod. Linear in its pods. */
+    static GroupSetUp of(GroupSpec spec, GroupState state, ProtectionTracker.Surroundings around) {
         ClusterFacts facts = around.facts();
         AgentStates agents = around.agents();
         List<PodFact> members =
@@ -81,11 +91,11 @@ record SetUp(
         Map<String, Long> byNode = pods.stream()
                 .collect(Collectors.groupingBy(
                         pod -> pod.node().isEmpty() ? pod.uid() : pod.node(), Collectors.counting()));
-        return new SetUp(
+        return new GroupSetUp(
                 weakest,
                 facts.nodes().isEmpty()
                         ? Optional.empty()
-                        : facts.node(weakest.node()).or(SetUp::anyWorker),
+                        : facts.node(weakest.node()).or(GroupSetUp::anyWorker),
                 facts.nodes().stream().anyMatch(node -> !node.controlPlane()),
                 pods.size(),
                 state.minMembers(),
@@ -99,7 +109,7 @@ record SetUp(
                         .sorted()
                         .limit(MAX_CONTAINERS)
                         .toList(),
-                Reported.of(pods, agents, state.key()),
+                PodReports.of(pods, agents, state.key()),
                 Evictions.of(around.budgets(), pods, spec.groupReadiness()),
                 pods.stream()
                         .map(pod -> pod.command().rules().newPod().placement())
@@ -109,7 +119,7 @@ record SetUp(
                         .mapToLong(pod -> pod.command().gracePeriodSeconds())
                         .min()
                         .orElseThrow(),
-                pods.stream().anyMatch(SetUp::hasUnwatchedDevices),
+                pods.stream().anyMatch(GroupSetUp::hasUnwatchedDevices),
                 pods.stream().map(PodFact::uid).anyMatch(agents::predatesHardLeases),
                 around.gaps());
     }
@@ -128,7 +138,11 @@ record SetUp(
         return !weakest.containers().mayFinish();
     }
 
-    /** Returns whether these are servers in a hand-written group, whose members outlive each other. */
+    /**
+     * Returns whether the group is a service such as a replicated database, whose members keep serving when one fails:
+     * unwrapped servers, in a hand-written group that does not ask for {@code remediation.replace}. Any other group is
+     * forecast as a job, which needs all its members.
+     */
     boolean isClusteredService(GroupSpec spec) {
         return !spec.controllerRanks()
                 && isServer()
@@ -136,7 +150,10 @@ record SetUp(
                 && !spec.remediation().replace();
     }
 
-    /** The weights follow the number of repairs that each obstacle blocks. */
+    /**
+     * Scores how much keeps Fusebox from repairing the pod. An obstacle that blocks more kinds of repair outweighs all
+     * that block fewer: an opt-out, then no controller, then a control plane's node, then no restart in place.
+     */
     private static int obstacles(PodFact pod, Optional<NodeFact> node) {
         return (pod.excluded() || node.filter(NodeFact::excluded).isPresent() ? 8 : 0)
                 + (pod.owner().present() ? 0 : 4)
@@ -144,7 +161,7 @@ record SetUp(
                 + (pod.restartsInPlace() ? 0 : 1);
     }
 
-    /** Stands for the node of a pod that is not scheduled yet. */
+    /** Returns a healthy worker node, which stands in for the node of a pod that is not scheduled yet. */
     private static Optional<NodeFact> anyWorker() {
         return Optional.of(new NodeFact(
                 "",
@@ -169,7 +186,13 @@ record SetUp(
         return pods >= onFullestNode ? Spare.NODE : Spare.POD;
     }
 
-    /** A script may call fusebox-run, which then shows only in the agent's reports, and in each pod at another time. */
+    /**
+     * Finds out which commands are wrapped. When {@code fusebox-run} has stepped aside in some pod, or the workload is
+     * of a kind that Fusebox only watches, none counts as wrapped, because the job would not be restarted.
+     *
+     * <p>When a script calls {@code fusebox-run}, the pod's spec does not show it, and each pod reports it at another
+     * time. So if no spec names it, one pod's report counts for all.
+     */
     private static Wrapping wrapping(List<PodFact> members, AgentStates agents, String group) {
         if (members.stream()
                 .anyMatch(pod -> pod.command().aside() || pod.command().rules().watchedOnly())) {
