@@ -6,7 +6,11 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The nodes that are held as bad. Followers keep this too. */
+/**
+ * An index of the nodes that Fusebox has tainted as bad. A bad node looks healthy to Kubernetes, but a job's pods kept
+ * failing on it. The index is rebuilt from the Nodes' taints and annotations at each review of the planner, so it needs
+ * no storage, and replicas of the operator that do not lead have it too.
+ */
 final class BadNodes {
     private volatile Map<String, BadNodeMark> marks = Map.of();
 
@@ -17,7 +21,7 @@ final class BadNodes {
         marks = found;
     }
 
-    /** Returns the current marks by node. From any thread. */
+    /** Returns, by node name, for which group, why and since when each node is tainted. Safe from any thread. */
     Map<String, BadNodeMark> marks() {
         return marks;
     }

@@ -12,30 +12,58 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** One possible action: the worker's attempts at it, and what users have been told. No rule depends on this memory. */
+/**
+ * Follows one possible repair, such as the eviction of a failed pod or the taint of its node, for as long as the
+ * planner considers it. At each review of the group, the rules for repairs are asked anew whether the action is
+ * allowed. If it is, the repair worker attempts it at the API server, where it can still be refused.
+ *
+ * <p>This class remembers the result of the last attempt, when to try again, and which obstacles users have been shown
+ * in the status and in events. The rules do not depend on this memory, so a new leader can do without it.
+ */
 final class Candidate {
-    /** A reason that comes and goes within this time was only on the way to another one. */
+    /**
+     * An obstacle must last this long to cause an event, or to replace the one in the status. Obstacles that pass
+     * sooner are only stages on the way to the repair or to another obstacle.
+     */
     private static final long SETTLED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private static final Set<Reason> PASSING = Set.of(Reason.WARMING_UP, Reason.LOOP_LATE, Reason.READ_NOT_FRESH);
+    /** The obstacles that pass by themselves within a minute. */
+    private static final Set<Reason> TRANSIENT_REASONS =
+            Set.of(Reason.WARMING_UP, Reason.LOOP_LATE, Reason.READ_NOT_FRESH);
 
+    /** Since when a failure has called for the action without it being done. */
     private final Since wanted = new Since();
+    /** The blocked decisions for which an event was sent, so that none is sent twice. */
     private final Set<Decision> announced = new HashSet<>();
+
     private Situation situation;
+    /** The rules' first obstacle at the last review. */
     private Optional<Reason> byRules = Optional.empty();
+    /** How the worker's last attempt ended. It is forgotten when the rules object, or call for another repair. */
     private Optional<Result> byWorker = Optional.empty();
+
     private Retry retry = new Retry();
+    /** The decision of the last review, which has been the same since {@link #changedNanos}. */
     private Optional<Decision> latest = Optional.empty();
+    /** The decision that the status shows. It follows {@link #latest} after {@link #SETTLED_NANOS}. */
     private Optional<Decision> shown = Optional.empty();
+
     private long changedNanos;
+    /** Whether the planner has dropped this candidate. The worker's thread reads it. */
     private volatile boolean withdrawn;
+    /**
+     * Whether {@code remediation.replace} calls for the action, with complete evidence. The worker's thread reads it.
+     */
     private volatile boolean removes;
 
     Candidate(Situation first) {
         situation = first;
     }
 
-    /** Asks the rules. Returns an event if a reason against the action has lasted, and is new. */
+    /**
+     * Asks the rules about the present situation. Returns an event if an obstacle has lasted and has not been
+     * announced. A spec that asks for no repairs causes no event.
+     */
     Optional<HealthEvent> update(Situation now, long nowNanos) {
         byRules = now.blockedBy();
         if (byRules.isPresent() || !now.isSameRepairAs(situation)) {
@@ -44,7 +72,8 @@ final class Candidate {
         }
         if ((now.isForced() && !situation.isForced())
                 || (now instanceof RepairSituation) != (situation instanceof RepairSituation)) {
-            // The obstacles that were shown are those of another action.
+            // When the action has become a forced deletion, or remediation.replace has taken it over or given it back,
+            // the status must not keep the obstacle of the earlier action.
             shown = Optional.empty();
         }
         situation = now;
@@ -55,9 +84,10 @@ final class Candidate {
                 now.pod().uid(), now.pod().name(), now.action(), byRules.or(() -> byWorker.flatMap(Result::blockedBy)));
         changedNanos = latest.equals(Optional.of(decision)) ? changedNanos : nowNanos;
         latest = Optional.of(decision);
-        // A step that is refused is skipped at once, so its reason has no time to last.
-        boolean givenUp = removes && !now.replacesLostPod() && !isComing();
-        boolean settled = givenUp || nowNanos - changedNanos >= SETTLED_NANOS;
+        // When a new pod or a move is refused for a pod that is not lost, the job's recovery goes on without it at
+        // once. The obstacle would never last long enough to be shown, so it is shown immediately.
+        boolean skipped = removes && !now.replacesLostPod() && !isComing();
+        boolean settled = skipped || nowNanos - changedNanos >= SETTLED_NANOS;
         shown = settled || shown.isEmpty() || is(Result.DONE) ? latest : shown;
         return decision.blockedBy()
                 .filter(reason -> reason != Reason.MODE_OBSERVE && reason != Reason.NO_ACTION_CONFIGURED)
@@ -65,6 +95,10 @@ final class Candidate {
                 .map(reason -> new HealthEvent.ActionSkipped(now.action(), reason.text(), reason.message()));
     }
 
+    /**
+     * Returns the work for the worker, if the action is allowed and its back-off is over. The worker gives that work up
+     * if the candidate is withdrawn, or the evidence for a removal stops being complete, before the request is sent.
+     */
     Optional<Job> job(long nowNanos) {
         boolean planned = removes;
         return isOpen() && retry.isDue(nowNanos)
@@ -72,7 +106,10 @@ final class Candidate {
                 : Optional.empty();
     }
 
-    /** Stops an attempt that is under way. With a slow API server, a member can come back between plan and request. */
+    /**
+     * Stops an attempt that is under way. When the API server is slow, a member can come back between the plan and the
+     * request, and must then not be repaired.
+     */
     void withdraw() {
         withdrawn = true;
     }
@@ -88,7 +125,7 @@ final class Candidate {
     boolean isComing() {
         return !is(Result.DRY_RUN)
                 && byRules.or(() -> byWorker.flatMap(Result::blockedBy))
-                        .map(PASSING::contains)
+                        .map(TRANSIENT_REASONS::contains)
                         .orElse(true);
     }
 
@@ -96,19 +133,24 @@ final class Candidate {
         return isComing() && !is(Result.DONE);
     }
 
-    /** A live kubelet may undo the phase that a forced deletion has set, before any review has seen it. */
+    /**
+     * Returns whether the rules allow the action, and it still has to be attempted. The forced deletion of a lost pod
+     * is repeated even after it has succeeded: it sets the pod's phase to Failed, and a live kubelet may set the phase
+     * back before any review has seen it.
+     */
     private boolean isOpen() {
         boolean repeats = situation.replacesLostPod() && situation.isForced();
         return byRules.isEmpty() && (repeats || !is(Result.DONE)) && !is(Result.DRY_RUN);
     }
 
+    /** Records how an attempt ended. When another repair is called for by now, the result is ignored. */
     void ended(Job.Repair job, Result result, long nowNanos) {
         boolean current = job.situation().isSameRepairAs(situation);
         byWorker = Optional.of(result).filter(known -> current);
         retry.attempted(nowNanos);
     }
 
-    /** Returns the decision if it blocks a repair that has been wanted for too long. */
+    /** Returns the decision if it blocks a repair that has been wanted for so long that the group needs a person. */
     Optional<Decision> blockedForLong(long nowNanos) {
         return latest.filter(decision ->
                 decision.blockedBy().isPresent() && wanted.hasLasted(RepairStalls.BLOCKED_SECONDS, nowNanos));
@@ -122,7 +164,7 @@ final class Candidate {
         return shown.orElseThrow();
     }
 
-    /** Returns whether users were told that the action will not come. */
+    /** Returns whether users were told that the action will not come: it was a dry run, or maxActions is used up. */
     boolean isAbandoned() {
         return is(Result.DRY_RUN)
                 || (announced.contains(shown()) && byRules.equals(Optional.of(Reason.BUDGET_EXHAUSTED)));

@@ -24,19 +24,34 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Finds the members of one group that may need a repair now, and what the agents report about them. */
+/**
+ * Finds the suspects of one group, which are the members that may need a repair now, and gathers the {@link Evidence}
+ * about each for the rules that allow or forbid a repair. An instance serves one review of the group.
+ *
+ * <p>Evidence comes from the Fusebox agent in the suspect's own pod, from its node's Lease, and from peer probes: the
+ * operator asks the agents of a few other members, the probers, whether they can reach the suspect.
+ *
+ * <p>A group runs in attempts called epochs. When the members of an epoch declare one of them failed, that verdict ends
+ * (burns) the epoch, and the operator opens a {@link Case} for the failed member.
+ */
 final class GroupEvidence {
+    /** The most members that are asked to probe one pod. */
     static final int PROBERS = 5;
 
     final List<PodFact> suspects;
 
-    /** The running members whose agents are expected to be attached. */
+    /**
+     * The running members that should be connected to the operator: all but the suspects whose agents report nothing.
+     * When too few of them are connected, the rules allow no repair.
+     */
     final List<PodFact> others;
 
     private final GroupSpec spec;
     private final GroupState state;
     private final ClusterView cluster;
+    /** The cases that may need a repair, by pod UID. */
     private final Map<String, Case> cases = new HashMap<>();
+
     private final List<PodFact> probers = new ArrayList<>();
     private final Map<String, Set<String>> nodesByZone;
 
@@ -55,7 +70,8 @@ final class GroupEvidence {
         nodesByZone = state.selected().stream()
                 .filter(pod -> !pod.zone().isEmpty())
                 .collect(Collectors.groupingBy(PodFact::zone, Collectors.mapping(PodFact::node, Collectors.toSet())));
-        // One prober per node, and those in different zones first.
+        // The rules need confirmation from different nodes and zones. So there is one prober per node, and the first
+        // prober of each zone goes to the front of the list.
         Set<String> nodes = new HashSet<>();
         Set<String> zones = new HashSet<>();
         others.stream()
@@ -63,7 +79,10 @@ final class GroupEvidence {
                 .forEach(pod -> probers.add(zones.add(pod.zone()) ? 0 : probers.size(), pod));
     }
 
-    /** A failure needs no case: it may have happened between two epochs, or its pod may be stuck in termination. */
+    /**
+     * Returns whether something shows that the pod has failed. A pod without a case can be a suspect too, because it
+     * may have failed between two epochs, or be stuck in termination.
+     */
     private boolean isSuspect(PodFact pod) {
         if (cases.containsKey(pod.uid())) {
             return true;
@@ -75,7 +94,8 @@ final class GroupEvidence {
             return pod.live()
                     && (selfReport(pod) == SelfReport.FAILED || startup(pod).crashLoop());
         }
-        // An agent that this leader has never seen may be blocked by its set-up, which no repair mends.
+        // When this leader has never seen the pod's agent, a faulty configuration may be blocking the agent, and no
+        // repair mends that. Its absence from the epoch then counts only on a silent node, or with actOnPeersOnly.
         boolean credible = cluster.agents().connection(pod.uid()).isPresent()
                 || spec.remediation().actOnPeersOnly();
         boolean stale = cluster.stale().contains(pod.node());
@@ -86,8 +106,9 @@ final class GroupEvidence {
     }
 
     /**
-     * A node's Lease can expire before the timeouts of a patient group. The peers would take an eviction at that time
-     * for a planned leave, and never burn the fuse.
+     * Returns whether the pod's peers are watching it in a running epoch, and have yet to declare it failed. When a
+     * group has long timeouts, the node's Lease can expire first. The repair must still wait, because the peers would
+     * take an eviction for a planned exit, and never end the epoch.
      */
     private boolean awaitsVerdict(PodFact pod) {
         return state.fuse() == Fuse.INTACT
@@ -95,7 +116,10 @@ final class GroupEvidence {
                 && state.roster().contains(pod.uid());
     }
 
-    /** No member observes a pod that the epoch began without, so only probes can show that it has failed. */
+    /**
+     * Returns whether the current epoch began without the pod, and its agent has been disconnected for longer than a
+     * restart takes. No member watches a pod outside the epoch, so it is made a suspect to have it probed.
+     */
     private boolean isLeftOut(PodFact pod) {
         return isWatched(pod)
                 && cluster.agents().epochOf(pod.uid(), spec.key()) < state.epoch()
@@ -105,8 +129,9 @@ final class GroupEvidence {
     }
 
     /**
-     * Empty for an agent that is attached, or may never have worked. The subject of the latest incident has worked,
-     * also if the leader that saw it fail could not store its case.
+     * Returns since when the pod's agent has been disconnected from the operator; empty if it is connected, or may
+     * never have worked. When this leader has never seen the agent but an incident names the pod, the agent has worked,
+     * even if the previous leader could not store its case. The time then counts from the change of leader.
      */
     private Optional<Long> detachedSinceNanos(PodFact pod) {
         Optional<Connection> connection = cluster.agents().connection(pod.uid());
@@ -118,6 +143,7 @@ final class GroupEvidence {
         return wasMember ? Optional.of(cluster.now().leadingSinceNanos()) : Optional.empty();
     }
 
+    /** Returns whether the group's mode allows repairs, and the pod is a running member with an agent. */
     private boolean isWatched(PodFact pod) {
         return spec.remediation().mode() != RemediationPolicy.Mode.OBSERVE
                 && pod.injected()
@@ -131,8 +157,9 @@ final class GroupEvidence {
     }
 
     /**
-     * Returns whether the suspect counts against maxUnhealthy. A pod that is starting does not, nor one that has started
-     * again after a crash. One that is left out may only have lost the operator.
+     * Returns whether the suspect counts against {@code maxUnhealthy}, above which all repairs stop. A pod that is
+     * starting does not count, nor does one that runs again after a crash. A pod that was only left out of the epoch
+     * counts once a peer probe fails, because until then it may merely have lost its connection to the operator.
      */
     boolean isUnhealthy(PodFact pod, Evidence evidence) {
         return pod.live()
@@ -142,7 +169,10 @@ final class GroupEvidence {
                 && (isSuspect(pod) || evidence.probes().failing() > 0);
     }
 
-    /** The case of a crash stays open until the next epoch has begun. */
+    /**
+     * Returns whether a pod whose crash Kubernetes reported runs and is healthy again. Its case does not show that,
+     * because the case stays open until the next epoch has begun.
+     */
     private boolean isBackFromCrash(PodFact pod) {
         return Optional.ofNullable(cases.get(pod.uid()))
                         .filter(open -> open.is(VerdictKind.REPORTED))
@@ -152,6 +182,7 @@ final class GroupEvidence {
                 && cluster.agents().applicationHealthy(pod.uid());
     }
 
+    /** Returns what the pod's own agent says about its application; nothing unless the agent has reported lately. */
     SelfReport selfReport(PodFact pod) {
         Optional<Case> open = Optional.ofNullable(cases.get(pod.uid()));
         Optional<Connection> stream = cluster.agents().connection(pod.uid()).filter(c -> cluster.hears(pod));
@@ -165,11 +196,12 @@ final class GroupEvidence {
         if (open.filter(c -> c.is(VerdictKind.APPLICATION_FAILED)).isPresent()) {
             return failed ? SelfReport.FAILED : SelfReport.RECOVERED;
         }
-        // Under the other fates, the survivors of a burn report a failure while they restart.
+        // Without a case, a reported failure counts only under the fate Notify. Under the fates that restart the
+        // survivors of a failure, healthy members report a failure too while they restart.
         return failed && spec.fate() == Fate.NOTIFY ? SelfReport.FAILED : SelfReport.NOTHING;
     }
 
-    /** Returns the members that are asked to probe the suspect. They need not have seen it fail. */
+    /** Returns the members on other nodes that are asked to probe the suspect. They need not have seen it fail. */
     List<PodFact> probersOf(PodFact suspect) {
         return probers.stream()
                 .filter(pod -> !pod.node().equals(suspect.node()))
@@ -177,7 +209,10 @@ final class GroupEvidence {
                 .toList();
     }
 
-    /** If the suspect's node is alone in its zone, no member of that zone can probe it. */
+    /**
+     * Returns whether probes from two zones can be demanded. When the suspect's node is the group's only one in its
+     * zone, that zone does not count, because it has no member that could probe.
+     */
     private boolean othersSpanZones(PodFact suspect) {
         return nodesByZone.values().stream()
                         .filter(nodes -> !nodes.equals(Set.of(suspect.node())))
@@ -185,6 +220,7 @@ final class GroupEvidence {
                 > 1;
     }
 
+    /** Returns the evidence about a suspect whose failure began at {@code failedNanos}. Earlier probes do not count. */
     Evidence about(PodFact pod, long failedNanos) {
         Moment now = cluster.now();
         long changedNanos = cluster.agents()

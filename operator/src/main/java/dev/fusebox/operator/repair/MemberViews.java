@@ -17,15 +17,26 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Describes the other members for the repair of each suspect, and times the waits for them. Not thread-safe. */
+/**
+ * Tells the rules for repairs how the rest of a group is doing, as one {@link Members} value for each suspect (a member
+ * that may need a repair). In a service such as a replicated database, a failed member may only be slow, and the others
+ * may need it for their quorum. So the rules delay its repair while another member is away, which means starting, down
+ * or missing. Such delays have limits, and this class keeps their timers. Not thread-safe.
+ */
 final class MemberViews {
-    /** By pod UID. An entry lasts until its pod is healthy or starts again, so a restart of the agent prolongs no wait. */
+    /**
+     * The timers of each suspect, by pod UID. They last until the pod is healthy or its container restarts, so that a
+     * restart of only the agent does not make a wait begin anew.
+     */
     private final Map<String, Waits> failures = new HashMap<>();
 
     private static final class Waits {
+        /** The pod's restart count when it became a suspect. */
         final int restarts;
+
         final long sinceNanos;
         long updatedNanos;
+        /** For how long another member has been away, since this failure began or the group's last repair. */
         long otherAwayNanos;
 
         Waits(int restarts, long nowNanos) {
@@ -35,7 +46,7 @@ final class MemberViews {
         }
     }
 
-    /** Lets the other failed members wait for the one that was just repaired. */
+    /** Restarts the waits of all suspects after a repair, so that they wait for the repaired member to come back. */
     void onRepair() {
         failures.values().forEach(waits -> waits.otherAwayNanos = 0);
     }
@@ -44,7 +55,7 @@ final class MemberViews {
         return failures.isEmpty();
     }
 
-    /** Returns the view of each suspect, by its UID. */
+    /** Advances the timers, and returns the state of the other members for each suspect, by the suspect's UID. */
     Map<String, Members> update(GroupState state, Map<PodFact, Evidence> suspects, ClusterView cluster) {
         if (suspects.isEmpty() && failures.isEmpty()) {
             return Map.of();
@@ -65,7 +76,8 @@ final class MemberViews {
         for (PodFact pod : suspects.keySet()) {
             Waits waits = failures.computeIfAbsent(
                     pod.uid(), uid -> new Waits(pod.containers().restarts(), nowNanos));
-            // A job under fusebox-run needs all its members, so a failed one keeps nothing going.
+            // When the command runs under fusebox-run, the group is a job that needs all its members. Keeping a failed
+            // member would keep nothing going, so none of the delays applies.
             boolean service = !cluster.isSupervised(pod, state.key());
             boolean otherAway = service && (podIsMissing || away.size() > (away.contains(pod.uid()) ? 1 : 0));
             waits.otherAwayNanos += otherAway ? nowNanos - waits.updatedNanos : 0;
@@ -86,7 +98,11 @@ final class MemberViews {
         return views;
     }
 
-    /** A member can be well outside an epoch, because none begins while too many others fail. Its case then stays open. */
+    /**
+     * Returns the UIDs of the members that work now: they have started, reach the operator, report no failure, and are
+     * not unreachable for their peers. An open failure case is not enough to exclude a member. While too many others
+     * fail, the group cannot form again, and so the case of a member that has recovered stays open.
+     */
     private static Set<String> well(GroupState state, Map<PodFact, Evidence> suspects, ClusterView cluster) {
         Set<String> unreachable = state.cases().stream()
                 .filter(open -> open.is(VerdictKind.UNREACHABLE))
@@ -108,6 +124,7 @@ final class MemberViews {
                 .collect(Collectors.toSet());
     }
 
+    /** Drops the timers of the pods that are healthy, are gone, or have restarted. */
     private void forgetEndedFailures(GroupState state, Set<String> healthy) {
         Map<String, Integer> restarts = state.selected().stream()
                 .filter(pod -> !healthy.contains(pod.uid()))
@@ -116,7 +133,10 @@ final class MemberViews {
                 .removeIf(failure -> failure.getValue().restarts != restarts.getOrDefault(failure.getKey(), -1));
     }
 
-    /** Members that only fail their checks are not away, or two hung ones would wait for each other. */
+    /**
+     * Returns whether a member is starting or down. A member that only fails its application check is not away, because
+     * two hung members would otherwise wait for each other.
+     */
     private static boolean isAway(Startup startup) {
         return startup.isStarting() || startup.phase() == Startup.Phase.DOWN;
     }

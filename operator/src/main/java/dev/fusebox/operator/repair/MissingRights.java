@@ -21,15 +21,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tracks the rights that the operator lacks. A missing right to watch is reported on the groups in its scope. A missing right to
- * repair is reported only on the groups in mode Enforce that need it, before any member fails. Not thread-safe; time is
- * an argument.
+ * Tracks the RBAC rights that the operator lacks, so that a group's status can warn of them before any member fails.
+ * The warning is a stall: the condition {@code Stalled}, which says that the group needs a person.
+ *
+ * <p>A missing right to watch is reported on every group that depends on the watch. The rights to repair are optional
+ * in the Helm chart, so a missing one is reported only on the groups in mode Enforce whose spec needs it. The operator
+ * checks these with access reviews ({@link Job.Ask}), whose answers this class caches. Not thread-safe; time is an
+ * argument.
  */
 final class MissingRights {
-    private static final long SOON_NANOS = 60_000_000_000L;
-    private static final long RARELY_NANOS = 600_000_000_000L;
+    /** When a right was denied or its review failed, it is checked again this soon, so that a new grant is noticed. */
+    private static final long RECHECK_UNCONFIRMED_NANOS = 60_000_000_000L;
+    /** A right that was granted is checked again only rarely, because a forbidden repair also reveals its loss. */
+    private static final long RECHECK_GRANTED_NANOS = 600_000_000_000L;
 
+    /** The rights that the watches lack, each with the namespace whose groups need it, or "" if all groups do. */
     private Map<String, String> watches = Map.of();
+
     private final Map<Job.Ask, CachedReview> known = new HashMap<>();
 
     private final Grants grants;
@@ -55,11 +63,18 @@ final class MissingRights {
                 .findFirst();
     }
 
-    /** Records the result of a job. A forbidden action makes all cached reviews due again. */
+    /**
+     * Records the answer to an access review. When any other request was forbidden, the rights have changed or were not
+     * known, so all cached answers become due for a new review.
+     */
     void ended(Job job, Result end, long nowNanos) {
         boolean refused = end.equals(Result.blocked(Reason.RIGHTS_MISSING));
         if (job instanceof Job.Ask ask) {
-            known.put(ask, new CachedReview(refused, nowNanos + (end.equals(Result.DONE) ? RARELY_NANOS : SOON_NANOS)));
+            known.put(
+                    ask,
+                    new CachedReview(
+                            refused,
+                            nowNanos + (end.equals(Result.DONE) ? RECHECK_GRANTED_NANOS : RECHECK_UNCONFIRMED_NANOS)));
         } else if (refused) {
             known.replaceAll((ask, was) -> new CachedReview(was.missing(), nowNanos));
         }
@@ -84,8 +99,8 @@ final class MissingRights {
     /**
      * Returns whether missing rights leave the group none of the actions that its spec names.
      *
-     * @param restartsInPlace whether a Restart may need no eviction
-     * @param mayActOnNodes whether the group's namespace may
+     * @param restartsInPlace whether some pod can be restarted by its agent, which needs no right to evict
+     * @param mayActOnNodes whether the administrator lets groups of this namespace act on nodes
      */
     boolean barsEveryAction(GroupSpec spec, boolean restartsInPlace, boolean mayActOnNodes) {
         if (cannotWatch(spec)) {
@@ -115,7 +130,10 @@ final class MissingRights {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Every action needs its pod and its node. A pod's own report of its failure needs no Lease. */
+    /**
+     * Returns whether a missing right to watch blocks every action, each of which needs its pod and its node. The right
+     * to watch the nodes' Leases is an exception, because a pod that reports its own failure is repaired without them.
+     */
     private boolean cannotWatch(GroupSpec spec) {
         return watchesOf(spec.namespace()).anyMatch(right -> !right.contains(" leases"));
     }
@@ -126,6 +144,7 @@ final class MissingRights {
                 .map(Map.Entry::getKey);
     }
 
+    /** Returns whether RBAC denies the right, or the chart has given it to the operator only for other groups. */
     private boolean isMissing(Job.Ask right, GroupSpec spec) {
         Action.Kind kind =
                 switch (right.resource()) {
@@ -144,12 +163,15 @@ final class MissingRights {
         return asks.stream().map(text).distinct().collect(Collectors.joining(between));
     }
 
-    /** Returns the chart's optional rights without which the group is stalled. */
+    /** Returns the optional rights that the group's spec needs. The lack of any of them stalls the group. */
     static Stream<Job.Ask> needs(GroupSpec spec) {
         return rights(spec, false);
     }
 
-    /** Returns those, and the right to evict a pod that cannot be restarted in place. */
+    /**
+     * Returns the rights to review: those of {@link #needs}, and the right to evict under podAction Restart, which
+     * falls back to an eviction when a pod cannot be restarted in place.
+     */
     static Stream<Job.Ask> wanted(GroupSpec spec) {
         return rights(spec, true);
     }
@@ -179,6 +201,7 @@ final class MissingRights {
             needs.add(new Job.Ask("patch", "nodes", "", "nodeActions.enabled=true"));
         }
         String[] template = spec.remediation().template().split("/");
+        // The spec names a RemediationTemplate as group/version/kind/name.
         if (template.length == 4) {
             String resource = template[2].toLowerCase(Locale.ROOT) + "s." + template[0];
             needs.add(new Job.Ask("get", resource, "", "nodeActions.templates={" + resource + "}"));

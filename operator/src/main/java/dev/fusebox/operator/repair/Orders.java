@@ -5,15 +5,26 @@ import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.OrderResult;
 import dev.fusebox.proto.v1.RestartOrder;
 
-/** Orders to agents. */
+/**
+ * Lets the repair worker restart a pod in place. The operator does not ask the API server for that. It sends an order
+ * to the Fusebox agent in the pod, which then exits with a code that makes the kubelet restart all of the pod's
+ * containers on the same node.
+ */
 public interface Orders {
-    /** How long an order waits for its answer. */
+    /** How long {@link #restart} waits for the agent's answer. */
     int WAIT_SECONDS = 4;
 
-    /** Agents refuse a longer reason. */
+    /** The most characters of a reason. Agents refuse an order with a longer one, so it is cut. */
     int MAX_REASON = 256;
 
-    /** Tells that pod's agent to restart its containers, and waits for its word, a few seconds at the most: unspecified if none came. */
+    /**
+     * Orders a pod's agent to restart the pod's containers, and blocks until it answers.
+     *
+     * @param id identifies the repair, so that the agent obeys a repeated order only once
+     * @param leaderEpoch the term of the operator's leader; older agents refuse a term below one that they have obeyed
+     * @param reason why the pod is restarted, as text for people
+     * @return the agent's answer, or {@code OUTCOME_UNSPECIFIED} if none came within {@link #WAIT_SECONDS}
+     */
     OrderResult.Outcome restart(String podUid, String id, long leaderEpoch, String reason);
 
     /** Returns the message that carries an order. */

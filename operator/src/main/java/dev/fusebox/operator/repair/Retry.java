@@ -2,7 +2,12 @@ package dev.fusebox.operator.repair;
 
 import java.util.concurrent.TimeUnit;
 
-/** Spaces the attempts at one job: 1 s at first, doubling to 16 s, less a jitter of up to a quarter. */
+/**
+ * The exponential back-off between attempts at one piece of repair work, such as an eviction that a PodDisruptionBudget
+ * keeps refusing. The first attempt is due at once. The delay after it is 1 s, and doubles up to 16 s. Each delay is
+ * shortened by a jitter of up to a quarter, which is derived from the time instead of a random number. Not thread-safe;
+ * times are monotonic.
+ */
 final class Retry {
     private static final int MAX_DOUBLINGS = 4;
     private int attempts;

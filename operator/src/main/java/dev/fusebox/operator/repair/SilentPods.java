@@ -13,14 +13,25 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Remembers since when a quorum has been unable to reach pods of one group. A JobSet or LeaderWorkerSet deletes the
- * survivors as soon as one pod terminates, so no member is left to probe when the fence time has passed. Any sign of
- * life ends the memory. Not thread-safe; time is an argument.
+ * Remembers which pods of one group are confirmed to be unreachable, and since when, so that a pod on a dead node can
+ * still be removed after its peers are gone.
+ *
+ * <p>A repair normally needs fresh peer probes: enough members on other nodes must have just failed to reach the pod.
+ * But a forced deletion also waits for the fence time, after which the pod's command must have been killed by its
+ * supervisor. A JobSet or LeaderWorkerSet deletes the surviving pods as soon as one pod terminates, so by then no
+ * member is left to probe. The earlier confirmation counts instead, until the pod shows any sign of life. Not
+ * thread-safe; time is an argument.
  */
 final class SilentPods {
     private Map<String, Silence> byUid = new HashMap<>();
 
-    /** Takes all pods of the group, and the evidence about those that are suspects. */
+    /**
+     * Forgets the pods that are gone or show life, and adds those whose failure has just been confirmed.
+     *
+     * @param pods all pods of the group, terminating ones too
+     * @param suspects the evidence about the pods that may need a repair
+     * @param history the group's past repairs, from its status
+     */
     void update(
             RepairPlanner.Group group,
             List<PodFact> pods,
@@ -34,6 +45,8 @@ final class SilentPods {
         for (PodFact pod : pods) {
             Silence known = before.get(pod.uid());
             if (known != null && !showsLife(pod, Optional.ofNullable(suspects.get(pod)), known, cluster)) {
+                // While a terminating pod's node renews its Lease, the kubelet may tell the pod of its deletion, and
+                // the command may then use its grace period to save. The fence needs the latest such time.
                 boolean told = pod.ending() && cluster.lease(pod.node()) == Lease.FRESH;
                 byUid.put(pod.uid(), told ? new Silence(known.confirmedNanos(), Optional.of(nowNanos)) : known);
             }
@@ -53,6 +66,7 @@ final class SilentPods {
         return byUid.isEmpty();
     }
 
+    /** Returns whether the pod's silence is confirmed, and whether its command must have ended by now. */
     Evidence.Silence of(PodFact pod, RepairPlanner.Group group, ClusterView cluster) {
         Silence silence = byUid.get(pod.uid());
         if (silence == null) {
@@ -67,7 +81,11 @@ final class SilentPods {
         return spec.remediation().forceDelete() && cluster.stale().contains(pod.node());
     }
 
-    /** A terminating pod is no suspect while its node's Lease is fresh or unknown, which says nothing about the pod. */
+    /**
+     * Returns whether a peer reaches the pod, its agent has sent a message since the confirmation, or it is no longer a
+     * suspect. The last does not apply to a terminating pod: that stops being a suspect whenever its node's Lease is
+     * fresh or unknown, which says nothing about the pod itself.
+     */
     private static boolean showsLife(PodFact pod, Optional<Evidence> evidence, Silence known, ClusterView cluster) {
         return evidence.map(found -> found.probes().reached()).orElse(!pod.ending())
                 || cluster.agents()
@@ -76,7 +94,11 @@ final class SilentPods {
                         .isPresent();
     }
 
-    /** An earlier leader can have recorded the repair of a dead node only with a quorum. */
+    /**
+     * Returns whether an earlier leader of the operator has confirmed the failure. When the status records a recent
+     * repair for the pod's dead node, that leader must have had enough failed probes, which a new leader may be unable
+     * to repeat.
+     */
     private static boolean isConfirmedByPredecessor(
             GroupSpec spec, PodFact pod, Optional<RepairHistory> history, ClusterView cluster) {
         return pod.ending()

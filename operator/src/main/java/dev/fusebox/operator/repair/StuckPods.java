@@ -12,26 +12,35 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Reports a group that waits for a pod which cannot finish terminating. Pure. */
+/**
+ * Warns when a group waits for the replacement of a pod that cannot finish terminating. A pod on a dead node stays
+ * Terminating, because no kubelet confirms its end, and many controllers create no replacement until it is gone. The
+ * warning is a stall: the group's condition {@code Stalled}, with a message that tells a person what to do. Pure.
+ */
 final class StuckPods {
-    /** Time for a controller to replace a terminating pod. A Job backs off for 10 s after a failure, 20 s after two. */
+    /**
+     * How long after a pod's deletion its controller may take to replace it before a warning is due. A Job backs off
+     * for 10 s after one failure, and for 20 s after two.
+     */
     private static final long REPLACEMENT_SECONDS = 30;
 
     /** Time past the deletion deadline after which a pod is stuck, whatever its node's Lease says. */
     private static final long OVERDUE_SECONDS = 300;
 
-    /** These delay a forced deletion, and end without a person. */
+    /** The obstacles to a forced deletion that end without a person, and so are no reason for a warning. */
     private static final Set<Reason> DELAYS =
             Set.of(Reason.WITHIN_FENCE_TIME, Reason.WITHIN_PATIENCE, Reason.TOO_SOON, Reason.WARMING_UP);
 
     private StuckPods() {}
 
     /**
-     * Returns the stall for the first pod that is stuck.
+     * Returns the stall for the first pod that is stuck. A pod is stuck when its node's Lease has expired, its
+     * replacement is late, and Fusebox is not about to delete it by force. It is also stuck, on any node, when it is
+     * long past its deletion deadline.
      *
      * @param unreplaced terminating pods whose replacements the group lacks
      * @param decisions the planned repairs; empty unless the mode is Enforce
-     * @param leases the Lease of each node, by name
+     * @param leases the state of each node's Lease, by the node's name
      */
     static Optional<Stall> stall(
             List<PodFact> unreplaced, List<Decision> decisions, Function<String, Lease> leases, Instant now) {
