@@ -18,6 +18,8 @@ import java.util.regex.Pattern;
 public record BadNodeMark(String group, RemovalId move, String evidence, Instant since) {
     private static final Pattern ID = Pattern.compile("(.+)[.](\\w+)[.](\\d{1,12})");
     private static final int MAX_DOUBLINGS = 5;
+
+    /** When a node is found bad again within this time after its taint was due to end, the next taint lasts longer. */
     private static final Duration RELAPSE_WITHIN = Duration.ofDays(1);
 
     /** Returns the node's mark, if it is of this kind. */

@@ -5,8 +5,20 @@ import java.util.List;
 
 /** A repair stops no member that is starting, and none that a service may need while another member starts. */
 public final class StartRule {
-    /** The longest time for which the state of other members delays the repair of one that does not answer. */
+    /** How long beyond patienceSeconds a member without a startup probe may take to start before that is reported. */
     public static final int DOUBT_SECONDS = 600;
+
+    /**
+     * The longest time for which the repair of a member that still runs waits while another member is starting or away.
+     * The wait must end, because the starting member may need the hung one to finish its start.
+     */
+    private static final int OTHER_MEMBER_WAIT_SECONDS = 600;
+
+    /**
+     * After a member has reported its own failure for this long, it is repaired even though more than maxUnhealthy
+     * members fail, because two hung members would otherwise protect each other for good.
+     */
+    private static final int STORM_WAIT_SECONDS = 600;
 
     /** By this time after a repair, the pod's status shows it. */
     private static final int STATUS_SECONDS = 10;
@@ -30,10 +42,9 @@ public final class StartRule {
         Obstacles found = new Obstacles();
         if (isOnWorkingNode(now) && now.pod().containers().start().stage().runs()) {
             found.add(Reason.TOO_SOON, !now.pod().command().supervised() && followsUnseenRepair(now));
-            // The wait has an end, because the starting member may need this one for its quorum.
             found.add(
                     Reason.OTHER_MEMBER_STARTING,
-                    now.members().otherAwaySeconds().orElse(DOUBT_SECONDS) < DOUBT_SECONDS);
+                    now.members().otherAwaySeconds().orElse(OTHER_MEMBER_WAIT_SECONDS) < OTHER_MEMBER_WAIT_SECONDS);
             found.add(Reason.NEEDED_FOR_QUORUM, now.members().holdsQuorum());
         }
         return found.all();
@@ -46,7 +57,7 @@ public final class StartRule {
     static boolean outlastsStorm(RepairSituation now) {
         return isOnWorkingNode(now)
                 && now.evidence().selfReport() == SelfReport.FAILED
-                && now.members().besideHealthySeconds() >= DOUBT_SECONDS
+                && now.members().besideHealthySeconds() >= STORM_WAIT_SECONDS
                 && now.pod().containers().start().stage().runs()
                 && !now.pod().containers().start().ready();
     }
