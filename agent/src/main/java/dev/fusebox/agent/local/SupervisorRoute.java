@@ -127,6 +127,9 @@ final class SupervisorRoute {
         if (advice.getServes()) {
             json.writeBooleanField("serves", true);
         }
+        if (advice.getOperatorCounts()) {
+            json.writeBooleanField("operatorCounts", true);
+        }
         json.writeEndObject();
     }
 

@@ -183,12 +183,26 @@ public final class Supervision implements NoticeListener {
 
     /** Returns the advice for a command that a label wraps. */
     public RunAdvice advice() {
-        return environment.isAside()
-                ? RunAdvice.newBuilder()
-                        .setAction(RunAdvice.Action.STEP_ASIDE)
-                        .setReason("It did so at an earlier start of this container.")
-                        .build()
-                : advice.at(environment.nowNanos());
+        if (environment.isAside()) {
+            return RunAdvice.newBuilder()
+                    .setAction(RunAdvice.Action.STEP_ASIDE)
+                    .setReason("It did so at an earlier start of this container.")
+                    .build();
+        }
+        RunAdvice kept = advice.at(environment.nowNanos());
+        return kept.getOperatorCounts() && !operatorSeesFailures()
+                ? kept.toBuilder().clearOperatorCounts().build()
+                : kept;
+    }
+
+    /**
+     * While the agent is detached, no failure reaches the operator. Under fate None, a failed command starts again in
+     * the same epoch, without the operator. In both cases the supervisor has to count, or the job might never end.
+     */
+    private boolean operatorSeesFailures() {
+        return environment.isAttached()
+                && environment.epochs().stream()
+                        .noneMatch(status -> status.roster().fate() == Fate.NONE);
     }
 
     /** Records that the supervisor replaces itself with its command. Returns false if that is not advised any more. */

@@ -8,6 +8,7 @@ import dev.fusebox.agent.http.Request;
 import dev.fusebox.agent.http.StreamingBody;
 import dev.fusebox.agent.supervisor.Supervision;
 import dev.fusebox.agent.supervisor.TestingAgent;
+import dev.fusebox.proto.v1.RunAdvice;
 import dev.fusebox.proto.v1.SupervisorOptions;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,6 +88,18 @@ class SupervisorRouteTest {
         Response lease = post(RUN, "'state':'running','group':'ml/train','epoch':1,'hardLeaseMilliseconds':30000");
 
         assertThat(lease.lines.getFirst()).contains("\"hardLeaseMilliseconds\":30000,\"hardLeaseEndMilliseconds\":0");
+    }
+
+    @Test
+    void eachRenewalSaysWhetherTheOperatorCountsNow() {
+        supervision.advise(RunAdvice.newBuilder().setOperatorCounts(true).build());
+        Response lease = post(RUN, "'state':'running','epoch':1");
+        assertThat(lease.lines.getLast()).contains("\"operatorCounts\":true");
+
+        supervision.advise(RunAdvice.newBuilder().setMayShrink(true).build());
+        agent.runTimers();
+
+        assertThat(lease.lines.getLast()).contains("advice").doesNotContain("operatorCounts");
     }
 
     @Test

@@ -346,4 +346,28 @@ class SupervisionTest {
         assertThat(restarted.reports().getSteppedAside()).isTrue();
         assertThat(restarted.advice().getAction()).isEqualTo(RunAdvice.Action.STEP_ASIDE);
     }
+
+    @Test
+    void adviceSaysThatTheOperatorCountsOnlyWhileTheAgentIsAttached() {
+        RunAdvice rest = RunAdvice.newBuilder().setMayShrink(true).build();
+        RunAdvice counts = rest.toBuilder().setOperatorCounts(true).build();
+        inEpoch1(FuseState.INTACT, false, 0);
+        supervision.advise(counts);
+        assertThat(supervision.advice()).isEqualTo(counts);
+
+        agent.attached = false;
+        assertThat(supervision.advice()).isEqualTo(rest);
+
+        agent.attached = true;
+        assertThat(supervision.advice()).isEqualTo(counts);
+    }
+
+    @Test
+    void adviceNeverSaysThatTheOperatorCountsUnderFateNone() {
+        agent.epochs = List.of(new EpochStatus(roster(1, 1, Fate.NONE), FuseState.INTACT, false, 0));
+
+        supervision.advise(RunAdvice.newBuilder().setOperatorCounts(true).build());
+
+        assertThat(supervision.advice().getOperatorCounts()).isFalse();
+    }
 }
