@@ -238,6 +238,7 @@ SERVERS = {
             "stops": 1,
             "recovers": 1,
             "fusebox-run: the command ended with exit code 0: restart 1 of 3, with the group": 0,
+            "fusebox-run: the command ended with exit code 0: the operator counts the failure": 0,
         },
     ),
     "replica of one pod": Shape(replica(server("serve"), server("serve"), 1), "Serves", {"serves": 1}),
@@ -265,7 +266,7 @@ SERVERS = {
         ),
         "Serves",
         {"serves": 2},
-        says=("exit code 0: restart 1 of 3",),
+        says=("the command ended with exit code 0: ",),
     ),
 }
 KUBEFLOW_AND_VOLCANO = {
@@ -289,7 +290,7 @@ KUBEFLOW_AND_VOLCANO = {
         volcano_job(task("rank", pod(CRASHES_ONCE), 2), policies=[{"event": "PodFailed", "action": "RestartJob"}]),
         "Completes",
         {"tries": 2},
-        says=("restart 1 of 3",),
+        says=("the command ended with exit code 1: ",),
     ),
     "volcano job that a task completes": Shape(
         volcano_job(

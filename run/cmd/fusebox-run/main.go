@@ -192,18 +192,19 @@ func superviseCommand(
 		go cmd.probes.Forward(ctx, o.Server, cmd.vitals().Read, local.Client.ReportRanks)
 	}
 	supervisor := &supervise.Supervisor{
-		Group:       group,
-		Command:     cmd,
-		Signals:     signals,
-		Lifeline:    local.Lifeline(),
-		Grace:       o.Grace,
-		SaveWithin:  o.SaveWithin,
-		Wait:        o.Wait,
-		WaitForAll:  o.WaitForAll,
-		Restarts:    o.Restarts,
-		GiveUpAfter: o.GiveUpAfter,
-		LabelledJob: o.ByLabel && !o.Server,
-		Log:         log,
+		Group:           group,
+		Command:         cmd,
+		Signals:         signals,
+		Lifeline:        local.Lifeline(),
+		Grace:           o.Grace,
+		SaveWithin:      o.SaveWithin,
+		Wait:            o.Wait,
+		WaitForAll:      o.WaitForAll,
+		Restarts:        o.Restarts,
+		DefaultRestarts: o.DefaultRestarts,
+		GiveUpAfter:     o.GiveUpAfter,
+		LabelledJob:     o.ByLabel && !o.Server,
+		Log:             log,
 	}
 	if o.Server {
 		supervisor.HookRuns, supervisor.Server = process.HookRuns, cmd

@@ -95,6 +95,9 @@ type Advice struct {
 	FailWithRank bool `json:"failWithRank"`
 	// Serves is whether the group decides about its pods' readiness, so that the command answers requests.
 	Serves bool `json:"serves"`
+	// OperatorCounts is whether the operator counts the job's failures, and ends a job that keeps failing. The agent
+	// leaves it out while it has no operator, and under fate None.
+	OperatorCounts bool `json:"operatorCounts"`
 }
 
 // Report tells the agent the supervisor's state, and returns its first answer.

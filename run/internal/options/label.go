@@ -68,6 +68,7 @@ func (o *Options) setLimit(hasRestarts bool, environment func(string) string, lo
 		log(fmt.Sprintf("replacing PET_MAX_RESTARTS=%d by 0: the command starts again with its group instead, "+
 			"up to %d times", theirs, o.Restarts))
 	}
+	o.DefaultRestarts = !hasRestarts
 	if hasRestarts {
 		o.FailureLimit = min(o.Restarts, math.MaxInt32-1) + 1
 	}

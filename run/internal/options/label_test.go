@@ -68,3 +68,20 @@ func TestTorchrunKeepsItsRestartsIfItsRendezvousOutlivesIt(t *testing.T) {
 		}
 	}
 }
+
+func TestRestartsAreADefaultUnlessTheAnnotationOrTorchrunHasALimit(t *testing.T) {
+	for _, c := range []struct {
+		annotation, theirs string
+		isDefault          bool
+	}{
+		{"", "", true},
+		{"--give-up-after=9", "", true},
+		{"--restarts=many", "", true},
+		{"--restarts=3", "", false},
+		{"", "100", false},
+	} {
+		if o, _ := wrapped(t, c.annotation, c.theirs, "torchrun"); o.DefaultRestarts != c.isDefault {
+			t.Errorf("%+v: %+v", c, o)
+		}
+	}
+}

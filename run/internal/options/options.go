@@ -62,12 +62,14 @@ type Options struct {
 	// CommandFollowsMembers is whether the command directly follows the hosts, and so may be a host of an unquoted
 	// list.
 	CommandFollowsMembers bool
-	// ByLabel is whether the label fusebox.dev/run has written the command line. The next four fields need it.
+	// ByLabel is whether the label fusebox.dev/run has written the command line. The next five fields need it.
 	ByLabel bool
 	// Server is whether the pod's containers never finish.
 	Server bool
 	// FailureLimit is the number of failures at which the user's own options end the command; 0 for none.
 	FailureLimit int
+	// DefaultRestarts is whether Restarts is only the label's default, and no limit that the user has set.
+	DefaultRestarts bool
 	// OwnWait is whether the user's own options say how long a member that is done waits for the others.
 	OwnWait bool
 	// Ignored has each option of the annotation that was left out, with the reason.

@@ -20,10 +20,33 @@ type charge struct {
 	own bool
 	// unsettled is whether it counts as one that no pod is known to be charged for.
 	unsettled bool
-	// logged is whether the log has counted the restart already.
+	// logged is whether the log has named the failure as this pod's own already.
 	logged bool
 	// hung is whether the fuse burnt for a hang.
 	hung bool
+	// leftToOperator is whether the operator counted the job's failures when the command ended.
+	leftToOperator bool
+}
+
+// failureCounts sums up settled charges.
+type failureCounts struct {
+	// own counts the failures that were charged to this pod, and unsettled those that were charged to none.
+	own, unsettled int
+}
+
+func (c *failureCounts) add(settled charge) {
+	if settled.own {
+		c.own++
+	}
+	if settled.unsettled {
+		c.unsettled++
+	}
+}
+
+// leavesCountToOperator returns whether a failure counts against no limit of this supervisor under that advice. When
+// the operator counts, a second count would end a job that gets further, because only the operator compares the steps.
+func (s *Supervisor) leavesCountToOperator(advice agent.Advice) bool {
+	return s.DefaultRestarts && advice.OperatorCounts
 }
 
 // chargeFor counts the end of a command, and returns whether a pause is due.
@@ -36,7 +59,7 @@ func (s *Supervisor) chargeFor(x *execution) (pauses bool) {
 	own := fatal && (x.report.burntFuse || x.state.burntByVictim)
 	s.lastCharge = &charge{
 		epoch: s.world.Epoch, own: own, unsettled: (x.report.burntFuse || x.state.hung) && !own,
-		logged: x.report.burntFuse && own, hung: x.state.hung,
+		logged: x.report.burntFuse && own, hung: x.state.hung, leftToOperator: x.leftToOperator,
 	}
 	if x.state.requested {
 		if s.requests++; s.requests > 1 {
@@ -45,7 +68,7 @@ func (s *Supervisor) chargeFor(x *execution) (pauses bool) {
 		}
 	}
 	// A hung job has already waited for its limit.
-	return (own && s.failures > 0) || (s.lastCharge.unsettled && s.unsettled > 1 && !x.state.hung)
+	return (own && s.recent.own > 0) || (s.lastCharge.unsettled && s.recent.unsettled > 1 && !x.state.hung)
 }
 
 // reviewLastEpoch logs why the previous epoch ended, and settles its charge. It returns false, and sets the exit code,
@@ -72,14 +95,14 @@ func (s *Supervisor) reviewLastEpoch() (goesOn bool) {
 	hung := s.lastCharge != nil && s.lastCharge.hung
 	s.settle(blame)
 	switch {
-	case s.failures > s.Restarts:
+	case s.counted.own > s.Restarts:
 		s.Log(fmt.Sprintf("the command has failed after %d restarts: giving up", s.Restarts))
-	case s.unsettled-extraUnsettled > s.Restarts && hung:
+	case s.counted.unsettled-extraUnsettled > s.Restarts && hung:
 		s.Log(fmt.Sprintf("the job has hung or failed %d times without ten minutes of work in between: giving up; "+
-			"see the reports of the hangs above, or raise --restarts", s.unsettled))
-	case s.unsettled-extraUnsettled > s.Restarts:
+			"see the reports of the hangs above, or raise --restarts", s.counted.unsettled))
+	case s.counted.unsettled-extraUnsettled > s.Restarts:
 		s.Log(fmt.Sprintf("the job has failed %d times, and no pod is known to be the cause: giving up; "+
-			"compare the logs of all ranks, and check the network between them", s.unsettled))
+			"compare the logs of all ranks, and check the network between them", s.counted.unsettled))
 	default:
 		return true
 	}
@@ -97,16 +120,19 @@ func (s *Supervisor) settle(blame agent.Blame) {
 	if blame.Epoch == seen.epoch {
 		final.own, final.unsettled = blame.Charged, blame.Unsettled && !blame.Charged
 	}
-	if final.own {
-		s.failures++
+	s.recent.add(final)
+	// When the operator was away at the failure and is back now, it has learnt of the failure before this epoch.
+	if seen.leftToOperator || s.leavesCountToOperator(s.firstRenewal.Advice) {
+		if final.own && !seen.logged {
+			s.Log(fmt.Sprintf("this pod's command caused the end of epoch %d: the operator counts the failure", seen.epoch))
+		}
+		return
 	}
-	if final.unsettled {
-		s.unsettled++
-	}
+	s.counted.add(final)
 	switch {
-	case final.own && s.failures <= s.Restarts && !seen.logged:
+	case final.own && s.counted.own <= s.Restarts && !seen.logged:
 		s.Log(fmt.Sprintf("this pod's command caused the end of epoch %d: restart %d of %d",
-			seen.epoch, s.failures, s.Restarts))
+			seen.epoch, s.counted.own, s.Restarts))
 	case seen.own && !final.own:
 		s.Log(fmt.Sprintf("the end of epoch %d does not count against this pod's --restarts", seen.epoch))
 	}

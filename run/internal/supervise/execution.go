@@ -25,6 +25,8 @@ type execution struct {
 	// report arrives some time after the machine has a cause.
 	report   report
 	reported bool
+	// leftToOperator is whether the operator counted the job's failures when the machine got its cause.
+	leftToOperator bool
 
 	// background holds the goroutines that talk to the agent and send to fromAgent, until ctx ends.
 	background sync.WaitGroup
@@ -173,6 +175,7 @@ func (x *execution) stepAt(event any, now time.Time) error {
 	}
 	if next.cause != x.state.cause {
 		x.resetFailuresAfter(time.Since(x.begunAt) - next.hungFor)
+		x.leftToOperator = x.leavesCountToOperator(next.lease.latest.Advice)
 		x.startReport(next.cause, next.exitCode, next.hung)
 	}
 	x.state = next

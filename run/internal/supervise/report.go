@@ -80,7 +80,7 @@ func (x *execution) tellAgent(why cause, code int) (result report) {
 // reportFailure burns the fuse for a command that has exited by itself.
 func (x *execution) reportFailure(code int) (result report) {
 	exitedAt, ctx := time.Now(), x.ctx
-	isLast := x.failures >= x.Restarts
+	isLast := !x.leftToOperator && x.counted.own >= x.Restarts
 	if isLast {
 		// An absent agent must not hold up the end.
 		var cancel context.CancelFunc
@@ -108,8 +108,10 @@ func (x *execution) reportFailure(code int) (result report) {
 		x.Log(ended + " after it lost a peer: it starts again with the group")
 	case !result.burntFuse:
 		x.Log(ended + " after the fuse had burnt: it starts again with the group")
+	case x.leftToOperator:
+		x.Log(ended + ": the operator counts the failure")
 	case !isLast:
-		x.Log(fmt.Sprintf("%s: restart %d of %d, with the group", ended, x.failures+1, x.Restarts))
+		x.Log(fmt.Sprintf("%s: restart %d of %d, with the group", ended, x.counted.own+1, x.Restarts))
 	default:
 		result.givesUp = true
 		if x.Restarts > 0 {

@@ -58,6 +58,7 @@ type scene struct {
 	restarts, giveUpAfter int
 	wait, saveWithin      time.Duration
 	waitForAll            bool
+	defaultRestarts       bool
 	// hookRuns makes the command a server.
 	hookRuns    func() bool
 	labelledJob bool
@@ -136,7 +137,7 @@ func play(t *testing.T, c scene) *stage {
 		code = (&Supervisor{
 			Group: p, Lifeline: p, Command: p, Signals: signals, Grace: 5 * s, Wait: cmp.Or(c.wait, 10*time.Minute),
 			WaitForAll: c.waitForAll, Restarts: c.restarts, GiveUpAfter: c.giveUpAfter, SaveWithin: c.saveWithin,
-			HookRuns: c.hookRuns, Server: p, LabelledJob: c.labelledJob,
+			HookRuns: c.hookRuns, Server: p, LabelledJob: c.labelledJob, DefaultRestarts: c.defaultRestarts,
 			Log: func(line string) { p.locked(func() { p.log = append(p.log, line) }) },
 		}).Run()
 	})

@@ -60,6 +60,8 @@ type Supervisor struct {
 	WaitForAll bool
 	// Restarts is how many failures of the command itself are followed by another try.
 	Restarts int
+	// DefaultRestarts is whether Restarts is only the default of a label. It then does not apply while the operator counts.
+	DefaultRestarts bool
 	// GiveUpAfter is how often the job may fail with one exit code at one step; 0 for any number.
 	GiveUpAfter int
 	// LabelledJob is whether a label has wrapped a command whose exit with 0 tells its controller that the work is done.
@@ -89,8 +91,10 @@ type Supervisor struct {
 	lastCode int
 	// done is whether the latest command has succeeded.
 	done bool
-	// failures counts those that were charged to this pod, and unsettled the epochs whose failure was charged to none.
-	failures, unsettled int
+	// recent has all failures since the last steady run, and decides about pauses.
+	recent failureCounts
+	// counted has those of them that the operator did not count, and decides about giving up.
+	counted failureCounts
 	// requests counts the epochs that the program's own signals have ended.
 	requests int
 	// lastCharge is that of the latest command, until the next epoch confirms or corrects it.
@@ -245,7 +249,7 @@ func (s *Supervisor) exitOn(err error) state {
 
 func (s *Supervisor) resetFailuresAfter(ran time.Duration) {
 	if ran >= steadyTime {
-		s.failures, s.unsettled, s.requests = 0, 0, 0
+		s.recent, s.counted, s.requests = failureCounts{}, failureCounts{}, 0
 		s.pause.Reset()
 	}
 }
