@@ -4,6 +4,7 @@ import dev.fusebox.agent.supervisor.SupervisorAnswer;
 import dev.fusebox.agent.supervisor.SupervisorState;
 import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.time.Nanos;
+import dev.fusebox.proto.v1.RunAdvice;
 import dev.fusebox.proto.v1.SupervisorReport.State;
 import dev.fusebox.world.cluster.SimLocalApi.EpochEnd;
 import dev.fusebox.world.cluster.SupervisorMachine.Cause;
@@ -24,15 +25,19 @@ final class Execution {
     boolean burntFuse;
     boolean givesUp;
 
+    /** Whether the operator counted the job's failures when the machine got its cause. */
+    boolean leftToOperator;
+
     /** For how long the job had hung, if that has ended the epoch. */
     OptionalInt hungSeconds = OptionalInt.empty();
 
     private final SimSupervisor supervisor;
     private final SimProcess process;
     private final AgentClient client;
-    private final boolean mayRestart;
+    private final boolean hasRestartLeft;
     private final SupervisorTrace trace;
     private Runnable stopRenewals = () -> {};
+    private RunAdvice advice;
     private int heldMilliseconds;
     private Runnable stopWatching;
     private Runnable cancelTimer = () -> {};
@@ -42,11 +47,13 @@ final class Execution {
     private boolean reportPending;
     private boolean finished;
 
-    private record Renewal(SupervisorAnswer answer, long requestedAt) {}
+    private record Renewal(SupervisorAnswer answer, RunAdvice advice, long requestedAt) {}
 
-    Execution(SimSupervisor supervisor, Ranks ranks, SupervisorAnswer first, boolean mayRestart) {
+    Execution(SimSupervisor supervisor, Ranks ranks, SimSupervisor.Answer answer, boolean hasRestartLeft) {
+        SupervisorAnswer first = answer.renewal();
+        advice = answer.advice();
         this.supervisor = supervisor;
-        this.mayRestart = mayRestart;
+        this.hasRestartLeft = hasRestartLeft;
         process = supervisor.process;
         client = supervisor.client;
         epoch = ranks.epoch();
@@ -70,10 +77,11 @@ final class Execution {
         SupervisorState running = supervisor.state(State.RUNNING, epoch).holding(heldMilliseconds);
         AgentClient.Route<Renewal> route = (api, send) -> {
             long requestedAt = process.nowNanos();
-            return api.holdLease(supervisor.caller, running, answer -> send.accept(new Renewal(answer, requestedAt)));
+            return api.holdLease(
+                    supervisor.caller, running, answer -> send.accept(new Renewal(answer, api.advice(), requestedAt)));
         };
         stopRenewals.run();
-        stopRenewals = client.hold(route, renewal -> onRenewal(renewal.answer(), renewal.requestedAt()))::close;
+        stopRenewals = client.hold(route, this::onRenewal)::close;
     }
 
     /** Returns whether the machine takes the event. A timer that is due at the same time comes first. */
@@ -126,9 +134,14 @@ final class Execution {
     }
 
     /** A supervisor of 0.3.0 sleeps through a renewal that says nothing new. */
-    private void onRenewal(SupervisorAnswer answer, long requestedAt) {
+    private void onRenewal(Renewal renewal) {
+        SupervisorAnswer answer = renewal.answer();
+        long requestedAt = renewal.requestedAt();
         if (!takes("renewal " + trace.of(answer, requestedAt))) {
             return;
+        }
+        if (answer.timeoutMilliseconds() >= 0) {
+            advice = renewal.advice();
         }
         machine.renew(answer.hardLease(), requestedAt);
         if (answer.hardLease().milliseconds() != heldMilliseconds) {
@@ -179,6 +192,7 @@ final class Execution {
     private void startReport() {
         supervisor.world.log(command + " must end: " + machine.cause);
         reportBegun = true;
+        leftToOperator = supervisor.leavesCountToOperator(advice);
         reportPending = machine.cause != Cause.SIGNALLED;
         switch (machine.cause) {
             case FAILED -> reportFailure();
@@ -194,6 +208,7 @@ final class Execution {
     }
 
     private void reportFailure() {
+        boolean mayRestart = leftToOperator || hasRestartLeft;
         boolean own = !command.crash.blamesPeer();
         Trigger trigger = own ? Trigger.COMMAND_FAILED : Trigger.COMMAND_LOST_PEER;
         Consumer<Boolean> onBurn = first -> {

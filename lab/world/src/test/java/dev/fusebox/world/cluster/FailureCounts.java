@@ -8,12 +8,25 @@ final class FailureCounts {
     private static final int EXTRA_UNSETTLED = 5;
 
     private final int restarts;
-    private int own;
-    private int unsettled;
+
+    /** All failures since the last steady run. They decide about pauses. */
+    private Counts recent = Counts.NONE;
+
+    /** Those of them that the operator did not count. They decide about giving up. */
+    private Counts counted = Counts.NONE;
+
     private Optional<Charge> last = Optional.empty();
 
     /** What the end of a command costs its pod, until the operator's blame replaces that. */
-    private record Charge(long epoch, boolean own, boolean unsettled) {}
+    private record Charge(long epoch, boolean own, boolean unsettled, boolean leftToOperator) {}
+
+    private record Counts(int own, int unsettled) {
+        static final Counts NONE = new Counts(0, 0);
+
+        Counts plus(Charge settled) {
+            return new Counts(own + (settled.own ? 1 : 0), unsettled + (settled.unsettled ? 1 : 0));
+        }
+    }
 
     FailureCounts(int restarts) {
         this.restarts = restarts;
@@ -21,34 +34,36 @@ final class FailureCounts {
 
     /** Is called when a command has worked for ten minutes. */
     void reset() {
-        own = 0;
-        unsettled = 0;
+        recent = Counts.NONE;
+        counted = Counts.NONE;
     }
 
     boolean mayRestart() {
-        return own < restarts;
+        return counted.own < restarts;
     }
 
     /** Counts the end of a command, and returns whether a pause is due. */
-    boolean charge(long epoch, boolean burntFuse, boolean isOwn, boolean hung) {
-        Charge charge = new Charge(epoch, isOwn, (burntFuse || hung) && !isOwn);
+    boolean charge(long epoch, boolean burntFuse, boolean isOwn, boolean hung, boolean leftToOperator) {
+        Charge charge = new Charge(epoch, isOwn, (burntFuse || hung) && !isOwn, leftToOperator);
         last = Optional.of(charge);
-        return (isOwn && own > 0) || (charge.unsettled && unsettled > 1 && !hung);
+        return (isOwn && recent.own > 0) || (charge.unsettled && recent.unsettled > 1 && !hung);
     }
 
     /** Settles the last charge before the next command, and returns whether the supervisor goes on. */
-    boolean settle(String pod, Optional<Blame> blame) {
+    boolean settle(String pod, Optional<Blame> blame, boolean operatorCountsNow) {
         last.ifPresent(seen -> {
             Charge settled = blame.filter(known -> known.getEpoch() == seen.epoch)
                     .map(known -> {
                         boolean charged = known.getChargedList().contains(pod);
-                        return new Charge(seen.epoch, charged, known.getUnsettled() && !charged);
+                        return new Charge(seen.epoch, charged, known.getUnsettled() && !charged, seen.leftToOperator);
                     })
                     .orElse(seen);
-            own += settled.own ? 1 : 0;
-            unsettled += settled.unsettled ? 1 : 0;
+            recent = recent.plus(settled);
+            if (!seen.leftToOperator && !operatorCountsNow) {
+                counted = counted.plus(settled);
+            }
         });
         last = Optional.empty();
-        return own <= restarts && unsettled - EXTRA_UNSETTLED <= restarts;
+        return counted.own <= restarts && counted.unsettled - EXTRA_UNSETTLED <= restarts;
     }
 }

@@ -51,6 +51,9 @@ final class SimSupervisor {
     /** The epoch that this supervisor has burnt because it joined late. */
     private long burntEpoch;
 
+    /** The agent's answer to a report, and the advice that comes with it. */
+    record Answer(SupervisorAnswer renewal, RunAdvice advice) {}
+
     SimSupervisor(World world, SimPod pod, SimJob job, int number, Runnable onExit) {
         this.world = world;
         this.pod = pod;
@@ -170,22 +173,34 @@ final class SimSupervisor {
             return;
         }
         SupervisorState running = state(State.RUNNING, epoch);
-        client.call(api -> api.report(caller, running), TIMEOUT_SECONDS, answer -> answer.filter(
-                        renewal -> renewal.intact() || renewal.timeoutMilliseconds() == 0)
-                .ifPresentOrElse(renewal -> start(intact.ranks(), renewal), again));
+        client.call(
+                api -> new Answer(api.report(caller, running), api.advice()), TIMEOUT_SECONDS, answer -> answer.filter(
+                                first -> first.renewal.intact() || first.renewal.timeoutMilliseconds() == 0)
+                        .ifPresentOrElse(first -> start(intact.ranks(), first), again));
     }
 
-    private void start(Ranks ranks, SupervisorAnswer renewal) {
+    private void start(Ranks ranks, Answer first) {
         if (ending) {
             return;
         }
-        if (!failures.settle(pod.name, Optional.of(pod.blame).filter(any -> job.labelled))) {
+        if (!failures.settle(
+                pod.name, Optional.of(pod.blame).filter(any -> job.labelled), leavesCountToOperator(first.advice))) {
             exit("gives up");
             return;
         }
         lastEpoch = ranks.epoch();
-        execution = Optional.of(new Execution(this, ranks, renewal, failures.mayRestart()));
+        execution = Optional.of(new Execution(this, ranks, first, failures.mayRestart()));
         job.referee.setWaiting(pod, false);
+    }
+
+    /** Returns whether a failure counts against no limit of this supervisor under that advice. */
+    boolean leavesCountToOperator(RunAdvice advice) {
+        return job.labelled && !hasLimitOfUser() && pod.release == Release.CURRENT && advice.getOperatorCounts();
+    }
+
+    /** The only limit that the user of a simulated labelled job sets is {@code --restarts=0}. */
+    private boolean hasLimitOfUser() {
+        return job.labelled && job.restarts == 0;
     }
 
     /** Watches the epoch until its end, and returns what stops that sooner. */
@@ -254,7 +269,12 @@ final class SimSupervisor {
         boolean counts = ended.machine.cause == SupervisorMachine.Cause.FAILED
                 || ended.machine.cause == SupervisorMachine.Cause.EPOCH_OVER;
         boolean pauses = counts
-                && failures.charge(ended.epoch, ended.burntFuse, ended.isOwnFailure(), ended.hungSeconds.isPresent());
+                && failures.charge(
+                        ended.epoch,
+                        ended.burntFuse,
+                        ended.isOwnFailure(),
+                        ended.hungSeconds.isPresent(),
+                        ended.leftToOperator);
         Runnable backOff = () ->
                 report(State.PAUSED, ended.epoch, () -> process.afterSeconds(pause.nextNanos() / 1e9, this::meet));
         client.post(api -> api.application().restarted(caller), TIMEOUT_SECONDS, pauses ? backOff : this::meet);
@@ -283,7 +303,7 @@ final class SimSupervisor {
                 state,
                 epoch,
                 1_000 * job.settings.longestGraceSeconds(),
-                job.labelled && job.restarts == 0 ? 1 : 0,
+                hasLimitOfUser() ? 1 : 0,
                 0,
                 pod.release == Release.CURRENT ? onJoin : SupervisorReport.OnJoin.UNSTATED,
                 Optional.of(SupervisorOptions.newBuilder()
