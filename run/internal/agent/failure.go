@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/url"
 	"strings"
+	"time"
 )
 
 // Symptom is what a supervisor has seen of a failure. The empty value means that it has seen none.
@@ -36,6 +37,9 @@ type Failure struct {
 	// WithheldLines take the place of ErrorLines that must stay in the pod. Agents up to 0.4.0 ignore them.
 	WithheldLines string `json:"withheldLines,omitempty"`
 }
+
+// reviewTimeout limits each question about the previous epoch, because the next command waits for the answer.
+const reviewTimeout = time.Second
 
 // Blame is the operator's finding about an epoch that commands have ended. The zero value means that there is none.
 type Blame struct {
@@ -99,12 +103,12 @@ func (c Client) ReportFailure(ctx context.Context, group string, failure Failure
 
 // Blame returns the operator's finding about the group's latest burnt epoch.
 func (c Client) Blame(ctx context.Context, group string) (blame Blame, err error) {
-	err = c.call(ctx, "GET", "/v1/groups/"+url.PathEscape(group)+"/blame", "", shortTimeout, &blame)
+	err = c.call(ctx, "GET", "/v1/groups/"+url.PathEscape(group)+"/blame", "", reviewTimeout, &blame)
 	return blame, err
 }
 
 // FirstError returns the error that ended the group's previous epoch.
 func (c Client) FirstError(ctx context.Context, group string) (first FirstError, err error) {
-	err = c.call(ctx, "GET", "/v1/groups/"+url.PathEscape(group)+"/first-error", "", shortTimeout, &first)
+	err = c.call(ctx, "GET", "/v1/groups/"+url.PathEscape(group)+"/first-error", "", reviewTimeout, &first)
 	return first, err
 }

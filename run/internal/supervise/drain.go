@@ -6,8 +6,12 @@ import (
 	"time"
 )
 
-// quietTime is how long a server must have had no client. A Service sends requests for a moment after a pod's deletion.
-const quietTime = 2 * time.Second
+const (
+	// quietTime is how long a server must have had no client. A Service sends requests for a moment after a pod's deletion.
+	quietTime = 2 * time.Second
+	// clientsPeriod is how often a drain looks for clients. It is far below quietTime, so that few requests go unseen.
+	clientsPeriod = 100 * time.Millisecond
+)
 
 // Server is a command that answers requests. process.Host describes its methods.
 type Server interface {
@@ -29,7 +33,7 @@ type drain struct {
 
 // limit returns the earlier of that time, which is zero for never, and the next look at the clients.
 func (d *drain) limit(wakeAt time.Time) time.Time {
-	if next := time.Now().Add(tick); d.holds && (wakeAt.IsZero() || next.Before(wakeAt)) {
+	if next := time.Now().Add(clientsPeriod); d.holds && (wakeAt.IsZero() || next.Before(wakeAt)) {
 		return next
 	}
 	return wakeAt

@@ -12,6 +12,9 @@ const (
 	reportTimeout = time.Second
 	// slowEndTime is how long processes may take to end before a log line says so.
 	slowEndTime = 5 * time.Second
+	// leastTeardownTime is how long killed processes get to end when --wait is shorter. Without it, a short --wait would
+	// make an ordinary end look like a hang in the kernel.
+	leastTeardownTime = 5 * time.Second
 )
 
 // ending is the progress of the end of a command's processes.
@@ -72,7 +75,7 @@ func (m *machine) hasPassed(deadline time.Time) bool {
 
 // awaitTeardown waits for killed processes. The kernel may need a minute to release their pinned memory.
 func (m *machine) awaitTeardown(left int) {
-	if m.out.kill = true; m.now.Sub(m.killAt) >= max(m.wait, slowEndTime) {
+	if m.out.kill = true; m.now.Sub(m.killAt) >= max(m.wait, leastTeardownTime) {
 		m.out.err = fmt.Errorf("%s did not end within --wait (%v) after SIGKILL, and may hang in the kernel: "+
 			"ending without a restart; check the node", processes(left), m.wait)
 		return

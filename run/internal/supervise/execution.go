@@ -10,8 +10,13 @@ import (
 	"fusebox.dev/run/internal/rankwatch"
 )
 
-// interruptDelay is how much later than the command this program may see a Ctrl-C, which a terminal sends to both.
-const interruptDelay = 100 * time.Millisecond
+const (
+	// interruptDelay is how much later than the command this program may see a Ctrl-C, which a terminal sends to both.
+	interruptDelay = 100 * time.Millisecond
+	// sigtermAfterHookTime is how long a server's exit with 0 waits for SIGTERM. When a preStop hook has stopped the
+	// server, the kubelet sends that signal only after the hook has ended.
+	sigtermAfterHookTime = time.Second
+)
 
 // execution is one run of the command. Its loop passes all events to a machine and carries out the actions. It never
 // waits for the agent, so that a stalled agent cannot delay a signal.
@@ -132,7 +137,7 @@ func (x *execution) onExit(code int) {
 	case code == 0 && x.HookRuns != nil:
 		// A hook that has stopped the server either still runs, or is followed by SIGTERM.
 		hookRan := x.HookRuns()
-		if x.awaitSignal(preStopTimeout); !hookRan || !x.HookRuns() {
+		if x.awaitSignal(sigtermAfterHookTime); !hookRan || !x.HookRuns() {
 			event = exitedUnasked{}
 		}
 	}

@@ -11,6 +11,10 @@ import (
 	"fusebox.dev/run/internal/agent"
 )
 
+// lastBurnTimeout limits the burn for a command that has no restart left, so that an absent agent does not hold up the
+// supervisor's exit.
+const lastBurnTimeout = time.Second
+
 // report is the result of telling the agent why a command ends.
 type report struct {
 	diagnosis
@@ -82,9 +86,8 @@ func (x *execution) reportFailure(code int) (result report) {
 	exitedAt, ctx := time.Now(), x.ctx
 	isLast := !x.leftToOperator && x.counted.own >= x.Restarts
 	if isLast {
-		// An absent agent must not hold up the end.
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, reportTimeout)
+		ctx, cancel = context.WithTimeout(ctx, lastBurnTimeout)
 		defer cancel()
 	}
 	// A server's exit with 0 reads like any other exit without a signal.

@@ -18,6 +18,9 @@ const (
 	exitLead = 50 * time.Millisecond
 	// wentOnTime is how long a command must have gone on after a traceback for a later exception to replace it.
 	wentOnTime = 2 * time.Second
+	// launcherWentOnTime replaces wentOnTime under torchrun, whose other workers fail after the first, and which ends
+	// seconds later.
+	launcherWentOnTime = 5 * time.Second
 )
 
 var (
@@ -121,8 +124,7 @@ func wasKilled(code int, lastLines string) bool {
 func wentOn(at time.Time, seen output) bool {
 	all, least := exceptions(seen.lastLines), wentOnTime
 	if workerEnded.MatchString(seen.lastLines) {
-		// The other workers of torchrun fail after the first, and it ends seconds later.
-		least = slowEndTime
+		least = launcherWentOnTime
 	}
 	return at.Sub(seen.tracebackAt) >= least && len(all) > 0 && !strings.Contains(seen.traceback, all[len(all)-1])
 }

@@ -1,7 +1,6 @@
 package dev.fusebox.agent.application;
 
 import dev.fusebox.core.member.Input;
-import dev.fusebox.core.member.OwnState;
 import dev.fusebox.core.time.Nanos;
 
 /**
@@ -10,6 +9,8 @@ import dev.fusebox.core.time.Nanos;
  * the exit is a failure. Until then the member hears nothing of it. On the loop's thread.
  */
 final class PendingExit {
+    /** The wait for a leave that is already on its way when the lifeline closes. No container restarts this fast. */
+    private static final long SHORTEST_NANOS = Nanos.ofMillis(100);
 
     /** Without an operator, the wait for an exec hook in a pod whose kubelet also runs it after a crash, but later. */
     private static final long EXEC_HOOK_NANOS = Nanos.ofMillis(400);
@@ -45,7 +46,7 @@ final class PendingExit {
 
     /** Returns the time from the exit to its deadline. */
     private long waitNanos() {
-        long nanos = OwnState.LEAVE_GRACE_NANOS;
+        long nanos = SHORTEST_NANOS;
         if (state == State.AWAITS_ANSWER || (state == State.AWAITS_HOOK && environment.hookProvesPlan())) {
             nanos = Math.min(ApplicationHealth.LONGEST_PROOF_NANOS, (long) (PROOF_NANOS * environment.slowdown()));
         } else if (state == State.AWAITS_HOOK && environment.hasExecHook()) {
@@ -109,7 +110,7 @@ final class PendingExit {
     }
 
     private boolean isRecent() {
-        return environment.nowNanos() - closedNanos < OwnState.LEAVE_GRACE_NANOS;
+        return environment.nowNanos() - closedNanos < SHORTEST_NANOS;
     }
 
     private void enter(State next) {

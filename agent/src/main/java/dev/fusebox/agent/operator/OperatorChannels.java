@@ -21,6 +21,8 @@ public final class OperatorChannels {
     private static final int CONNECT_TIMEOUT_MILLISECONDS = 1_000;
     /** The shortest that gRPC allows. After a burn, {@link AckDeadline} notices a lost operator sooner. */
     private static final int KEEP_ALIVE_SECONDS = 10;
+    /** When a ping gets no answer for this long, the channel closes, so that the agent can try another replica. */
+    private static final int KEEP_ALIVE_TIMEOUT_SECONDS = 5;
 
     private static final int RESOLUTIONS_WAITING = 16;
 
@@ -63,7 +65,7 @@ public final class OperatorChannels {
                 .proxyDetector(address -> null)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLISECONDS)
                 .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
-                .keepAliveTimeout(KEEP_ALIVE_SECONDS / 2, TimeUnit.SECONDS)
+                .keepAliveTimeout(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .maxInboundMessageSize(MAX_MESSAGE_BYTES)
                 .build();
     }

@@ -273,7 +273,7 @@ public final class Member {
                 groups.all().forEach(g -> g.ends().judge(nowNanos));
             }
             case Input.ApplicationFailing failing ->
-                self.failUnlessLeaving(failing.reason(), nowNanos + OwnState.LEAVE_GRACE_NANOS);
+                self.failUnlessLeaving(failing.reason(), nowNanos + OwnState.CHECK_GRACE_NANOS);
             case Input.ApplicationHealthy well -> self.applicationIsBack();
             case Input.ApplicationLeaving leaving -> {
                 if (self.applicationLeaves()) {

@@ -15,11 +15,8 @@ import java.util.random.RandomGenerator;
 
 /** A member's own state, shared by its groups. Not thread-safe. */
 public final class OwnState {
-    /**
-     * How long a failed check or an exit waits for a leave that is on its way: the kubelet runs preStop and sends
-     * SIGTERM concurrently. No container restarts this fast.
-     */
-    public static final long LEAVE_GRACE_NANOS = Nanos.ofMillis(100);
+    /** How long to wait for a leave after a check failed: the kubelet runs preStop and sends SIGTERM concurrently. */
+    static final long CHECK_GRACE_NANOS = Nanos.ofMillis(100);
 
     /** How long to wait after SIGTERM for the operator to report a planned exit. */
     static final long TERMINATION_GRACE_NANOS = Nanos.ofMillis(250);

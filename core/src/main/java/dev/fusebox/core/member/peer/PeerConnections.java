@@ -35,6 +35,9 @@ public final class PeerConnections {
     /** A stream is reopened if it is silent for this long while traffic is expected. */
     private static final long SILENT_STREAM_NANOS = Nanos.ofMillis(2_000);
 
+    /** Timeout of a connect probe that measures the round trip to a peer. It is long, so that a distant peer answers. */
+    private static final long ROUND_TRIP_TIMEOUT_NANOS = Nanos.ofMillis(2_000);
+
     /**
      * The limit for a handshake. An agent that is starved of CPU needs seconds for it, and each new attempt would add to
      * its load. The transport reports a host that does not accept the connection sooner.
@@ -195,7 +198,7 @@ public final class PeerConnections {
         peer.dialBackoff.reset();
         dueNanos = nowNanos;
         peer.rttSamples = 0;
-        connectProbe(peer.id, self.nonce(), SILENT_STREAM_NANOS, nowNanos);
+        connectProbe(peer.id, self.nonce(), ROUND_TRIP_TIMEOUT_NANOS, nowNanos);
         for (NumberedMessage<Payload> message : peer.link.resend()) {
             out.count(MetricCounter.RETRANSMISSIONS);
             send(peer.id, reliable(message));
@@ -233,7 +236,7 @@ public final class PeerConnections {
     private void resampleLongRoundTrip(Peer peer, long nowNanos) {
         long pauseNanos = Math.max(RTT_PAUSE_NANOS, peer.connectProbeSentNanos - peer.streamSinceNanos);
         if (ProbeRound.isLong(peer.roundTripNanos) && nowNanos - peer.connectProbeSentNanos >= pauseNanos) {
-            connectProbe(peer.id, self.nonce(), SILENT_STREAM_NANOS, nowNanos);
+            connectProbe(peer.id, self.nonce(), ROUND_TRIP_TIMEOUT_NANOS, nowNanos);
         }
     }
 
@@ -265,7 +268,7 @@ public final class PeerConnections {
             peer.roundTrip(nowNanos - peer.connectProbeSentNanos);
             peer.rttSamples++;
             if (peer.rttSamples < MAX_RTT_SAMPLES && ProbeRound.isLong(peer.roundTripNanos)) {
-                connectProbe(from, self.nonce(), SILENT_STREAM_NANOS, nowNanos);
+                connectProbe(from, self.nonce(), ROUND_TRIP_TIMEOUT_NANOS, nowNanos);
             }
         });
     }

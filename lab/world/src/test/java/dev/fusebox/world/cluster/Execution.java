@@ -17,6 +17,7 @@ import java.util.function.Consumer;
  */
 final class Execution {
     private static final double REPORT_SECONDS = SupervisorMachine.REPORT_TIMEOUT / 1e9;
+    private static final double LAST_BURN_SECONDS = 1;
     private static final double LEAVE_SECONDS = 2;
 
     final SimCommand command;
@@ -230,7 +231,7 @@ final class Execution {
         if (mayRestart) {
             client.insist(api -> api.burn(epoch, trigger), onBurn);
         } else {
-            client.call(api -> api.burn(epoch, trigger), REPORT_SECONDS, first -> onBurn.accept(first.orElse(true)));
+            client.call(api -> api.burn(epoch, trigger), LAST_BURN_SECONDS, first -> onBurn.accept(first.orElse(true)));
         }
     }
 
