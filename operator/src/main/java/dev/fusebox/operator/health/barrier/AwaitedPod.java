@@ -6,14 +6,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** A pod for which the next epoch waits. */
+/**
+ * A pod that keeps a job from starting its next attempt (epoch), with the reason that the group's status and the pods'
+ * logs show. Either the pod's command of the last epoch may still run, or its supervisor, {@code fusebox-run}, is not
+ * yet ready to start the next command.
+ *
+ * @param name the pod's name, or a phrase that stands for pods whose names this operator does not know
+ */
 public record AwaitedPod(String name, Reason reason) {
     /** Why a pod is awaited. */
     enum Reason {
+        /** The pod's agent reports that the command runs, and the time for ending it has not run out. */
         ENDING("the command of the last epoch is still ending", true),
+        /** The pod's agent reports that the command runs, although the supervisor must have sent SIGKILL by now. */
         SLOW_TO_END("the command has outlasted its --grace; see the pod's log", false),
+        /** The pod is being deleted, and its grace period has not run out. */
         TERMINATING("the pod terminates, and its command may save until the deletion deadline", true),
+        /** The pod is out of contact. Its supervisor kills the command by itself, but that time has not yet come. */
         FENCED("the command may still run, until the fence time has passed", true),
+        /** The pod is out of contact, and no other member has confirmed that the job stopped, so it may work on. */
         UNWITNESSED(
                 "the command may still run, and no member can tell; delete the pod by force once it has ended", true),
         NOT_STARTED("the application's container has not started", true),
@@ -21,6 +32,7 @@ public record AwaitedPod(String name, Reason reason) {
         PAUSED("fusebox-run pauses after repeated failures", true);
 
         private final String text;
+        /** Whether the other pods' supervisors may wait for this reason beyond their timeout, {@code --wait}. */
         private final boolean exemptFromWait;
 
         Reason(String text, boolean exemptFromWait) {
@@ -34,12 +46,14 @@ public record AwaitedPod(String name, Reason reason) {
         return reason == Reason.SLOW_TO_END;
     }
 
-    /** Returns whether the wait for these pods does not count against a supervisor's {@code --wait}. */
+    /**
+     * Returns whether the supervisors' timeout {@code --wait} is suspended. One pod with an exempt reason is enough.
+     */
     static boolean isExemptFromWait(List<AwaitedPod> pods) {
         return pods.stream().anyMatch(pod -> pod.reason.exemptFromWait);
     }
 
-    /** Returns the pods' names, sorted and by the text of their reason. */
+    /** Returns the pods' sorted names, grouped by the text of their reason. */
     public static Map<String, List<String>> byReason(List<AwaitedPod> pods) {
         return pods.stream()
                 .sorted(Comparator.comparing(AwaitedPod::reason).thenComparing(AwaitedPod::name))

@@ -17,21 +17,33 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Tells the supervisors of a group what its next epoch waits for. The message also says that the last epoch is over, so
- * an agent that has missed the burn cannot hold up the barrier. Not thread-safe; time is an argument.
+ * Tells the pods of a group why their job has not started its next attempt (epoch) yet. Each pod's agent passes the
+ * reason to its supervisor, {@code fusebox-run}, which logs it while it waits to start the job's command.
+ *
+ * <p>The message also says that the last epoch is over. When an agent has missed that end, its command would otherwise
+ * keep running, and so hold up the next epoch. Not thread-safe; time is an argument.
  */
 public final class BarrierMessages {
-    /** Most waits are shorter and need no message. In a large group, the reason changes with each member's report. */
+    /**
+     * The delay before the first message, and between two messages. Most waits are shorter and need no message, and in
+     * a large group the reason changes with each member's report.
+     */
     private static final long PERIOD_NANOS = 1_000_000_000L;
 
-    /** A new reason goes to every pod, so a larger group keeps its reason for longer: 10 s with 1000 pods. */
+    /**
+     * How long a reason is kept, for each pod of the group: 10 s with 1000 pods. A new reason costs a message to every
+     * pod, so a larger group changes it less often.
+     */
     private static final long REASON_NANOS_PER_POD = 10_000_000L;
 
+    /** The protocol's limit for {@code BarrierStatus.waiting_for}. */
     private static final int MAX_REASON_LENGTH = 1_024;
 
     private final AgentStates agentStates;
     private final FinishedMembers finished;
+    /** The last message that each agent was sent, by pod UID. */
     private final Map<String, OperatorMessage> sent = new HashMap<>();
+
     private Optional<Long> dueNanos = Optional.empty();
     private String shownReason = "";
     private long shownSinceNanos;
@@ -41,12 +53,12 @@ public final class BarrierMessages {
         this.finished = new FinishedMembers(agentStates);
     }
 
-    /** Forgets what the agent was sent, because it may have been lost with the old stream. */
+    /** Records that the agent has reconnected. It gets the message again, which the old stream may have lost. */
     public void reattached(String uid) {
         sent.remove(uid);
     }
 
-    /** Records the members of an epoch that is under way. */
+    /** Records the members of the running epoch, so that a later message can say whether too many have finished. */
     public void members(Set<String> members, GroupPods pods) {
         finished.update(members, pods);
     }
@@ -58,7 +70,13 @@ public final class BarrierMessages {
         dueNanos = Optional.empty();
     }
 
-    /** Returns the messages that are due while the group waits for that reason. */
+    /**
+     * Returns the messages that are due while the group waits for its next epoch.
+     *
+     * @param endedEpoch the number of the last epoch; 0 before the first
+     * @param reason what the group waits for, as text for the pods' logs
+     * @param awaited the pods that hold up the next epoch
+     */
     public List<AgentPush> update(
             GroupSpec spec, long endedEpoch, String reason, List<AwaitedPod> awaited, Evaluation now) {
         GroupPods pods = now.pods();
@@ -81,10 +99,11 @@ public final class BarrierMessages {
                 .setWaitingFor(shownReason)
                 .setExemptFromWait(AwaitedPod.isExemptFromWait(awaited))
                 .setCannotBegin(finished.leaveTooFew(pods, spec.minMembers()));
-        return changed(OperatorMessage.newBuilder().setBarrier(status).build(), pods.all());
+        return toAgentsThatLack(OperatorMessage.newBuilder().setBarrier(status).build(), pods.all());
     }
 
-    private List<AgentPush> changed(OperatorMessage message, Collection<PodFact> pods) {
+    /** Addresses the message to each connected agent that has a supervisor for the group, and lacks this message. */
+    private List<AgentPush> toAgentsThatLack(OperatorMessage message, Collection<PodFact> pods) {
         String group = message.getBarrier().getGroup();
         Map<String, OperatorMessage> before = Map.copyOf(sent);
         sent.clear();

@@ -7,13 +7,21 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
-/** A command that a pod may run, and of whose end there is no proof. Times are monotonic. */
+/**
+ * What {@link CommandDeadlines} remembers about one pod's command, the job's process under {@code fusebox-run}. The
+ * entry exists from the moment at which the command may have started until it is known to have ended.
+ *
+ * <p>A command belongs to one attempt of the job, an epoch. When that epoch ends for the pod, the command may go on for
+ * the fence time, after which {@code fusebox-run} has killed it. When the pod is deleted, the command may also use the
+ * pod's grace period to save a checkpoint. Times are monotonic.
+ */
 final class Command {
+    /** Stands for a deadline that is not set, and so holds nothing up. */
     static final long PAST = Long.MIN_VALUE;
 
     /** The kubelet learns of a deletion a little later than the operator, and counts the grace period from then. */
     private static final Duration KUBELET_DELAY = Duration.ofSeconds(2);
-    /** The largest difference between the clocks of operator and API server that cuts no save short. */
+    /** The margin for a difference between the clocks of operator and API server, so that no save is cut short. */
     private static final Duration CLOCK_ERROR = Duration.ofMinutes(1);
     /** Keeps a time in nanoseconds from overflowing. */
     private static final long MAX_GRACE_SECONDS = 365 * 86_400L;
@@ -25,26 +33,35 @@ final class Command {
 
     boolean podIsGone;
 
-    /** When the fence time began; empty while the pod is a member. */
-    Optional<Long> overNanos = Optional.empty();
+    /** When the fence time began, which is normally when the epoch ended for the pod; empty while it is a member. */
+    Optional<Long> fenceStartNanos = Optional.empty();
 
-    /** Since when the pod's fuse is known to burn, even if nothing reaches the pod. */
+    /**
+     * Since when the pod is certain to end its command, even if no message reaches it. The usual proof is a witness: a
+     * member that the pod must keep hearing, and that has ended the epoch or dropped the pod.
+     */
     Optional<Long> witnessedNanos = Optional.empty();
 
-    /** Whether Kubernetes ends or has replaced the pod, so that the group waits for no witness. */
+    /** Whether the pod is gone, or is ending while a new pod has arrived. The group then waits for no witness. */
     boolean leftToKubernetes;
 
-    /** The hard lease that the command is known to hold; 0 for none. */
+    /** The command's hard lease: how long after the pod's last confirmed contact it is killed. 0 if none is known. */
     int heldMilliseconds;
 
-    /** When the kubelet ends a save. A command whose pod knows of its deletion needs no lease until then. */
+    /**
+     * When the kubelet kills the container of the deleted pod. A pod that knows of its deletion may save until then,
+     * even beyond the fence time.
+     */
     long saveEndNanos = PAST;
 
-    /** Whether the container ran when the epoch ended, or later. An earlier end may precede an unseen restart. */
+    /**
+     * Whether the container was seen running when the epoch ended, or later. When it terminated before that, the
+     * kubelet may have restarted it without the status showing so, and the termination proves nothing.
+     */
     boolean containerRan;
 
-    /** The pods that this one had to hear when the epoch ended for it. Only they count as its witnesses. */
-    Set<String> stayed = Set.of();
+    /** The UIDs of the pods that this pod still had to hear when its epoch ended. Only they can be its witnesses. */
+    Set<String> possibleWitnesses = Set.of();
 
     Command(PodFact pod, long epoch) {
         this.pod = pod;
@@ -55,7 +72,10 @@ final class Command {
         return pod.uid();
     }
 
-    /** Counts on the operator's own clock. The deadline serves only a new leader, which did not see the deletion. */
+    /**
+     * Sets the end of the save to one grace period from now, by the operator's own clock. When the deletion's deadline
+     * shows that less is left, as for a new leader that did not see the deletion begin, the remainder counts.
+     */
     void beginSave(CommandFact.Deletion deletion, Evaluation now) {
         long secondsLeft = Duration.between(now.wall().minus(CLOCK_ERROR), deletion.deadline())
                 .toSeconds();
@@ -69,6 +89,7 @@ final class Command {
                 .toNanos();
     }
 
+    /** Converts a grace period to nanoseconds, without overflow. */
     static long graceNanos(long graceSeconds) {
         return Duration.ofSeconds(Math.clamp(graceSeconds, 0, MAX_GRACE_SECONDS))
                 .toNanos();

@@ -19,21 +19,30 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Lets an epoch begin only when each member's {@code fusebox-run} waits for it, and no command of an earlier epoch can
- * still run. It needs nothing but the agents' reports and the pods, so a new leader continues it. Pods without a
- * supervisor pass at once. Not thread-safe; time is an argument.
+ * Holds up a job's next attempt (epoch) until all its pods can start together, so that all ranks load the same
+ * checkpoint and none meets an old process.
+ *
+ * <p>In each pod a supervisor, {@code fusebox-run}, starts the job's command once per epoch. The barrier opens when the
+ * supervisor of each future member waits for the epoch, and no command of an earlier epoch can still run. Pods without
+ * a supervisor pass at once. The barrier needs only the pods and their agents' reports, so a new leader of the operator
+ * can continue it. Not thread-safe; time is an argument.
  */
 public final class CommandBarrier {
-    /**
-     * The time that a pod gets to start, which is the label's {@code --agent-wait}. After it, a supervisor that does not
-     * wait no longer holds up the others: its image may never arrive, or its script may never call {@code fusebox-run}.
-     */
+    /** How long a command that a label wraps waits for its agent to start before it fails: its {@code --agent-wait}. */
     public static final int START_SECONDS = 300;
+
+    /**
+     * How long the barrier waits for a supervisor that does not ask for an epoch. After this time the other pods go on
+     * if they are enough, because the pod's image may never arrive, or its script may never call {@code fusebox-run}.
+     */
+    private static final long SUPERVISOR_START_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     private final String group;
     private final AgentStates agentStates;
     private final CommandDeadlines deadlines;
+    /** By pod UID, since when the barrier has waited for the pod's supervisor to ask for an epoch. */
     private final Map<String, Long> expectedSinceNanos = new HashMap<>();
+
     private long nowNanos;
 
     public CommandBarrier(String group, AgentStates agentStates, CommandDeadlines deadlines) {
@@ -46,7 +55,7 @@ public final class CommandBarrier {
         return deadlines;
     }
 
-    /** Learns what the supervisors do.  */
+    /** Starts or stops the timer of each pod's supervisor. Call once per evaluation, before the queries. */
     public void update(Evaluation now) {
         nowNanos = now.nowNanos();
         Set<String> expected =
@@ -55,7 +64,7 @@ public final class CommandBarrier {
         expected.forEach(uid -> expectedSinceNanos.putIfAbsent(uid, nowNanos));
     }
 
-    /** Returns the longest grace that the supervisors of these pods report. */
+    /** Returns the longest {@code --grace}, the time from SIGTERM to SIGKILL, that these pods' supervisors report. */
     public int longestGraceMilliseconds(Collection<PodFact> members) {
         return members.stream()
                 .flatMap(pod -> agentStates.supervisors(pod.uid()).of(group))
@@ -64,7 +73,11 @@ public final class CommandBarrier {
                 .orElse(0);
     }
 
-    /** Returns whether the pod may be a member of the next epoch. */
+    /**
+     * Returns whether the pod may be a member of the next epoch. A pod whose old command runs may not. When a container
+     * has run without its supervisor reporting until the pod is overdue, the pod is admitted like one without a
+     * supervisor.
+     */
     public boolean admits(PodFact pod) {
         if (isExpected(pod)) {
             return isOverdue(pod) && pod.command().running() && supervisor(pod) != Supervisor.PAUSED;
@@ -72,14 +85,14 @@ public final class CommandBarrier {
         return supervisor(pod) != Supervisor.RUNNING;
     }
 
-    /** Returns whether any of these members has lost its supervisor since it was admitted, as in a restart. */
+    /** Returns whether any of these members has lost its supervisor since it was admitted, as when its pod restarts. */
     public boolean expectsAnyOf(List<String> members, GroupPods pods) {
         return members.stream()
                 .flatMap(uid -> Stream.ofNullable(pods.byUid().get(uid)))
                 .anyMatch(pod -> isExpected(pod) && !admits(pod));
     }
 
-    /** Returns the pods whose commands may still run. */
+    /** Returns the pods whose commands may still run, except those whose supervisors are known to wait for an epoch. */
     public List<AwaitedPod> unended(GroupPods pods) {
         return deadlines.awaited(PodUids.uids(pods.candidates().stream()
                 .filter(pod -> isWaiting(pod) && agentStates.isAttached(pod.uid()))
@@ -101,6 +114,7 @@ public final class CommandBarrier {
         List<AwaitedPod> awaited = new ArrayList<>(deadlines.awaited(PodUids.uids(admitted)));
         Set<String> named = awaited.stream().map(AwaitedPod::name).collect(Collectors.toCollection(HashSet::new));
         for (PodFact pod : eligible) {
+            // When a pod is overdue, it holds up the epoch only if the group has too few members without it.
             boolean holdsUp = isExpected(pod) && !admits(pod) && (!isOverdue(pod) || admitted.size() < minMembers);
             if (holdsUp && named.add(pod.name())) {
                 awaited.add(new AwaitedPod(pod.name(), whyNotWaiting(pod)));
@@ -127,8 +141,7 @@ public final class CommandBarrier {
     }
 
     private boolean isOverdue(PodFact pod) {
-        return nowNanos - expectedSinceNanos.getOrDefault(pod.uid(), nowNanos)
-                >= TimeUnit.SECONDS.toNanos(START_SECONDS);
+        return nowNanos - expectedSinceNanos.getOrDefault(pod.uid(), nowNanos) >= SUPERVISOR_START_NANOS;
     }
 
     private Supervisor supervisor(PodFact pod) {

@@ -29,13 +29,23 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The {@link Fence} of one group. It changes only with a {@link FenceInput}, and with the agents' two messages about
- * contacts. The argument is in docs/develop/fence.md. A command counts from the beginning of its epoch, because the
- * report of its start can be lost. Not thread-safe; time is an argument.
+ * Works out until when each pod of a group may still run its command, the job's process, so that the job's next attempt
+ * (epoch) never runs beside the last one. This is the {@link Fence} of one group.
+ *
+ * <p>A command is tracked from the beginning of its epoch, because the report of its start can be lost. It is dropped
+ * when its kubelet or its supervisor, {@code fusebox-run}, reports its end. Without such a report, the operator first
+ * needs a witness: a member that the pod must keep hearing, and that has ended the epoch or dropped the pod. The
+ * command may then run until the latest of three times: the end of the command's lease, after which the supervisor has
+ * killed it; the end of the grace period in which a deleted pod may save; and shortly after the pod's agent last
+ * reported it as running. In a group with a hard lease, {@link ConfirmedContacts} gives a time that replaces the first
+ * two.
+ *
+ * <p>The argument is in docs/develop/fence.md. The state changes only with a {@link FenceInput}, and with the agents'
+ * two messages about contacts. Not thread-safe; time is an argument.
  */
 public final class CommandDeadlines implements Fence {
-    /** An agent repeats every second that a command outlives its epoch. */
-    private static final long HEARD_NANOS = 3_000_000_000L;
+    /** How long a report that a command runs stays valid. An agent repeats it every second after the epoch's end. */
+    private static final long RUNNING_REPORT_NANOS = 3_000_000_000L;
 
     private static final long FOR_EVER = Long.MAX_VALUE;
 
@@ -52,16 +62,18 @@ public final class CommandDeadlines implements Fence {
     /** The newest revision of the current epoch that a pod reports. */
     private long reportedRevision;
 
-    private FenceTime fence = FenceTime.NONE;
+    /** How long a command of this epoch can run on after its pod has lost contact, by the supervisors' reports. */
+    private FenceTime fenceTime = FenceTime.NONE;
     /** Whether any supervisor of the group has reported, to this leader or the last. */
     private boolean supervised;
 
     private boolean leading = true;
-    /** The last evaluation at which this replica's claim was valid. */
-    private long ledNanos = PAST;
+    /** The time of the last evaluation at which this replica held the leader's Lease. */
+    private long lastLeadingNanos = PAST;
 
     private long nowNanos;
     private Map<String, Long> suspectedSinceNanos = new HashMap<>();
+    /** When the fence learnt that a failure or a leave had ended the current epoch, which is called its burn. */
     private Optional<Long> burntNanos = Optional.empty();
 
     public CommandDeadlines(String group, Optional<StoredFence> stored, AgentStates agentStates, long nowNanos) {
@@ -80,26 +92,29 @@ public final class CommandDeadlines implements Fence {
     public long mayRunUntilNanos(String uid) {
         Command command = commands.get(uid);
         if (command == null) {
-            return heardUntilNanos(uid);
+            return reportedRunningUntilNanos(uid);
         }
         return command.leftToKubernetes || isWitnessed(command) ? endNanos(command) : FOR_EVER;
     }
 
-    /** Returns when the command has been killed, provided that its fuse burns. */
+    /** Returns when the command has been killed, provided that its pod ends the epoch or loses contact. */
     private long endNanos(Command command) {
         long endNanos = graceEndNanos(command);
         Optional<Long> hardEnd = hardLeaseEndNanos(command);
-        if (hardEnd.isPresent() && !leading && hardEnd.get() > ledNanos) {
-            // Another leader may confirm the pod's contacts by now.
+        if (hardEnd.isPresent() && !leading && hardEnd.get() > lastLeadingNanos) {
+            // When this replica no longer leads, the hard lease cannot shorten the wait, because another leader may be
+            // confirming the pod's contacts by now.
             endNanos = Math.max(endNanos, hardEnd.get());
         } else if (hardEnd.isPresent()) {
-            // The kubelet's SIGTERM may lift every other deadline.
+            // When the pod is deleted, only the hard lease counts, because the kubelet's SIGTERM may lift every other
+            // deadline.
             endNanos = command.podIsGone || command.pod.ending() ? hardEnd.get() : Math.min(endNanos, hardEnd.get());
         }
-        // The agent of a replaced pod may report for ever that SIGKILL has not ended its command.
+        // When the pod is gone in a group that replaces pods, its reports are ignored, because its agent may report for
+        // ever that SIGKILL has not ended the command.
         return command.podIsGone && hardLeaseMilliseconds > 0
                 ? endNanos
-                : Math.max(endNanos, heardUntilNanos(command.uid()));
+                : Math.max(endNanos, reportedRunningUntilNanos(command.uid()));
     }
 
     @Override
@@ -110,7 +125,7 @@ public final class CommandDeadlines implements Fence {
     @Override
     public boolean hasWitness(String uid) {
         Command command = commands.get(uid);
-        return command == null || (command.overNanos.isEmpty() ? witnesses.anyIsPresent() : isWitnessed(command));
+        return command == null || (command.fenceStartNanos.isEmpty() ? witnesses.anyIsPresent() : isWitnessed(command));
     }
 
     @Override
@@ -132,19 +147,23 @@ public final class CommandDeadlines implements Fence {
                     ? endNanos(command)
                     : Math.max(endNanos(command), saveEndNanos);
         }
-        // Without a report, the pod's grace period stands in for a supervisor's, or for the application's reaction.
-        FenceTime assumed = FenceTime.of(detection, evidence.hasSupervisor(pod) ? fence.graceNanos() : periodNanos);
+        // When no supervisor has reported, the pod's grace period stands in for a supervisor's grace, or for the time
+        // that the application needs to react.
+        FenceTime assumed = FenceTime.of(detection, evidence.hasSupervisor(pod) ? fenceTime.graceNanos() : periodNanos);
         long leaseEndNanos = silence.confirmedNanos() + Math.max(assumed.nanos(), fenceNanos());
-        return Math.max(Math.max(leaseEndNanos, saveEndNanos), heardUntilNanos(pod.uid()));
+        return Math.max(Math.max(leaseEndNanos, saveEndNanos), reportedRunningUntilNanos(pod.uid()));
     }
 
-    /** Returns what the next leader needs. An epoch may begin without a write, so it names the waiting pods too. */
+    /**
+     * Returns what the operator's next leader needs to continue the fence. It also names the pods whose supervisors
+     * only wait, because the next epoch may begin without another status write.
+     */
     public Optional<StoredFence> toStore(GroupPods pods) {
         if (!supervised) {
             return Optional.empty();
         }
         List<Command> open = commands.values().stream()
-                .filter(command -> command.overNanos.isEmpty() || nowNanos < mayRunUntilNanos(command.uid()))
+                .filter(command -> command.fenceStartNanos.isEmpty() || nowNanos < mayRunUntilNanos(command.uid()))
                 .toList();
         return succession.toStore(
                 Stream.concat(
@@ -153,7 +172,7 @@ public final class CommandDeadlines implements Fence {
                         .toList(),
                 Math.max(
                         fenceNanos(),
-                        FenceTime.of(detection, fence.graceNanos()).nanos()),
+                        FenceTime.of(detection, fenceTime.graceNanos()).nanos()),
                 open.stream()
                         .mapToInt(command -> command.heldMilliseconds)
                         .reduce((one, other) -> one == other ? one : 0)
@@ -161,7 +180,10 @@ public final class CommandDeadlines implements Fence {
                 awaitsUnseenPod());
     }
 
-    /** Returns the pods outside of the next epoch whose commands may run. Its members' agents hold it up themselves. */
+    /**
+     * Returns the pods whose commands may still run, except the members of the next epoch. A member needs no deadline,
+     * because its agent acknowledges a new epoch only once the old command has ended.
+     */
     List<AwaitedPod> awaited(Set<String> next) {
         List<AwaitedPod> awaited = new ArrayList<>();
         commands.forEach((uid, command) -> {
@@ -175,19 +197,23 @@ public final class CommandDeadlines implements Fence {
         return awaited;
     }
 
-    /** The last leader may have replaced a pod at once. If its owner has replaced all others, none reports a timeout. */
+    /**
+     * Returns whether a pod that only the last leader knew may still run its command. In a group with a hard lease, the
+     * time is also computed from the spec: the last leader may have deleted a pod by force at once, and if the workload
+     * has since replaced all other pods, no supervisor reports a fence time.
+     */
     private boolean awaitsUnseenPod() {
         int lease = Math.max(hardLeaseMilliseconds, contacts.longestHeldMilliseconds());
         long assumedNanos = lease == 0 || !supervised
                 ? 0
                 : Math.max(
                         ConfirmedContacts.afterWitnessNanos(lease),
-                        FenceTime.of(detection, fence.graceNanos()).nanos());
+                        FenceTime.of(detection, fenceTime.graceNanos()).nanos());
         return succession.awaitsUnseenPod(Math.max(assumedNanos, fenceNanos()), hardLeaseMilliseconds > 0, nowNanos);
     }
 
     private AwaitedPod.Reason whyItMayRun(Command command) {
-        boolean heard = nowNanos < heardUntilNanos(command.uid());
+        boolean heard = nowNanos < reportedRunningUntilNanos(command.uid());
         if (!heard && hardLeaseEndNanos(command).isPresent()) {
             return AwaitedPod.Reason.FENCED;
         }
@@ -209,63 +235,76 @@ public final class CommandDeadlines implements Fence {
         return Math.max(leaseEndNanos(command), command.saveEndNanos);
     }
 
+    /**
+     * Returns when the supervisor has killed the command because the command's lease was not renewed. When the witness
+     * came late, the fence time counts from half a detection timeout before the witness at the earliest, because the
+     * pod may have been working until then.
+     */
     private long leaseEndNanos(Command command) {
-        long earliestNanos =
-                command.witnessedNanos.map(at -> at - fence.timeoutNanos() / 2).orElse(PAST);
-        return command.overNanos
+        long earliestNanos = command.witnessedNanos
+                .map(at -> at - fenceTime.timeoutNanos() / 2)
+                .orElse(PAST);
+        return command.fenceStartNanos
                 .map(over -> Math.max(over, earliestNanos) + fenceNanos())
                 .orElse(FOR_EVER);
     }
 
     private long fenceNanos() {
-        return Math.max(fence.nanos(), succession.fenceNanos());
+        return Math.max(fenceTime.nanos(), succession.fenceNanos());
     }
 
-    /** A majority's last answers give the earlier time. A single witness gives one too. */
+    /**
+     * Returns when the hard lease has killed the command; empty if that is unknown. The last answers of a majority of
+     * the pod's witnesses give the earlier time. Without them, a single witness gives a later one.
+     */
     private Optional<Long> hardLeaseEndNanos(Command command) {
-        if (command.overNanos.isEmpty()) {
+        if (command.fenceStartNanos.isEmpty()) {
             return Optional.empty();
         }
-        return contacts.leaseEndNanos(command.uid(), command.epoch, command.stayed, reportedRevision)
+        return contacts.leaseEndNanos(command.uid(), command.epoch, command.possibleWitnesses, reportedRevision)
                 .or(() -> command.witnessedNanos
                         .filter(at -> command.heldMilliseconds > 0)
                         .map(at -> contacts.endAfterWitnessNanos(command.uid(), command.heldMilliseconds, at)));
     }
 
-    private long heardUntilNanos(String uid) {
+    /** Returns until when the command counts as running because its agent has said so. */
+    private long reportedRunningUntilNanos(String uid) {
         return lastHeardNanos(uid)
                 .filter(at -> agentStates.supervisors(uid).isRunning(group))
-                .map(at -> at + HEARD_NANOS)
+                .map(at -> at + RUNNING_REPORT_NANOS)
                 .orElse(PAST);
     }
 
     /** Returns the time of the attached agent's last message, unless that came before the end of its epoch. */
     private Optional<Long> lastHeardNanos(String uid) {
-        long overNanos =
-                Optional.ofNullable(commands.get(uid)).flatMap(c -> c.overNanos).orElse(PAST);
+        long fenceStartNanos = Optional.ofNullable(commands.get(uid))
+                .flatMap(c -> c.fenceStartNanos)
+                .orElse(PAST);
         return agentStates
                 .connection(uid)
                 .filter(AgentStates.Connection::attached)
                 .map(AgentStates.Connection::lastMessageNanos)
-                .filter(at -> at >= overNanos);
+                .filter(at -> at >= fenceStartNanos);
     }
 
     // ---- input ----
 
     /**
-     * Returns whether the leader may confirm the contact, and if so records it. A pod that was deleted by force is
-     * confirmed only until its lease covers its grace, and only by a leader that waits for it.
+     * Returns whether the operator may confirm the pod's contact, which renews its hard lease, and if so records it.
+     * When the pod was deleted by force, only a leader that still waits for its command confirms, and only until the
+     * hard lease covers the command's grace. Otherwise the command could outlast that wait.
      */
     public boolean confirm(String uid, boolean podExists, ContactRequest request, long atNanos) {
         Command command = commands.get(uid);
         boolean confirms = podExists
                 || (command != null && atNanos + request.getHeldMilliseconds() * 1_000_000L < leaseEndNanos(command));
         if (confirms) {
-            contacts.onConfirmed(uid, request, command == null || command.overNanos.isEmpty(), atNanos);
+            contacts.onConfirmed(uid, request, command == null || command.fenceStartNanos.isEmpty(), atNanos);
         }
         return confirms;
     }
 
+    /** Records a witness's report that it has confirmed a pod's contact for the last time. */
     public void onLastAnswer(String witness, LastAnswer last, long atNanos) {
         contacts.onLastAnswer(witness, last, atNanos);
     }
@@ -275,7 +314,7 @@ public final class CommandDeadlines implements Fence {
         Evaluation now = input.now();
         nowNanos = now.nowNanos();
         leading = input.leading();
-        ledNanos = leading ? nowNanos : ledNanos;
+        lastLeadingNanos = leading ? nowNanos : lastLeadingNanos;
         detection = input.spec().detection();
         hardLeaseMilliseconds = ConfirmedContacts.hardLeaseMilliseconds(input.spec(), detection);
         followEpoch(input);
@@ -305,7 +344,7 @@ public final class CommandDeadlines implements Fence {
             witnesses = new WorkingWitnesses(group, input.epoch().number(), agentStates);
             burntNanos = Optional.empty();
             suspectedSinceNanos.clear();
-            fence = input.epoch().inherited() ? fence : FenceTime.NONE;
+            fenceTime = input.epoch().inherited() ? fenceTime : FenceTime.NONE;
         }
         if (input.epoch().life().fuse() == Fuse.BURNT && burntNanos.isEmpty()) {
             burntNanos = Optional.of(nowNanos);
@@ -316,7 +355,7 @@ public final class CommandDeadlines implements Fence {
     private void readReports(String uid, long epoch) {
         contacts.track(uid);
         agentStates.supervisors(uid).of(group).forEach(report -> {
-            fence = fence.with(report);
+            fenceTime = fenceTime.with(report);
             supervised = true;
         });
         agentStates
@@ -324,17 +363,20 @@ public final class CommandDeadlines implements Fence {
                 .ifPresent(report -> reportedRevision = Math.max(reportedRevision, report.getRevision()));
     }
 
+    /** Begins, updates or drops the entry for the pod's command. */
     private void track(PodFact pod, FenceInput input) {
         String uid = pod.uid();
         FenceInput.Epoch epoch = input.epoch();
 
         Command command = commands.get(uid);
         boolean member = epoch.members().contains(uid) || epoch.lacksRoster();
-        boolean inherited = evidence.isUnheard(pod) && succession.mayHaveStarted(pod);
+        boolean inherited = evidence.hasNeverConnected(pod) && succession.mayHaveStarted(pod);
+        // A member gets an entry as soon as it could start a command, and a new one without a deadline when it returns
+        // to the epoch. A pod outside the epoch gets one only on a sign that a command runs.
         boolean begins = member || inherited
-                ? (command == null || command.overNanos.isPresent() || command.epoch != epoch.number())
+                ? (command == null || command.fenceStartNanos.isPresent() || command.epoch != epoch.number())
                         && (inherited || evidence.mayStartCommand(pod))
-                : command == null && (isReportedRunning(pod) || (pod.ending() && evidence.runsUnheard(pod)));
+                : command == null && (isReportedRunning(pod) || (pod.ending() && evidence.runsWithoutReports(pod)));
         if (begins) {
             command = new Command(pod, epoch.number());
             command.heldMilliseconds = epoch.hardLeaseMilliseconds() == 0 ? 0 : succession.heldMilliseconds(uid);
@@ -345,11 +387,11 @@ public final class CommandDeadlines implements Fence {
         }
         command.pod = pod;
         command.containerRan = pod.command().running() || (command.containerRan && !member);
-        if (member && (epoch.hardLeaseMilliseconds() == 0 || evidence.waitsForItsLease(pod))) {
+        if (member && (epoch.hardLeaseMilliseconds() == 0 || evidence.waitsForHardLease(pod))) {
             command.heldMilliseconds = epoch.hardLeaseMilliseconds();
         }
         if (!member) {
-            command.overNanos = command.overNanos.or(() -> Optional.of(nowNanos));
+            command.fenceStartNanos = command.fenceStartNanos.or(() -> Optional.of(nowNanos));
         }
         if (!member && evidence.hasEnded(command)) {
             commands.remove(uid);
@@ -358,7 +400,10 @@ public final class CommandDeadlines implements Fence {
         }
     }
 
-    /** A pod learns of its deletion only from its kubelet or from the operator. */
+    /**
+     * Gives the command of a terminating pod its grace period to save. When both the pod's agent and its node are out
+     * of contact, no save begins, because a pod learns of its deletion only from the operator or its kubelet.
+     */
     private void followDeletion(Command command, FenceInput input) {
         PodFact pod = command.pod;
         pod.command()
@@ -366,20 +411,21 @@ public final class CommandDeadlines implements Fence {
                 .filter(deletion -> command.saveEndNanos == PAST
                         && (agentStates.isAttached(pod.uid())
                                 || !input.nodeOf(pod).isSilent()))
-                .filter(deletion -> evidence.runsUnheard(pod) || nowNanos < mayRunUntilNanos(pod.uid()))
+                .filter(deletion -> evidence.runsWithoutReports(pod) || nowNanos < mayRunUntilNanos(pod.uid()))
                 .ifPresent(deletion -> command.beginSave(deletion, input.now()));
     }
 
+    /** Records, for each command whose epoch is over, whether its pod is now certain to end it. */
     private void findWitnesses(FenceInput input) {
         witnesses.update(input);
         List<Command> over = commands.values().stream()
-                .filter(command -> command.overNanos.isPresent())
+                .filter(command -> command.fenceStartNanos.isPresent())
                 .toList();
         if (over.isEmpty()) {
             return;
         }
         GroupPods pods = input.now().pods();
-        Set<String> stayed = PodUids.uids(pods.all().stream()
+        Set<String> possibleWitnesses = PodUids.uids(pods.all().stream()
                 .filter(input.spec()::selects)
                 .filter(input.epoch().mayBeExcused().negate())
                 .toList());
@@ -387,7 +433,8 @@ public final class CommandDeadlines implements Fence {
                 .anyMatch(pod -> agentStates.isAttached(pod.uid()) && !witnesses.knows(pod.uid()));
         for (Command command : over) {
             PodFact pod = command.pod;
-            command.stayed = command.stayed.isEmpty() ? stayed : command.stayed;
+            command.possibleWitnesses =
+                    command.possibleWitnesses.isEmpty() ? possibleWitnesses : command.possibleWitnesses;
             if (command.heldMilliseconds == 0 && input.epoch().hardLeaseMilliseconds() > 0) {
                 command.heldMilliseconds = contacts.heldMilliseconds(pod.uid(), command.epoch);
             }
@@ -396,7 +443,10 @@ public final class CommandDeadlines implements Fence {
         }
     }
 
-    /** No witness is needed for a machine that is off, for a supervisor that is idle, or without a lease. */
+    /**
+     * Returns since when the pod is certain to end its command; empty while that is open. No witness is needed when the
+     * supervisor reports that it is idle, when the machine is off, or under fate None, where commands have no lease.
+     */
     private Optional<Long> witnessedNanos(Command command, FenceInput input) {
         String uid = command.uid();
         Supervisor supervisor = evidence.supervisor(command.pod);
@@ -404,15 +454,15 @@ public final class CommandDeadlines implements Fence {
                 && supervisor != Supervisor.EXPECTED
                 && lastHeardNanos(uid).isPresent();
         if (idle || input.nodeOf(command.pod) == NodeState.OFF || input.spec().fate() == Fate.NONE) {
-            return command.overNanos;
+            return command.fenceStartNanos;
         }
         return Optional.of(nowNanos)
-                .filter(now -> agentStates.burnt(uid, group, command.epoch) || witnesses.haveTurnedFrom(command));
+                .filter(now -> agentStates.burnt(uid, group, command.epoch) || witnesses.anyHasExcluded(command));
     }
 
     private boolean isReportedRunning(PodFact pod) {
         return evidence.supervisor(pod) == Supervisor.RUNNING
-                && (pod.command().running() || nowNanos < heardUntilNanos(pod.uid()));
+                && (pod.command().running() || nowNanos < reportedRunningUntilNanos(pod.uid()));
     }
 
     private boolean hasEndedWithoutPod(Command command) {
@@ -420,18 +470,20 @@ public final class CommandDeadlines implements Fence {
     }
 
     /**
-     * A supervisor that hears of a deletion by force needs the fence time once more. One that does not hear of it takes
-     * the kubelet's SIGTERM for an ordinary deletion, and lets its command save for the pod's grace period. A node that
-     * is not ready is assumed to have missed the deletion, so only the fence time counts there.
+     * Sets the deadlines of a command whose pod object has disappeared, as in a deletion by force.
+     *
+     * <p>When the supervisor hears of that deletion, it needs the fence time once more. When it does not, it takes the
+     * kubelet's SIGTERM for an ordinary deletion, and lets its command save for the pod's grace period. When the node
+     * is not ready, its kubelet is assumed to have missed the deletion, so only the fence time counts.
      */
     private void onPodGone(Command command, FenceInput input) {
         if (!command.podIsGone) {
             command.podIsGone = true;
             command.leftToKubernetes = true;
-            if (command.overNanos.isEmpty()
+            if (command.fenceStartNanos.isEmpty()
                     || (nowNanos < command.saveEndNanos
                             && hardLeaseEndNanos(command).isEmpty())) {
-                command.overNanos = Optional.of(nowNanos);
+                command.fenceStartNanos = Optional.of(nowNanos);
                 suspectedSinceNanos.remove(command.uid());
             }
         }
@@ -445,8 +497,9 @@ public final class CommandDeadlines implements Fence {
     }
 
     /**
-     * Moves the fence time of an unreachable member back to its first suspicion, but to at most half a timeout before
-     * the burn: a silent member may have heard the burn, and then uses its whole grace.
+     * Shortens the wait for an unreachable member: its fence time counts from when its peers first suspected it,
+     * because it had lost contact by then. The start moves back to at most half a detection timeout before the burn,
+     * because a silent member may still have heard of the burn, and then uses its whole grace.
      */
     private void countFromSuspicions(List<Suspicion> suspicions) {
         Map<String, Long> before = suspectedSinceNanos;
@@ -456,8 +509,8 @@ public final class CommandDeadlines implements Fence {
             suspectedSinceNanos.put(suspicion.uid(), sinceNanos);
             Command command = commands.get(suspicion.uid());
             if (command != null && suspicion.verdict() == VerdictKind.UNREACHABLE && burntNanos.isPresent()) {
-                long silentNanos = Math.max(sinceNanos, burntNanos.get() - fence.timeoutNanos() / 2);
-                command.overNanos = command.overNanos.map(over -> Math.min(over, silentNanos));
+                long silentNanos = Math.max(sinceNanos, burntNanos.get() - fenceTime.timeoutNanos() / 2);
+                command.fenceStartNanos = command.fenceStartNanos.map(over -> Math.min(over, silentNanos));
             }
         }
     }

@@ -15,28 +15,37 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Bounds the last confirmed contact of each pod of a group, and with it the end of its hard lease. The proof is in
- * docs/develop/fence.md. Not thread-safe; time is an argument.
+ * Computes when the command of an unreachable pod must have been killed under the hard lease, so that a job can restart
+ * without the pod after about 30 s instead of its whole grace period.
+ *
+ * <p>Under the hard lease, the pod's supervisor, {@code fusebox-run}, kills the job's command a fixed time after the
+ * pod's last confirmed contact. A contact is confirmed when the operator answers the pod's agent, or when half of the
+ * pod's witnesses do, which are the members that it watches or is watched by. This class records the operator's own
+ * answers, and the last answer that each witness reports once it has stopped answering. Together they give the latest
+ * possible time of the last contact. The proof is in docs/develop/fence.md. Not thread-safe; time is an argument.
  */
 public final class ConfirmedContacts {
+    /** The hard lease of a group whose detection timeouts are no longer than this. */
     private static final int SHORTEST_LEASE_MILLISECONDS = 30_000;
     /** Covers the supervisor's timer, its signals, and the difference between the rates of two clocks. */
     private static final long MARGIN_NANOS = 1_000_000_000L;
 
     private final Map<String, Contacts> byPod = new HashMap<>();
-    /** No other leader, and no earlier group of this name, confirms a contact after this time. */
+    /** When this leader began to track the group. No earlier leader or group of this name confirms a contact later. */
     private final long startNanos;
 
     private int longestHeldMilliseconds;
 
+    /** The answers that one pod has got. */
     private static final class Contacts {
         private final Map<String, Answer> byWitness = new HashMap<>();
+        /** When the operator last confirmed a contact, or may have under an earlier leader. */
         private long byOperatorNanos;
-        /** The pod's last request to the operator, if it says that the epoch is over. */
+        /** The pod's last request to the operator, if it says that the pod's epoch (attempt of the job) is over. */
         private Optional<ContactRequest> afterEpoch = Optional.empty();
-        /** Of the last roster that this leader has sent to the pod; 0 for none. */
+        /** The revision of the last roster (list of members) that this leader has sent to the pod; 0 for none. */
         private long sentRevision;
-        /** Of the last such roster without a hard lease, in the same epoch; 0 for none. */
+        /** The revision of the epoch's last roster that told the pod to hold no hard lease; 0 for none. */
         private long liftedRevision;
 
         Contacts(long byOperatorNanos) {
@@ -44,13 +53,24 @@ public final class ConfirmedContacts {
         }
     }
 
+    /**
+     * A witness's last answer to a pod. All components but the time repeat what the pod said in its request.
+     *
+     * @param revision the revision of the pod's roster, which determines its witnesses
+     * @param witnesses how many witnesses the pod has
+     * @param heldMilliseconds the hard lease that the pod's command held; 0 for none
+     */
     private record Answer(long epoch, long revision, int witnesses, int heldMilliseconds, long atNanos) {}
 
     ConfirmedContacts(long startNanos) {
         this.startNanos = startNanos;
     }
 
-    /** Returns the group's hard lease, or 0. It is never shorter than the time for which an agent may be away. */
+    /**
+     * Returns the group's hard lease, or 0 unless the group enforces {@code remediation.replace} and its members share
+     * their fate. It is never shorter than a detection timeout, because the group tolerates an agent's absence for that
+     * long.
+     */
     public static int hardLeaseMilliseconds(GroupSpec spec, Detection detection) {
         RemediationPolicy policy = spec.remediation();
         if (!policy.replace() || policy.mode() != RemediationPolicy.Mode.ENFORCE || spec.fate() == Fate.NONE) {
@@ -60,24 +80,30 @@ public final class ConfirmedContacts {
         return Math.max(SHORTEST_LEASE_MILLISECONDS, Math.max(timeout, detection.getRefusedTimeoutMilliseconds()));
     }
 
-    /** Returns how long after its last contact a command with that lease has been killed. */
+    /** Returns how long after its last confirmed contact a command with this hard lease has been killed. */
     private static long fenceNanos(int leaseMilliseconds) {
         return leaseMilliseconds * 1_000_000L + MARGIN_NANOS;
     }
 
-    /** Returns how long after a witness has turned away such a command has been killed. Its fuse burns within a lease. */
+    /**
+     * Returns how long after a single witness has stopped answering a pod its command has been killed. Pods that are
+     * cut off together confirm each other's contacts for up to one hard lease, until they miss the witness and end
+     * their epoch. The last of those contacts lasts for a second hard lease.
+     */
     static long afterWitnessNanos(int leaseMilliseconds) {
         return leaseMilliseconds * 1_000_000L + fenceNanos(leaseMilliseconds);
     }
 
-    /** Returns when a command has been killed from whose pod a witness has turned away at that time. */
+    /**
+     * Returns when the pod's command has been killed, if one witness had stopped answering by {@code witnessedNanos}.
+     */
     long endAfterWitnessNanos(String uid, int heldMilliseconds, long witnessedNanos) {
         long byOperatorNanos = of(uid).map(contacts -> contacts.byOperatorNanos).orElse(startNanos);
         return Math.max(
                 witnessedNanos + afterWitnessNanos(heldMilliseconds), byOperatorNanos + fenceNanos(heldMilliseconds));
     }
 
-    /** Returns the lease that any witness has seen the pod's command hold, and that no roster has lifted since. */
+    /** Returns the hard lease that a witness has seen the pod's command hold, or 0 if a roster has lifted it since. */
     int heldMilliseconds(String uid, long epoch) {
         return of(uid).stream()
                 .flatMap(contacts -> contacts.byWitness.values().stream()
@@ -87,7 +113,7 @@ public final class ConfirmedContacts {
                 .orElse(0);
     }
 
-    /** Returns the longest lease that a witness has reported, also of a pod that this leader has never seen. */
+    /** Returns the longest hard lease that a witness has reported, also of a pod that this leader has never seen. */
     int longestHeldMilliseconds() {
         return longestHeldMilliseconds;
     }
@@ -100,7 +126,10 @@ public final class ConfirmedContacts {
         byPod.keySet().removeIf(uids.negate());
     }
 
-    /** A roster may change the pod's witnesses, lift its lease, or take it back into its epoch. */
+    /**
+     * Records that the pod was sent a roster. That outdates the earlier evidence, because a roster may change the pod's
+     * witnesses, lift its hard lease, or take the pod back into its epoch.
+     */
     void onRosterSent(String uid, long revision, boolean hasHardLease) {
         of(uid).ifPresent(contacts -> {
             if (!hasHardLease || revision == 1) {
@@ -111,7 +140,10 @@ public final class ConfirmedContacts {
         });
     }
 
-    /** Records that this leader confirms the request. For a member, a roster may be on its way. */
+    /**
+     * Records that this leader confirms the pod's request. When the pod is still a member, its word that the epoch is
+     * over is ignored, because a roster that takes it back may be on its way.
+     */
     void onConfirmed(String uid, ContactRequest request, boolean member, long nowNanos) {
         track(uid);
         Contacts contacts = of(uid).orElseThrow();
@@ -119,6 +151,7 @@ public final class ConfirmedContacts {
         contacts.afterEpoch = Optional.of(request).filter(last -> last.getEpochOver() && !member);
     }
 
+    /** Records a witness's report that it has answered a pod for the last time. */
     void onLastAnswer(String witness, LastAnswer last, long nowNanos) {
         if (!byPod.containsKey(witness)) {
             return;
@@ -139,29 +172,33 @@ public final class ConfirmedContacts {
 
     /**
      * Returns when the pod's command of that epoch has been killed, unless this leader confirms another contact. Empty
-     * if the command is not known to hold a hard lease, or its witnesses may still renew that.
+     * if the command is not known to hold a hard lease, or its witnesses may still renew it. When the pod has said
+     * itself that its epoch is over, no witness can renew it, so only the operator's last answer counts.
      *
-     * @param stayed the pods of whose leave the operator cannot have told this one
-     * @param reportedRevision the newest that the agents report; it counts if this leader has sent the pod no roster
+     * @param possibleWitnesses the pods that this pod still had to hear when its epoch ended; other answers are ignored
+     * @param reportedRevision the newest revision that any agent reports; used if this leader has sent the pod no
+     *     roster
      */
-    Optional<Long> leaseEndNanos(String uid, long epoch, Set<String> stayed, long reportedRevision) {
+    Optional<Long> leaseEndNanos(String uid, long epoch, Set<String> possibleWitnesses, long reportedRevision) {
         return of(uid).flatMap(contacts -> contacts.afterEpoch
                 .filter(last -> last.getGroupEpoch().getEpoch() == epoch && last.getHeldMilliseconds() > 0)
                 .map(last -> contacts.byOperatorNanos + fenceNanos(last.getHeldMilliseconds()))
-                .or(() -> byWitnesses(contacts, epoch, stayed, reportedRevision)));
+                .or(() -> byWitnesses(contacts, epoch, possibleWitnesses, reportedRevision)));
     }
 
     private static Optional<Long> byWitnesses(
-            Contacts contacts, long epoch, Set<String> stayed, long reportedRevision) {
+            Contacts contacts, long epoch, Set<String> possibleWitnesses, long reportedRevision) {
         List<Answer> ofEpoch = contacts.byWitness.entrySet().stream()
-                .filter(one -> stayed.contains(one.getKey()) && one.getValue().epoch() == epoch)
+                .filter(one -> possibleWitnesses.contains(one.getKey())
+                        && one.getValue().epoch() == epoch)
                 .map(Map.Entry::getValue)
                 .toList();
         long newest = ofEpoch.stream()
                 .mapToLong(Answer::revision)
                 .reduce(contacts.sentRevision > 0 ? contacts.sentRevision : reportedRevision, Math::max);
         int witnesses = ofEpoch.stream().mapToInt(Answer::witnesses).max().orElse(0);
-        // Each contact needs an answer from one of any majority, so the earliest majority bounds it.
+        // A contact needs answers from half of the witnesses, which includes one of any majority. So no contact is
+        // later than the time by which the first majority had given its last answers.
         return ofEpoch.stream()
                 .filter(one -> one.revision() == newest && one.heldMilliseconds() > 0)
                 .map(one -> Math.max(one.atNanos(), contacts.byOperatorNanos) + fenceNanos(one.heldMilliseconds()))

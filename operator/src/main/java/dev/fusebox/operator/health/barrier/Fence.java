@@ -3,7 +3,14 @@ package dev.fusebox.operator.health.barrier;
 import dev.fusebox.operator.roster.PodFact;
 import java.util.Optional;
 
-/** Answers until when the commands of a group may run. No call changes an answer. Times are monotonic. */
+/**
+ * Answers until when a pod's command, the job's process under {@code fusebox-run}, may still run, even if the pod
+ * cannot be reached. The operator asks before it restarts a job or deletes a pod by force, because two processes with
+ * the same rank can overwrite each other's checkpoints.
+ *
+ * <p>An answer is possible because {@code fusebox-run} kills the command by itself when its pod loses contact with the
+ * other members. docs/develop/fence.md has the argument. No call changes an answer. Times are monotonic.
+ */
 public interface Fence {
     /** Returns the time until which the pod's command may run. New evidence can move it either way. */
     long mayRunUntilNanos(String uid);
@@ -11,19 +18,30 @@ public interface Fence {
     /** Returns whether the pod may have started a command of whose end there is no proof. */
     boolean mayHaveStarted(String uid);
 
-    /** Returns whether the pod's command must end by itself once the group goes on without it, or has ended. */
+    /**
+     * Returns whether the pod's command must end by itself once the group goes on without the pod, or has ended. That
+     * takes a witness: a member in contact with the operator that the pod must keep hearing. Without one, the pods may
+     * be cut off from the operator together, and still be working.
+     */
     boolean hasWitness(String uid);
 
-    /** Returns whether every leader's barrier outlasts such a command, even if its pod is deleted by force now. */
+    /**
+     * Returns whether the pod can be deleted by force now without hiding a running command: this leader of the
+     * operator, and any later one, would still delay the job's restart until the command has ended.
+     */
     boolean coversForcedDeletion(String uid);
 
-    /** Returns until when the program of a pod on a dead node may run, by the rule of remediation.forceDelete. */
+    /**
+     * Returns until when the program of a pod on a dead node may run, for {@code remediation.forceDelete}. This needs
+     * no witness, because a user who sets that field accepts the risk of an overlap.
+     */
     long onDeadNodeUntilNanos(PodFact pod, Silence silence);
 
     /**
-     * What the probes of a quorum show of a pod that they cannot reach.
+     * What is known of a pod that the other members cannot reach.
      *
-     * @param toldNanos the latest time at which it can have learnt of its deletion; empty if it cannot know
+     * @param confirmedNanos when the failed peer probes of enough members confirmed that the pod is unreachable
+     * @param toldNanos the latest time at which the pod can have learnt of its deletion; empty if it cannot know
      */
     record Silence(long confirmedNanos, Optional<Long> toldNanos) {}
 }

@@ -16,10 +16,13 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * All that the fence learns from one evaluation, beside the agents' reports.
+ * The state of a group that {@link CommandDeadlines} needs in each evaluation, beside the agents' reports, to work out
+ * until when the job's processes may still run.
  *
- * @param sent the messages since the last input, which show the rosters that the pods may have
- * @param leading whether this replica holds the leader's Lease
+ * @param now the group's pods and the time
+ * @param sent the messages to agents since the last input, which show the rosters (member lists) that pods may have
+ * @param nodes gives a node's state by its name
+ * @param leading whether this replica of the operator holds the leader's Lease
  */
 public record FenceInput(
         Evaluation now,
@@ -29,12 +32,17 @@ public record FenceInput(
         Function<String, NodeState> nodes,
         boolean leading) {
     /**
-     * The group's current epoch.
+     * The group's current epoch, which is one attempt of the job to run.
      *
-     * @param inherited whether another leader began it
-     * @param members empty while it is taken over, and once it is over
-     * @param mayBeExcused whether members with an intact fuse may have been told to go on without a pod
-     * @param hardLeaseMilliseconds what its roster asks for; 0 for none
+     * @param life the epoch's number, and whether it is forming, intact or over
+     * @param inherited whether another leader of the operator began it
+     * @param members pod UIDs; empty while a new leader has yet to learn them, and once the epoch is over
+     * @param hasJoinedLate whether the member with that UID joined after the epoch began
+     * @param mayBeExcused whether running members may have been told to go on without a pod, so that its silence no
+     *     longer stops them
+     * @param hardLeaseMilliseconds how long after a pod's last confirmed contact its command is to be killed; 0 for no
+     *     hard lease
+     * @param suspicions gives the members that agents report as suspected or failed
      */
     public record Epoch(
             EpochState life,
@@ -52,7 +60,7 @@ public record FenceInput(
             return life.fuse() == Fuse.FORMING || life.fuse() == Fuse.INTACT;
         }
 
-        /** Returns whether any pod may be a member. */
+        /** Returns whether the epoch is under way with unknown members, so that any pod may be one. */
         boolean lacksRoster() {
             return isUnderWay() && members.isEmpty();
         }

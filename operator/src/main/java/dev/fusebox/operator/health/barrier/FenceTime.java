@@ -4,14 +4,19 @@ import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.SupervisorReport;
 
 /**
- * How long after its agent last heard its peers a supervisor has killed its command.
+ * The longest time for which a job's process can run on in a pod that has lost contact with its peers. The pod needs a
+ * detection timeout to notice the loss. Its supervisor, {@code fusebox-run}, then sends SIGTERM, and SIGKILL after its
+ * grace. The operator waits for this fence time before it restarts the job without the pod.
  *
- * @param hidesSilence whether an agent is of release 0.3.0, which reports a quarter of the timeout as no silence
+ * @param reportedNanos the longest detection timeout plus the longest grace
+ * @param graceNanos the longest grace alone
+ * @param hidesSilence whether an agent is of release 0.3.0. That release does not tell its supervisor of a silence
+ *     shorter than a quarter of the timeout, so the kill can come that much later
  */
 record FenceTime(long reportedNanos, long graceNanos, boolean hidesSilence) {
     static final FenceTime NONE = new FenceTime(0, 0, false);
 
-    /** Returns the time for a pod whose supervisor may not have reported a timeout. */
+    /** Computes the time from the group's settings, for a pod whose supervisor may not have reported one. */
     static FenceTime of(Detection detection, long graceNanos) {
         long timeoutMillis = Math.max(
                 detection.getUnresponsiveTimeoutMilliseconds(),
@@ -26,10 +31,12 @@ record FenceTime(long reportedNanos, long graceNanos, boolean hidesSilence) {
         return new FenceTime(Math.max(reported, grace), grace, hidesSilence || !report.getWholeSilence());
     }
 
+    /** Returns the part of the time in which the pod has not yet noticed that it is cut off. */
     long timeoutNanos() {
         return reportedNanos - graceNanos;
     }
 
+    /** Returns the whole fence time, from the pod's last contact to SIGKILL. */
     long nanos() {
         return reportedNanos + (hidesSilence ? timeoutNanos() / 4 : 0);
     }

@@ -6,10 +6,16 @@ import dev.fusebox.operator.roster.PodFact;
 import java.util.HashSet;
 import java.util.Set;
 
-/** The members of one epoch whose work is done, and which no controller starts again. Not thread-safe. */
+/**
+ * Finds out whether a job can no longer restart, because too many of its pods have completed their work. No controller
+ * starts a completed pod again, so the group would never reach {@code minMembers}. {@link BarrierMessages} tells the
+ * remaining pods, which would otherwise keep waiting for a next attempt (epoch). Not thread-safe.
+ */
 final class FinishedMembers {
     private final AgentStates agentStates;
+    /** The pod UIDs of the members of the current epoch, or of the last one while the group waits. */
     private final Set<String> members = new HashSet<>();
+
     private final Set<String> finished = new HashSet<>();
 
     FinishedMembers(AgentStates agentStates) {
@@ -21,6 +27,11 @@ final class FinishedMembers {
         finished.clear();
     }
 
+    /**
+     * Records which members have finished. A terminating pod keeps the state that it had before its deletion.
+     *
+     * @param current the UIDs of the epoch's members; empty once the epoch is over
+     */
     void update(Set<String> current, GroupPods pods) {
         members.addAll(current);
         for (PodFact pod : pods.all()) {
@@ -30,11 +41,12 @@ final class FinishedMembers {
                 finished.remove(pod.uid());
             }
         }
-        // A member that was replaced is gone for good, and its replacement counts instead.
+        // When an unfinished member's pod disappears during the epoch, it stops counting, because its replacement
+        // counts instead.
         members.removeIf(uid -> !pods.byUid().containsKey(uid) && !finished.contains(uid) && !current.isEmpty());
     }
 
-    /** Returns whether too few of the members have work left for another epoch, and no other pods make up for them. */
+    /** Returns whether fewer than {@code minMembers} members have work left, and no other pods make up for them. */
     boolean leaveTooFew(GroupPods pods, int minMembers) {
         long unfinished = pods.selected().stream()
                 .filter(pod -> !finished.contains(pod.uid()))

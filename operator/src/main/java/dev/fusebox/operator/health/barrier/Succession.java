@@ -12,21 +12,33 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Passes the fence from one leader to the next. A pod that is gone may still run its command, so a new leader waits
- * unless it finds every pod that its predecessor has stored. Not thread-safe; time is an argument.
+ * Keeps a job from restarting too early after the operator's leader has changed. A pod that was deleted by force may
+ * still run the job's command, but a new leader cannot see that pod in Kubernetes.
+ *
+ * <p>So each leader writes the pods that may run a command into the group's status, as a {@link StoredFence}. When the
+ * next leader finds all of those pods, it waits for no other. When one is missing, or no record fits the job's current
+ * attempt (epoch), it waits until the unknown pod's {@code fusebox-run} must have killed its command. The times are in
+ * docs/develop/fence.md, "A new leader". Not thread-safe; time is an argument.
  */
 final class Succession {
+    /** Caches the hash under which the status stores each pod, by pod UID. */
     private final Map<String, String> hashes = new HashMap<>();
+
     private Optional<StoredFence> stored;
 
     /** The hashes of the stored pods that this leader has never seen. */
     private final Set<String> unseen;
 
-    /** Since when no pod of another leader's epoch gets its lease renewed; empty in this leader's own epoch. */
+    /**
+     * When the wait for unknown pods began: from then on, no such pod gets its command's lease renewed. Empty in an
+     * epoch that this leader began.
+     */
     private Optional<Long> sinceNanos;
 
     private long epoch;
+    /** Whether the epoch's members were still unknown at the last update. */
     private boolean lackedRoster;
+    /** Whether this leader has just found another leader's epoch, or has not known its members until now. */
     private boolean takesOver;
 
     Succession(Optional<StoredFence> stored, long startNanos) {
@@ -37,7 +49,8 @@ final class Succession {
 
     void update(FenceInput input) {
         FenceInput.Epoch current = input.epoch();
-        // An epoch may begin without a write, and a released operator keeps the field without updating it.
+        // When the record is of another epoch, it is dropped, because it may lack pods: an epoch can begin without a
+        // status write, and an operator of an earlier release keeps the field without updating it.
         stored = stored.filter(fence -> fence.epoch() == current.number());
         takesOver = current.inherited() && (epoch != current.number() || lackedRoster);
         if (takesOver && (epoch > 0 || sinceNanos.isEmpty())) {
@@ -55,18 +68,22 @@ final class Succession {
         hashes.keySet().retainAll(input.now().byUid().keySet());
     }
 
-    /** Returns whether an unheard pod may run a command of another leader. */
+    /** Returns whether a pod whose agent has never connected may run a command that began under another leader. */
     boolean mayHaveStarted(PodFact pod) {
         return takesOver
                 && (isStored(pod.uid())
                         || (pod.command().supervised() && pod.command().running()));
     }
 
-    /** Returns the hard lease that the last leader knew the pod's command to hold. */
+    /**
+     * Returns the hard lease that the last leader knew the pod's command to hold, or 0. A command with a hard lease is
+     * killed that long after its pod's last confirmed contact.
+     */
     int heldMilliseconds(String uid) {
         return isStored(uid) ? stored.orElseThrow().hardLeaseMilliseconds() : 0;
     }
 
+    /** Returns the stored fence time, for which a command can run on after its pod has lost contact; 0 for none. */
     long fenceNanos() {
         return TimeUnit.MILLISECONDS.toNanos(
                 stored.map(StoredFence::fenceMilliseconds).orElse(0L));
@@ -75,7 +92,8 @@ final class Succession {
     /**
      * Returns whether a pod that only the last leader knew may still run its command.
      *
-     * @param assumedNanos how long it may without a stored fence
+     * @param assumedNanos how long a command may run on, if no stored hard lease gives the time
+     * @param keepsHardLease whether the group's spec still asks for a hard lease
      */
     boolean awaitsUnseenPod(long assumedNanos, boolean keepsHardLease, long nowNanos) {
         long nanos = stored.map(fence -> {
@@ -90,7 +108,11 @@ final class Succession {
         return sinceNanos.filter(since -> nowNanos - since < nanos).isPresent();
     }
 
-    /** Returns the record for the next leader; empty while this one cannot name all pods itself. */
+    /**
+     * Returns the record for the next leader. While this leader waits for stored pods that it has never seen, it passes
+     * them on. While it waits without a record, it returns none, because an incomplete list would end the next leader's
+     * wait too early.
+     */
     Optional<StoredFence> toStore(
             Collection<PodFact> pods, long fenceNanos, int heldMilliseconds, boolean awaitsUnseenPod) {
         Set<String> all = pods.stream().map(pod -> hash(pod.uid())).collect(Collectors.toCollection(HashSet::new));

@@ -12,18 +12,31 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds the members of one epoch that every other member must still hear, because they have never left. Once such a
- * member has burnt its fuse or dropped a pod, the fuse of that pod burns too. Not thread-safe.
+ * Finds proof that an unreachable pod will stop its part of a job, although the operator cannot tell it to. Silence
+ * alone is no proof, because pods that are cut off together still hear each other and go on working.
+ *
+ * <p>The proof comes from a witness: a member that has never left the job's current attempt (epoch), so that every
+ * other member expects to keep hearing it. Once a witness has ended the epoch ("burnt its fuse") or dropped a pod, that
+ * pod either learns of it or stops hearing the witness. In both cases the pod ends its own epoch and its command. One
+ * instance serves one epoch; see docs/develop/fence.md, "The witness". Not thread-safe.
  */
 final class WorkingWitnesses {
     private final GroupEpoch epoch;
     private final AgentStates agentStates;
 
-    /** The first members, and those that have run a command. Any other may be unknown to a pod that is cut off. */
+    /**
+     * The members that all others know: those of the epoch's first roster, and those that have run a command in it. A
+     * pod that is cut off may never have learnt of any other member, and so would not miss it.
+     */
     private final Set<String> known = new HashSet<>();
 
+    /**
+     * The members whose work was done before the epoch ended. They are no witnesses, because their silence is expected.
+     */
     private final Set<String> finished = new HashSet<>();
+    /** The witnesses that have reported the end of the epoch. */
     private final Set<String> burnt = new HashSet<>();
+    /** The witnesses that are still in the epoch, and connected to the operator. */
     private final Set<String> present = new HashSet<>();
 
     WorkingWitnesses(String group, long number, AgentStates agentStates) {
@@ -71,7 +84,11 @@ final class WorkingWitnesses {
         return agentStates.supervisors(uid).of(epoch.getGroup()).anyMatch(report -> report.getEpoch() == epoch());
     }
 
-    /** A released agent does not say. But this leader has seen it work, or no member that has left burns like that. */
+    /**
+     * Returns whether the member had never left the epoch when its fuse burnt. When the report does not say, as with an
+     * older agent, one of three signs is enough: the agent was connected to this leader at the burn, the burn has a
+     * cause that a member that has left does not report, or the member's command of this epoch still runs.
+     */
     private boolean tookPart(String uid, ReceivedBurn burn) {
         GroupReport report = burn.report();
         if (report.hasTookPart()) {
@@ -89,19 +106,22 @@ final class WorkingWitnesses {
         return known.contains(uid);
     }
 
-    /** Returns whether such a member is attached, in an epoch that goes on. */
+    /** Returns whether a witness is connected to the operator, and still in the epoch. */
     boolean anyIsPresent() {
         return !present.isEmpty();
     }
 
-    /** Returns whether such a member has turned away from the pod of a command whose epoch is over. */
-    boolean haveTurnedFrom(Command command) {
-        long overNanos = command.overNanos.orElseThrow();
+    /**
+     * Returns whether a witness has ended the epoch, or has been in contact with the operator since the command's pod
+     * was dropped from it. The epoch must be over for that pod.
+     */
+    boolean anyHasExcluded(Command command) {
+        long fenceStartNanos = command.fenceStartNanos.orElseThrow();
         return command.epoch == epoch()
-                && (burnt.stream().anyMatch(command.stayed::contains)
+                && (burnt.stream().anyMatch(command.possibleWitnesses::contains)
                         || present.stream()
-                                .filter(command.stayed::contains)
+                                .filter(command.possibleWitnesses::contains)
                                 .flatMap(uid -> agentStates.connection(uid).stream())
-                                .anyMatch(stream -> stream.lastMessageNanos() >= overNanos));
+                                .anyMatch(stream -> stream.lastMessageNanos() >= fenceStartNanos));
     }
 }
