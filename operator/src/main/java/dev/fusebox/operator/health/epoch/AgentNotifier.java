@@ -13,7 +13,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Queues the facts, dismissals, readiness rules and rosters that are due for a group's agents. Not thread-safe. */
+/**
+ * Decides which messages the operator sends to the Fusebox agents in a group's pods, and adds them to the output of the
+ * current evaluation.
+ *
+ * <p>There are four kinds. A roster lists the members and settings of the group's current attempt to run (epoch). A
+ * fact tells the members what only Kubernetes knows, such as that a pod was deleted. A readiness rule says when the
+ * agent's readiness probe passes. A dismissal tells an agent that it is no longer in the group. Not thread-safe.
+ */
 public final class AgentNotifier {
     private final CurrentEpoch epoch;
     private final AgentStates agentStates;
@@ -25,8 +32,8 @@ public final class AgentNotifier {
     private final Dismissals dismissals;
     private final ReadinessRules readiness;
 
-    /** The agents that have a new stream, on which they have not got the ends of the members. */
-    private final Set<String> behind = new TreeSet<>();
+    /** The agents that have reconnected, and have not been told again which members have ended. */
+    private final Set<String> reconnected = new TreeSet<>();
 
     public AgentNotifier(CurrentEpoch epoch, AgentStates agentStates, OpenFailureCases cases) {
         this.epoch = epoch;
@@ -38,11 +45,13 @@ public final class AgentNotifier {
         this.readiness = new ReadinessRules(agentStates);
     }
 
-    /** Records that the agent has a new stream, so messages on the old one may be lost. */
+    /**
+     * Records that the agent has reconnected. It gets its messages again, because the old stream may have lost them.
+     */
     public void reattached(String uid) {
         epoch.members().reattached(uid);
         podFacts.reattached(uid);
-        behind.add(uid);
+        reconnected.add(uid);
 
         readiness.reattached(uid);
     }
@@ -52,7 +61,7 @@ public final class AgentNotifier {
         ended.followEpoch();
     }
 
-    /** Returns the dismissals for the members of a deleted group. */
+    /** Returns the messages that withdraw a deleted group and its readiness rules from all agents. */
     public List<AgentPush> dismissAll() {
         String group = epoch.spec().key();
         return Stream.concat(readiness.withdrawAll(group).stream(), dismissals.all(group).stream())
@@ -60,8 +69,8 @@ public final class AgentNotifier {
     }
 
     /**
-     * Sends all members the facts that only Kubernetes knows. Before the fuse is intact a restart is no failure,
-     * because no member depends on another yet.
+     * Tells all members of pods that have ended, containers that have restarted, and nodes that were deleted. While the
+     * epoch is still forming, a restart is not reported as a failure, because no member depends on another yet.
      */
     public void sendPodFacts(Evaluation now) {
         if (!epoch.takeover().isDone()) {
@@ -73,7 +82,8 @@ public final class AgentNotifier {
         List<EndedMembers.End> ends = ended.update(now);
         for (EndedMembers.End end : ends) {
             PodFact pod = now.byUid().get(end.uid());
-            // Deleting the pod of a failed member does not make its exit a planned one.
+            // When a member has failed and its pod is then deleted, no event is emitted, because the event would
+            // present the exit as a planned one.
             if (members.contains(end.uid()) && (pod == null || !pod.ending() || !cases.isOpen(end.uid()))) {
                 end.how().event().ifPresent(now.events()::add);
             }
@@ -92,8 +102,9 @@ public final class AgentNotifier {
     }
 
     /**
-     * Returns the messages about a changed pod that must not wait for an evaluation. Empty if the evaluation itself
-     * must not wait: a member's pod has failed, finished or restarted, or leaves an epoch that is not settled.
+     * Returns the messages about a changed pod that must go out now, when the hub wants to put off the group's next
+     * evaluation. Empty if the evaluation itself must not wait: a member's pod has failed, finished or restarted, the
+     * job cannot go on without it, or it leaves while the epoch is forming or being taken over by a new leader.
      */
     public Optional<List<AgentPush>> aheadOfEvaluation(PodFact pod) {
         if (!epoch.members().contains(pod.uid()) || ended.contains(pod.uid()) || ended.saves(pod)) {
@@ -121,30 +132,34 @@ public final class AgentNotifier {
                         epoch.spec(), epoch.groupEpoch(), members, now.byUid(), late, now.nowNanos()));
     }
 
-    /** An agent on a new stream may have missed any end, and needs them before its roster. */
+    /**
+     * Tells each reconnected agent again of all members that have ended, because it may have missed any of them. Call
+     * before {@link #sendRosters}, so that the agent knows why its roster lacks those members.
+     */
     public void repeatEnds(Evaluation now) {
-        behind.removeIf(
+        reconnected.removeIf(
                 uid -> !agentStates.isAttached(uid) || epoch.reports().of(uid).isEmpty());
-        Set<String> due = PodUids.uids(behind, epoch.members()::contains);
+        Set<String> due = PodUids.uids(reconnected, epoch.members()::contains);
         if (!due.isEmpty() && epoch.takeover().isDone()) {
-            behind.removeAll(due);
+            reconnected.removeAll(due);
             now.pushes().addAll(FactBroadcast.in(epoch, agentStates).to(due).ofEnds(ended.all()));
         }
     }
 
+    /** Brings the roster's settings up to date, and sends the roster to each connected member that lacks it. */
     public void sendRosters(Evaluation now) {
         EpochMembers members = epoch.members();
         members.allow(epoch.spec(), now.pods().withoutRestart());
         members.chooseHardLease(agentStates::predatesHardLeases);
         members.dropRingSeedFor(agentStates::predatesRingSeeds);
-        boolean matters =
+        boolean needsRoster =
                 switch (epoch.fuse()) {
                     case FORMING, INTACT -> true;
-                    // A burnt epoch still gets a roster if that cancels its restarts.
+                    // When the epoch has ended, a roster is sent only to cancel the restarts that its end would cause.
                     case BURNT -> members.spared();
                     case NONE -> false;
                 };
-        if (matters && epoch.takeover().isDone() && epoch.persisted().maySend(epoch.number(), now.nowNanos())) {
+        if (needsRoster && epoch.takeover().isDone() && epoch.persisted().maySend(epoch.number(), now.nowNanos())) {
             members.supersedeOtherLeaders(epoch.reports()::of);
             now.pushes().addAll(members.rostersDue(agentStates::isAttached));
         }

@@ -13,14 +13,18 @@ import dev.fusebox.proto.v1.GroupEpoch;
 import java.util.List;
 
 /**
- * A group's current epoch: its number, fuse and members, and the transitions between their values. The phases of an
- * evaluation decide when a transition happens. Not thread-safe; time is an argument.
+ * The operator's record of a group's current epoch, which is one attempt of the group's pods to run together. An epoch
+ * has a number, members, and a state that is called its fuse: forming while the members connect, intact while they
+ * watch each other, and burnt once a failure has ended it.
+ *
+ * <p>This class holds that state and offers its transitions. Other classes, such as {@link EpochFormation} and
+ * {@link EpochTakeover}, decide when a transition happens. Not thread-safe; time is an argument.
  */
 public final class CurrentEpoch {
     private final AgentStates agentStates;
     private final OpenFailureCases cases;
 
-    private final Takeover takeover;
+    private final TakeoverWait takeover;
     private final EndedMembers ended;
     private final PersistedEpoch persisted;
     private final PodReplacements replacements = new PodReplacements();
@@ -30,19 +34,21 @@ public final class CurrentEpoch {
     private EpochMembers members;
     private long burntNanos;
     private boolean inherited;
+    /** The value that the group's resume annotation had at the last burn. */
     private String resumeAtBurn;
 
     public CurrentEpoch(
             GroupSpec spec, EpochState stored, AgentStates agentStates, OpenFailureCases cases, long nowNanos) {
         this.agentStates = agentStates;
         this.cases = cases;
-        this.takeover = new Takeover(agentStates, nowNanos);
+        this.takeover = new TakeoverWait(agentStates, nowNanos);
         this.persisted = new PersistedEpoch(stored, nowNanos);
         this.spec = spec;
         this.number = stored.epoch();
         this.inherited = number > 0;
         this.fuse = stored.fuse();
         this.members = new EpochMembers(number, spec);
+        // The time of a stored burn is unknown, so the delay between a burn and the next epoch counts as over.
         this.burntNanos = nowNanos - NextEpoch.REFORM_DELAY_NANOS;
         this.resumeAtBurn = spec.resume();
         this.ended = new EndedMembers(this, agentStates);
@@ -54,7 +60,7 @@ public final class CurrentEpoch {
         spec = newer;
     }
 
-    /** Moves on to an epoch that another leader began, and takes it over. */
+    /** Moves on to a later epoch that another leader of the operator began, and waits for its agents to connect. */
     void adopt(long later) {
         number = later;
         inherited = true;
@@ -62,13 +68,13 @@ public final class CurrentEpoch {
         takeover.repeat();
     }
 
-    /** Sets the members of an epoch that another leader began. */
+    /** Sets the members of an epoch that another leader began, once its agents have reported them. */
     void restore(EpochMembers restored) {
         members = restored;
         members.chooseRanks(agentStates::knowsReadinessAndRanks);
     }
 
-    /** Begins the next epoch with these members in its first revision. */
+    /** Begins the next epoch, with these pods as its first members. */
     void begin(List<PodFact> first) {
         number++;
         inherited = false;
@@ -81,6 +87,7 @@ public final class CurrentEpoch {
         fuse = Fuse.INTACT;
     }
 
+    /** Ends the epoch, because a member has reported that its fuse burnt. */
     public void burn(long nowNanos) {
         fuse = Fuse.BURNT;
         burntNanos = nowNanos;
@@ -88,7 +95,7 @@ public final class CurrentEpoch {
         resumeAtBurn = spec.resume();
     }
 
-    /** Leaves the group without a fuse until its next epoch begins. */
+    /** Drops the epoch without recording a failure. The group has no fuse until its next epoch begins. */
     void giveUp() {
         fuse = Fuse.NONE;
     }
@@ -117,7 +124,7 @@ public final class CurrentEpoch {
         return ended;
     }
 
-    Takeover takeover() {
+    TakeoverWait takeover() {
         return takeover;
     }
 
@@ -138,10 +145,12 @@ public final class CurrentEpoch {
         return burntNanos;
     }
 
+    /** Returns the epoch's number and fuse, as the status stores them. */
     public EpochState life() {
         return new EpochState(number, fuse);
     }
 
+    /** Returns the epoch's identity for messages to agents. Before the first epoch, it names epoch 1. */
     public GroupEpoch groupEpoch() {
         return GroupEpoch.newBuilder()
                 .setGroup(spec.key())
@@ -166,25 +175,27 @@ public final class CurrentEpoch {
         return pod.running() && pod.injected() && !eligibility(nowNanos).isInContact(pod.uid());
     }
 
-    /** Returns whether the epoch burnt before this leader could restore its roster. */
+    /** Returns whether the epoch burnt before this leader could learn its members from their agents. */
     public boolean isBurntWithoutRoster() {
         return fuse == Fuse.BURNT && members.isEmpty();
     }
 
-    /** Aggregates the members' suspicions. Without a roster, all candidates count as members. */
+    /**
+     * Combines the members' reports about each other. When the members are unknown, all candidates count as members.
+     */
     public SuspicionAggregator suspicions(List<PodFact> candidates) {
         return new SuspicionAggregator(
                 groupEpoch(), isBurntWithoutRoster() ? uids(candidates) : members.uids(), agentStates);
     }
 
-    /** Returns the number of members, or of these pods if either is 0. */
+    /** Returns the number of members; if there are no members, or {@code pods} is empty, the number of {@code pods}. */
     public int size(List<PodFact> pods) {
         return (pods.isEmpty() || members.isEmpty() ? pods : members.uids()).size();
     }
 
     /**
-     * Returns whether a burn under reform Manual still waits for a new resume annotation. A restarted operator cannot
-     * know whether the annotation is newer than the burn, so it waits.
+     * Returns whether a burnt group with {@code reform: Manual} still waits for a person to give its resume annotation
+     * a new value. A restarted operator cannot know whether the value is newer than the burn, so it waits for another.
      */
     private boolean awaitsResume() {
         return fuse == Fuse.BURNT

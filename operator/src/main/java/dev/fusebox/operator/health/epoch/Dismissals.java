@@ -18,9 +18,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells agents that they are no longer in a group. Tracks every agent that may hold the group, in any epoch, and repeats
- * a dismissal if the agent names the group on a new stream. A selected, live pod is never dismissed, even if an epoch
- * leaves it out. Not thread-safe; time is an argument.
+ * Tells the Fusebox agent in a pod that it is no longer in a group, because the pod has ended, the selector no longer
+ * matches it, or the group was deleted. Agents watch their peers without the operator, so an agent keeps a group until
+ * it gets this message, a dismissal.
+ *
+ * <p>The class tracks every agent that may still hold the group, from any of the group's attempts to run (epochs). When
+ * a dismissed agent reconnects and names the group again, the dismissal is repeated. A live pod that the selector
+ * matches is never dismissed, even if the current epoch leaves it out. Not thread-safe; time is an argument.
  */
 public final class Dismissals {
     /** Maximum number of deleted pods remembered; the oldest is dropped, and then counts as unknown. */
@@ -47,7 +51,7 @@ public final class Dismissals {
         this.agentStates = agentStates;
     }
 
-    /** Records that the agent named the group on a new stream, so it has got no dismissal. */
+    /** Records that an agent has connected and named the group, which shows that no dismissal has reached it. */
     private void attached(String uid, boolean podKnown, long nowNanos) {
         if (podKnown || holders.containsKey(uid) || deleted.contains(uid)) {
             holders.put(uid, PodState.SELECTED);
@@ -57,10 +61,11 @@ public final class Dismissals {
     }
 
     /**
-     * Returns the messages that are due. The end of a pod precedes its dismissal, so that the agent knows whether the
-     * removal is planned.
+     * Returns the messages that are due. When a pod has ended, its agent is first told how, so that it knows whether
+     * the removal is planned.
      *
-     * @param members the members of the current epoch; a terminating one keeps the group, and may still learn of a burn
+     * @param members the members of the current epoch; a terminating one keeps the group, so that it can still learn of
+     *     a failure
      * @param late whether the pods may be out of date because of an outage of the API server
      */
     List<AgentPush> update(
@@ -73,12 +78,15 @@ public final class Dismissals {
         List<AgentPush> pushes = new ArrayList<>();
         agentStates.drainArrivals(spec.key()).forEach(uid -> attached(uid, pods.containsKey(uid), nowNanos));
         members.stream().filter(pods::containsKey).forEach(uid -> holders.putIfAbsent(uid, PodState.SELECTED));
+        // When an agent names the group but its pod is unknown, the dismissal waits for as long as a watch may need to
+        // reconnect, because the pod may exist and only be missing from the operator's cache.
         for (String uid : Set.copyOf(unknownSinceNanos.keySet())) {
             if (pods.containsKey(uid)) {
                 unknownSinceNanos.remove(uid);
                 holders.put(uid, PodState.SELECTED);
             } else if (!late
-                    && nowNanos - unknownSinceNanos.getOrDefault(uid, nowNanos) >= PersistedEpoch.WATCH_NANOS) {
+                    && nowNanos - unknownSinceNanos.getOrDefault(uid, nowNanos)
+                            >= PersistedEpoch.WATCH_RECONNECT_NANOS) {
                 unknownSinceNanos.remove(uid);
                 pushes.add(AgentPush.dismissal(uid, spec.key(), Reason.REASON_UNSPECIFIED));
             }

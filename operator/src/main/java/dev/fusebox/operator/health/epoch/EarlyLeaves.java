@@ -8,11 +8,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reports the deletion of a member's pod while the group's evaluation is put off. Only that pod's agent is told: it
- * announces the leave to its observers, which would otherwise take its end for a failure. The next evaluation tells all
- * members, before a roster without the pod.
+ * Keeps the planned deletion of a member's pod from looking like a failure while the operator puts off the evaluation
+ * of a large group.
  *
- * <p>All members are told without that wait if the group has an older agent. Not thread-safe.
+ * <p>The pod's own Fusebox agent is told of the deletion at once. It announces its leave to the members that watch it,
+ * which would otherwise take its end for a failure. The next evaluation tells all members, before it sends them a
+ * member list without the pod. When the group has an agent of an older release, all members are told at once instead.
+ * Not thread-safe.
  */
 final class EarlyLeaves {
     private final CurrentEpoch epoch;
@@ -21,6 +23,7 @@ final class EarlyLeaves {
     /** The members that have begun to leave since the last evaluation. */
     private final Set<String> seen = new HashSet<>();
 
+    /** Cached until the next evaluation, because the answer takes a look at every member. */
     private Optional<Boolean> hasOlderAgent = Optional.empty();
 
     EarlyLeaves(CurrentEpoch epoch, AgentStates agentStates) {
@@ -46,7 +49,7 @@ final class EarlyLeaves {
         return hasOlderAgent.get();
     }
 
-    /** Returns whether all members were told of that leave. */
+    /** Returns whether all members were already told of the pod's leave, so that the evaluation need not repeat it. */
     boolean isBroadcast(String uid) {
         return seen.contains(uid) && hasOlderAgent();
     }

@@ -20,27 +20,34 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides when a member of the current epoch has ended, and keeps each end for the agents that have missed it. A rank
- * that the job needs stays a member while its pod terminates, for as long as its agent says that the command runs. Not
+ * Decides when a member's pod has left the group's current attempt to run (epoch), and whether the others can go on
+ * without it. Each end is kept, so that it can be repeated to an agent that reconnects.
+ *
+ * <p>A member normally ends as soon as its pod terminates, finishes or disappears. The exception is a rank, a pod
+ * without which the job cannot go on. When a rank's pod terminates, it stays a member for as long as its agent says
+ * that its command runs, so that the job can save a checkpoint. Its end then ends the epoch for all members. Not
  * thread-safe.
  */
 public final class EndedMembers {
     private final CurrentEpoch epoch;
     private final AgentStates agentStates;
 
-    /** An agent that has missed more ends than this judges the dropped members by itself. */
+    /** The ends by pod UID. When an agent has missed more ends than fit here, it judges the rest by itself. */
     private final Map<String, End> ends = new BoundedMap<>(2 * GroupSpec.MAX_MEMBERS);
 
+    /** The terminating ranks whose commands still run, by pod UID. */
     private final Map<String, PodFact> saving = new HashMap<>();
+
     private long number;
     private Optional<String> firstToLeave = Optional.empty();
+    /** Whether another leader of the operator began the epoch, and this one has yet to look for earlier ends. */
     private boolean inheritsEnds;
 
     /**
-     * One end.
+     * The end of one pod.
      *
-     * @param ofMember false if this leader does not know whether the pod was in the roster
-     * @param beforeBurn whether members may learn of it while their fuse is intact
+     * @param ofMember false if this leader does not know whether the pod was a member
+     * @param beforeBurn whether the epoch was still under way, so that members may learn of the end while they run
      */
     record End(String uid, PodEnd how, boolean ofMember, boolean beforeBurn) {}
 
@@ -60,7 +67,10 @@ public final class EndedMembers {
         }
     }
 
-    /** Returns the new ends. A restored roster lacks the pods that ended before it, so any such pod counts once. */
+    /**
+     * Returns the ends since the last call. After a change of leader, the first call also checks the selected pods that
+     * are no members, because the restored member list lacks the pods that ended before it was restored.
+     */
     List<End> update(Evaluation now) {
         followEpoch();
         Set<String> members = epoch.members().uids();
@@ -105,7 +115,7 @@ public final class EndedMembers {
         return ends.containsKey(uid);
     }
 
-    /** Returns whether the pod terminates, and was still a member at the last update. */
+    /** Returns whether the pod is a terminating rank whose command still ran at the last update. */
     public boolean isSaving(String uid) {
         return saving.containsKey(uid);
     }
@@ -119,7 +129,7 @@ public final class EndedMembers {
         return saving.size();
     }
 
-    /** Returns whether members with an intact fuse may have been told to go on without the pod. */
+    /** Returns whether running members may have been told to go on without the pod, and so no longer miss it. */
     public boolean mayBeExcused(PodFact pod) {
         End end = ends.get(pod.uid());
         return end == null
@@ -127,6 +137,7 @@ public final class EndedMembers {
                 : end.beforeBurn() && end.how().isPlainLeave();
     }
 
+    /** Returns whether the pod is a terminating rank whose agent says that its command runs now. */
     boolean saves(PodFact pod) {
         return isNeeded(pod)
                 && !pod.finished()
@@ -134,7 +145,11 @@ public final class EndedMembers {
                 && agentStates.supervisors(pod.uid()).isRunning(epoch.spec().key());
     }
 
-    /** Returns whether the pod terminates, and the epoch cannot go on without its rank. */
+    /**
+     * Returns whether the pod terminates, and the epoch cannot go on without its rank. The rule does not apply when any
+     * leave ends the epoch anyway, or when the members share no fate. A pod that joined late counts only while it runs
+     * a command.
+     */
     boolean isNeeded(PodFact pod) {
         GroupSpec spec = epoch.spec();
         EpochMembers members = epoch.members();
@@ -149,7 +164,11 @@ public final class EndedMembers {
                         || agentStates.supervisors(pod.uid()).isRunning(spec.key()));
     }
 
-    /** The spec speaks for a released supervisor, and for one that this leader has never heard. */
+    /**
+     * Returns whether the pod has unfinished work in a job that restarts when its members change, which is
+     * {@code fusebox-run --on-join burn}. When the pod's {@code fusebox-run} has not reported that option, because it
+     * is of an older release or has never reached this leader, the command line in the pod's spec decides.
+     */
     private boolean isRank(PodFact pod) {
         String group = epoch.spec().key();
         ReportedSupervisors supervisors = agentStates.supervisors(pod.uid());

@@ -13,7 +13,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Begins a group's next epoch when its members are ready, and records when it is intact. Not thread-safe. */
+/**
+ * Starts a group's next attempt to run, an epoch, at first and after each failure. It waits until enough pods are
+ * ready, no process of the last epoch can still run, and the group's status is stored. It then begins the epoch, and
+ * marks it intact once all its first members report that it is. While the group waits, this class records the reason
+ * for the status, and sends it to the pods. Not thread-safe.
+ */
 public final class EpochFormation {
     private final CurrentEpoch epoch;
     private final CommandBarrier barrier;
@@ -21,14 +26,16 @@ public final class EpochFormation {
     private final BarrierMessages barrierMessages;
     private final WaitReason waiting;
     private Set<String> lastReady = Set.of();
+    /** When the set of ready pods last changed, or the last epoch ended. */
     private long lastChangeNanos;
+
     private int lacking;
 
     public EpochFormation(CurrentEpoch epoch, AgentStates agentStates, CommandBarrier barrier, long nowNanos) {
         this.epoch = epoch;
         this.barrier = barrier;
         this.barrierMessages = new BarrierMessages(agentStates);
-        this.waiting = new WaitReason(new PodAbsence(agentStates, epoch.number() > 0), nowNanos);
+        this.waiting = new WaitReason(new AbsenceReason(agentStates, epoch.number() > 0), nowNanos);
         this.lastChangeNanos = nowNanos;
     }
 
@@ -36,7 +43,7 @@ public final class EpochFormation {
         return waiting;
     }
 
-    /** Returns how many pods had yet to become ready or end when the group last gathered its members. */
+    /** Returns how many pods had yet to become ready, or to end their commands, when the group last tried to begin. */
     public int lacking() {
         return lacking;
     }
@@ -45,7 +52,7 @@ public final class EpochFormation {
         barrierMessages.reattached(uid);
     }
 
-    /** Restarts the time in which pods may become ready for the next epoch. */
+    /** Records that a failure has ended the epoch. Pods get a new period in which to become ready for the next one. */
     public void burnt(long nowNanos) {
         lastChangeNanos = nowNanos;
     }
@@ -53,7 +60,8 @@ public final class EpochFormation {
     /**
      * Moves the group on to its next phase if it is time, or records what it waits for.
      *
-     * @param otherWait what else the next epoch has to wait for; asked once, when the barrier is up to date
+     * @param otherWait gives the text of anything else that the next epoch must wait for; called once, after the
+     *     barrier has been updated
      */
     public void advance(Evaluation now, Supplier<Optional<String>> otherWait) {
         barrier.update(now);
@@ -71,11 +79,13 @@ public final class EpochFormation {
         }
     }
 
+    /** Begins the next epoch if nothing holds it up, and otherwise records the first thing that does. */
     private void gather(Evaluation now, Optional<String> otherWait) {
         GroupPods pods = now.pods();
         long nowNanos = now.nowNanos();
         if (pods.isIdle()) {
-            // The job has completed or is suspended, so the group no longer counts as burnt.
+            // When no pod is meant to run, the job has completed or is suspended, so the group stops showing its last
+            // failure as a burnt fuse.
             epoch.giveUp();
         }
         int minMembers = pods.minMembers();

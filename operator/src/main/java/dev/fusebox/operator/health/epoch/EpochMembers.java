@@ -30,19 +30,26 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The members of one epoch, and the roster revision last sent to each agent. All members of the first revision must
- * acknowledge before the fuse is intact; others join in later revisions. Not thread-safe.
+ * The members of one epoch, a group's attempt to run, and the roster that tells them so. The roster is the message that
+ * gives each pod's Fusebox agent the list of members and the group's settings.
+ *
+ * <p>Each change raises the roster's revision, because an agent ignores a roster that is not newer than its own. The
+ * class remembers which revision each agent was sent. The members of revision 1, the first members, must all
+ * acknowledge the roster before the epoch is intact; other pods join in later revisions. Not thread-safe.
  */
 public final class EpochMembers {
     static final int PROTOCOL_VERSION = 1;
 
-    /** A higher revision comes from a broken agent, and would leave no room for later ones. */
+    /** A reported revision above this is ignored: it comes from a broken agent, and leaves no room for later ones. */
     private static final long MAX_ADOPTED_REVISION = 1L << 52;
 
-    /** Agents in a group of at most this size are all connected, whatever their rings. */
+    /** Up to this size, all agents of a group are connected to each other, so they need no {@link #RING_SEED}. */
     private static final int MESH_SIZE = 64;
 
-    /** Every epoch of a large group has the rings of the first, so that a restart keeps its connections. */
+    /**
+     * Agents choose the peers that they watch from hashed rings of the members, by default anew in each epoch. A large
+     * group hashes with this fixed seed instead, so that a restart keeps its connections.
+     */
     private static final long RING_SEED = 1;
 
     private final long epoch;
@@ -57,18 +64,24 @@ public final class EpochMembers {
     /** Members whose agents have a new stream, on which they have got no roster yet. */
     private final Set<String> reattached = new HashSet<>();
 
-    /** Pods that did not report the epoch when it was restored, and have got no roster since. */
+    /** Pods that had not reported the epoch when a new leader restored it, and have been sent no roster since. */
     private final Set<String> unreported = new HashSet<>();
 
     private Detection detection;
-    private GroupSpec wanted;
+    /** The newest spec, for the settings that take effect during an epoch. */
+    private GroupSpec newestSpec;
+
     private Set<String> withoutRestart = Set.of();
     private Optional<FirstError> firstError = Optional.empty();
-    private Optional<Blame> blame = Optional.empty();
+    /** Which members' commands caused the end of the previous epoch. */
+    private Optional<Blame> previousCause = Optional.empty();
+
     private int longestGraceMilliseconds;
     private int hardLeaseMilliseconds;
     private long ringSeed;
+    /** Whether all restarts are forbidden, because the epoch ended by a member completing its work. */
     private boolean spared;
+
     private boolean controllerRanks;
     private long revision;
 
@@ -80,7 +93,7 @@ public final class EpochMembers {
     EpochMembers(long epoch, GroupSpec spec) {
         this.epoch = epoch;
         this.spec = spec;
-        this.wanted = spec;
+        this.newestSpec = spec;
         this.detection = spec.detection();
     }
 
@@ -94,8 +107,8 @@ public final class EpochMembers {
     }
 
     /**
-     * Restores an epoch that an earlier leader formed, from its agents' reports. Raises the revision, because the spec
-     * may have changed since and agents accept only newer rosters.
+     * Restores an epoch that an earlier leader of the operator formed. The revision is raised, because the spec may
+     * have changed since, and agents accept only newer rosters.
      */
     static EpochMembers restored(long epoch, GroupSpec spec, Collection<PodFact> members, long revision) {
         EpochMembers restored = first(epoch, spec, members);
@@ -138,7 +151,10 @@ public final class EpochMembers {
         return restored;
     }
 
-    /** Returns whether too few pods are left out of the next epoch for another leader to begin an epoch of its own. */
+    /**
+     * Returns whether the next epoch would leave out fewer than {@code minMembers} pods. A second leader could then
+     * form no rival epoch from them, so the next epoch is safe even before it is stored.
+     */
     boolean leavesTooFewOut(Set<String> candidates, Set<String> ready, int minMembers) {
         Set<String> leftOut = new HashSet<>(candidates);
         leftOut.addAll(uids());
@@ -147,8 +163,9 @@ public final class EpochMembers {
     }
 
     /**
-     * Raises the revision above every roster that a member has from another leader, because its agent would ignore any
-     * other. A member that missed the takeover becomes a first member, like those that were on time.
+     * Raises the revision above any that a member has from another leader, because its agent would otherwise ignore
+     * this leader's rosters. When such a member connected too late for the restoration, it becomes a first member, like
+     * those that were on time.
      */
     void supersedeOtherLeaders(Function<String, Optional<GroupReport>> report) {
         long next = revision;
@@ -197,8 +214,9 @@ public final class EpochMembers {
     }
 
     /**
-     * Gives the members their controller's ranks if the spec asks for that, before a roster is sent. With an older
-     * agent among them, all keep the order of the names, or two members could take the same rank.
+     * Numbers the members as their workload's controller does, if the spec asks for that. When any member has an older
+     * agent that ignores those numbers, all keep the order of the pod names, because otherwise two members could take
+     * the same rank. Call before a roster is sent.
      */
     void chooseRanks(Predicate<String> knowsRanks) {
         controllerRanks = spec.controllerRanks() && uids().stream().allMatch(knowsRanks);
@@ -207,9 +225,9 @@ public final class EpochMembers {
         }
     }
 
-    /** Sets what ended the previous epoch, before a roster is sent. */
-    public void announce(Optional<FirstError> error, Optional<Blame> latestBlame) {
-        blame = latestBlame;
+    /** Adds to the roster what ended the previous epoch. Call before a roster is sent. */
+    public void announce(Optional<FirstError> error, Optional<Blame> cause) {
+        previousCause = cause;
         firstError = error;
     }
 
@@ -218,11 +236,12 @@ public final class EpochMembers {
         return detection;
     }
 
-    /** Adds what the agents have learnt in earlier epochs, before a roster is sent. */
+    /** Adds detection settings that the agents have learnt in earlier epochs. Call before a roster is sent. */
     public void remind(Detection learnt) {
         detection = detection.toBuilder().mergeFrom(learnt).build();
     }
 
+    /** Sets the longest time that any member's {@code fusebox-run} allows between SIGTERM and SIGKILL. */
     void longestGrace(int milliseconds) {
         longestGraceMilliseconds = milliseconds;
     }
@@ -242,7 +261,7 @@ public final class EpochMembers {
         return pods.containsKey(uid);
     }
 
-    /** Returns whether the pod is a member, and known not to be a first one. */
+    /** Returns whether the pod is a member that is known to have joined after the first revision. */
     public boolean hasJoinedLate(String uid) {
         return entries.get(uid) instanceof RosterMember entry
                 && entry.getJoinedRevision() > 1
@@ -268,8 +287,8 @@ public final class EpochMembers {
     }
 
     /**
-     * Applies the spec's fate, leave, hang and restart settings. Unlike other settings they take effect at once, through
-     * a new revision.
+     * Applies the spec's settings for {@code fate}, planned leaves, hangs and restarts. Unlike other settings, they
+     * take effect during the epoch, through a new revision.
      *
      * @param excluded members that Fusebox must not restart
      * @return whether anything changed
@@ -277,12 +296,12 @@ public final class EpochMembers {
     boolean allow(GroupSpec newer, Set<String> excluded) {
         Set<String> excludedMembers = new HashSet<>(excluded);
         excludedMembers.retainAll(pods.keySet());
-        boolean changes = newer.fate() != wanted.fate()
-                || newer.burnOnLeave() != wanted.burnOnLeave()
-                || !newer.withHangSettings(detection).equals(wanted.withHangSettings(detection))
-                || !restartRule(newer.remediation(), false).equals(restartRule(wanted.remediation(), false))
+        boolean changes = newer.fate() != newestSpec.fate()
+                || newer.burnOnLeave() != newestSpec.burnOnLeave()
+                || !newer.withHangSettings(detection).equals(newestSpec.withHangSettings(detection))
+                || !restartRule(newer.remediation(), false).equals(restartRule(newestSpec.remediation(), false))
                 || !excludedMembers.equals(withoutRestart);
-        wanted = newer;
+        newestSpec = newer;
         withoutRestart = excludedMembers;
         if (changes && !sentRevision.isEmpty()) {
             revision++;
@@ -290,14 +309,18 @@ public final class EpochMembers {
         return changes;
     }
 
-    /** Returns the hard lease that the spec asks for, or 0 if a member's agent could not answer as a witness. */
+    /**
+     * Returns the hard lease that the spec asks for: how long after a pod's last confirmed contact its command is
+     * killed. When any member's agent is too old to confirm its peers' contacts, returns 0 for none.
+     */
     public int hardLeaseFor(GroupSpec current, Predicate<String> predatesHardLeases) {
         int length = ConfirmedContacts.hardLeaseMilliseconds(current, detection);
         return length > 0 && uids().stream().anyMatch(predatesHardLeases) ? 0 : length;
     }
 
+    /** Puts the current hard lease into the roster, in a new revision if a roster with another value was sent. */
     void chooseHardLease(Predicate<String> predatesHardLeases) {
-        int length = hardLeaseFor(wanted, predatesHardLeases);
+        int length = hardLeaseFor(newestSpec, predatesHardLeases);
         if (length != hardLeaseMilliseconds && !sentRevision.isEmpty()) {
             revision++;
         }
@@ -305,8 +328,8 @@ public final class EpochMembers {
     }
 
     /**
-     * Drops the ring seed for the rest of the epoch if a member's agent would ignore it. Call before rosters are sent, so
-     * that all members compute the same rings from a revision.
+     * Drops the ring seed for the rest of the epoch if a member's agent would ignore it. Call before rosters are sent,
+     * so that all members compute the same rings from a revision.
      */
     void dropRingSeedFor(Predicate<String> predatesRingSeeds) {
         if (ringSeed != 0 && uids().stream().anyMatch(predatesRingSeeds)) {
@@ -315,7 +338,7 @@ public final class EpochMembers {
         }
     }
 
-    /** Forbids all restarts, because the fuse burnt only since a member completed its work. */
+    /** Forbids all restarts, because the epoch ended only by a member completing its work. */
     public void spare() {
         if (!spared) {
             spared = true;
@@ -343,20 +366,21 @@ public final class EpochMembers {
                 .setGroupEpoch(GroupEpoch.newBuilder().setGroup(spec.key()).setEpoch(epoch))
                 .setRevision(revision)
                 .setProtocolVersion(PROTOCOL_VERSION)
-                .setDetection(wanted.withHangSettings(detection))
-                .setFate(wanted.fate())
-                .setBurnOnLeave(wanted.burnOnLeave())
+                .setDetection(newestSpec.withHangSettings(detection))
+                .setFate(newestSpec.fate())
+                .setBurnOnLeave(newestSpec.burnOnLeave())
                 .setLongestGraceMilliseconds(longestGraceMilliseconds)
                 .setHardLeaseMilliseconds(hardLeaseMilliseconds)
                 .setRingSeed(ringSeed)
-                .setRestartRule(restartRule(wanted.remediation(), receiverExcluded));
+                .setRestartRule(restartRule(newestSpec.remediation(), receiverExcluded));
         spec.application().ifPresent(roster::setApplication);
         firstError.ifPresent(roster::setFirstError);
-        blame.ifPresent(roster::setBlame);
+        previousCause.ifPresent(roster::setBlame);
         roster.addAllMembers(entries.values());
         return OperatorMessage.newBuilder().setRoster(roster).build();
     }
 
+    /** Builds the rule by which an agent may restart its own pod's containers after a failure in the group. */
     private RestartRule restartRule(RemediationPolicy policy, boolean receiverExcluded) {
         boolean allowed = policy.allowsLocalRestarts() && !receiverExcluded;
         return RestartRule.newBuilder()
@@ -368,8 +392,9 @@ public final class EpochMembers {
     }
 
     /**
-     * Returns the minimum restart delay. A lifeline closes on completion as well as on failure. Only the kubelet knows
-     * which it was, and a restart cannot be undone.
+     * Returns the minimum delay before an agent restarts its pod. When a member's container can complete, its agent
+     * sees the same closed connection for completion as for a crash. The restart then waits until the kubelet has
+     * reported which it was, because a restart cannot be undone.
      */
     private int untilEndIsKnownMilliseconds() {
         boolean mayFinish =

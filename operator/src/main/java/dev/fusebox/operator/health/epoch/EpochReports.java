@@ -9,23 +9,31 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What agents report about their own part in one epoch of a group. */
+/**
+ * A view of what the Fusebox agent in each pod has reported about its own part in one epoch, a group's attempt to run.
+ * A report about any other epoch counts as no report, so that old state is never taken for an acknowledgement. Agents
+ * are identified by their pod's UID.
+ *
+ * @param group the FailureGroup's key, as namespace/name
+ * @param epoch the epoch's number
+ */
 public record EpochReports(String group, long epoch, AgentStates agentStates) {
     /** Returns the agent's latest report, if it is about this epoch. */
     public Optional<GroupReport> of(String uid) {
         return agentStates.report(uid, group, epoch);
     }
 
+    /** Returns whether the agent reports that the epoch has formed, and that no failure has ended it. */
     public boolean isIntact(String uid) {
         return of(uid).filter(r -> r.getFuse() == FuseState.INTACT).isPresent();
     }
 
-    /** Returns whether the epoch is intact or burnt at that agent. */
+    /** Returns whether the agent is past forming the epoch: it reports the epoch as intact, or as ended. */
     boolean hasFormed(String uid) {
         return of(uid).filter(r -> r.getFuse() != FuseState.FORMING).isPresent();
     }
 
-    /** Returns whether the agent is attached, takes part in this epoch, and its application has not failed. */
+    /** Returns whether the agent is connected and takes part in this epoch, and its application has not failed. */
     public boolean isPresent(String uid) {
         return agentStates.isAttached(uid)
                 && of(uid).isPresent()
@@ -33,7 +41,10 @@ public record EpochReports(String group, long epoch, AgentStates agentStates) {
                 && !refuses(uid);
     }
 
-    /** Returns the members whose agents refused the roster, and then the others that are reported as missing. */
+    /**
+     * Returns the members that take no part: first those whose agents refused the group because it exceeds their
+     * limits, then the others that their peers have {@code reported} as missing.
+     */
     public List<MissingMember> missing(Collection<String> members, List<MissingMember> reported) {
         return Stream.concat(
                         members.stream().filter(this::refuses).map(uid -> new MissingMember(uid, false, true)),

@@ -13,7 +13,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
 
-/** Continues an epoch that another leader began, from what its agents report. */
+/**
+ * Lets a new leader of the operator continue a group's running epoch (its current attempt to run), so that a change of
+ * leader does not restart the job.
+ *
+ * <p>The status stores the epoch's number and state, but not its members. So the new leader waits for the pods' Fusebox
+ * agents to connect, and restores the member list, the roster, from those that report the epoch. The rules are in
+ * operator/DESIGN.md, "Taking over an epoch".
+ *
+ * @param barrier knows how long the members' commands get to end, which the roster states
+ * @param firstErrors gives the error that ended the epoch with a given number, which the next epoch's roster repeats
+ */
 public record EpochTakeover(
         CurrentEpoch epoch,
         AgentStates agentStates,
@@ -22,7 +32,7 @@ public record EpochTakeover(
     /** Finds the newest epoch, and restores its roster when the wait for its agents has ended. */
     public void update(Evaluation now) {
         adoptLaterEpoch(now.candidates());
-        Takeover takeover = epoch.takeover();
+        TakeoverWait takeover = epoch.takeover();
         if (!takeover.isDone()
                 && takeover.tryEnd(epoch.spec().key(), epoch.life(), uids(now.candidates()), now.nowNanos())
                 && epoch.phase().hasEpoch()) {
@@ -41,9 +51,12 @@ public record EpochTakeover(
     }
 
     /**
-     * Returns whether the restored roster can stand in for the real one. Agents do not report an epoch's first members,
-     * so any pod that lacks a forming epoch may be one, and the epoch would become intact without it. An intact epoch
-     * that no agent holds is over.
+     * Returns whether the restored roster can stand in for the real one.
+     *
+     * <p>An intact epoch goes on unless all agents have connected and none holds it. When the epoch is still forming
+     * and a pod lacks it, the epoch is given up: agents do not report who the first members were, so that pod may be
+     * one, and the epoch would become intact without it. That danger is over once any member reports the epoch as
+     * formed.
      */
     private boolean canGoOn(List<PodFact> candidates) {
         Set<String> holders = epoch.members().uids();

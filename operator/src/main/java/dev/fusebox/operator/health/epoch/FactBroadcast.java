@@ -18,20 +18,34 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Turns facts that only Kubernetes knows into the messages for these members of an epoch. */
+/**
+ * Builds the messages that tell a group's members a fact that only Kubernetes knows, such as that a member's pod was
+ * deleted or its container restarted. It chooses who gets each fact, and a form that the release of the receiver's
+ * Fusebox agent understands.
+ *
+ * @param groupEpoch the group and its current attempt to run (epoch)
+ * @param fuse the state of that epoch
+ * @param members the pod UIDs of the receivers
+ */
 record FactBroadcast(GroupEpoch groupEpoch, Fuse fuse, Set<String> members, AgentStates agentStates) {
+    /** Up to this many members and facts, each fact gets a message of its own. */
     private static final int SMALL_GROUP = 64;
 
+    /** Returns a broadcast to all members of the epoch. */
     static FactBroadcast in(CurrentEpoch epoch, AgentStates agentStates) {
         return new FactBroadcast(
                 epoch.groupEpoch(), epoch.fuse(), epoch.members().uids(), agentStates);
     }
 
+    /** Returns the same broadcast for other receivers. */
     FactBroadcast to(Set<String> some) {
         return new FactBroadcast(groupEpoch, fuse, some, agentStates);
     }
 
-    /** Returns the messages about these ends. A released agent learns of a departure as the end of its epoch. */
+    /**
+     * Returns the messages about these ended members. When a pod that the job needs has left, an agent that is too old
+     * to end its epoch for that reason is also told directly that the epoch is over.
+     */
     List<AgentPush> ofEnds(List<EndedMembers.End> ends) {
         List<AgentPush> pushes = new ArrayList<>();
         if (fuse != Fuse.BURNT
@@ -51,7 +65,10 @@ record FactBroadcast(GroupEpoch groupEpoch, Fuse fuse, Set<String> members, Agen
         return pushes;
     }
 
-    /** If members or facts are many, an agent that can read a list gets one message for all facts that are alike. */
+    /**
+     * Returns the messages about these facts. When members or facts are many, facts that differ only in their pod share
+     * one message, for each agent that can read such a list.
+     */
     List<AgentPush> of(List<Fact> facts) {
         int listed = Math.max(members.size(), facts.size()) > SMALL_GROUP ? GroupSpec.MAX_MEMBERS : 1;
         return facts.stream()
@@ -87,8 +104,11 @@ record FactBroadcast(GroupEpoch groupEpoch, Fuse fuse, Set<String> members, Agen
     }
 
     /**
-     * A member that has missed the burn must go on watching a pod that leaves, whose silence then notifies it. An epoch
-     * that was given up must not become intact because its members stop waiting for a pod.
+     * Returns whether the member may be told the fact about another pod. A pod is always told a fact about itself.
+     *
+     * <p>When a failure has ended the epoch and the member does not know yet, it is not told of a planned leave: it
+     * must keep watching the leaving pod, whose silence then reveals the failure. When the epoch was given up, members
+     * are told nothing, because they would stop waiting for the pod, and the epoch could become intact without it.
      */
     private boolean isFor(String member, Fact fact) {
         return switch (fuse) {

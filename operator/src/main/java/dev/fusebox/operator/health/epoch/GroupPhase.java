@@ -2,22 +2,29 @@ package dev.fusebox.operator.health.epoch;
 
 import dev.fusebox.operator.health.model.Fuse;
 
-/** What the operator is doing about a group. Each evaluation derives it anew. */
+/**
+ * Where a FailureGroup is in its cycle, which decides what the operator does next. A group runs in attempts, called
+ * epochs: it gathers ready pods, forms an epoch from them, and stays intact until a failure ends the epoch ("burns its
+ * fuse"). Then it gathers again. The phase is not stored; each evaluation derives it anew.
+ */
 public enum GroupPhase {
-    /** An epoch of another leader exists, and its agents get time to attach. Nothing is sent to them yet. */
+    /**
+     * A new leader of the operator waits for the pods' agents to connect and report the epoch. It sends no member list
+     * yet.
+     */
     TAKING_OVER,
-    /** The next epoch begins when enough members are ready: at first, and after each burn. */
+    /** No epoch is under way. The next one begins when enough pods are ready. */
     GATHERING,
-    /** The roster is out, and the members connect. */
+    /** The epoch has begun: its members get the list of their peers, and connect to each other. */
     FORMING,
-    /** The members watch each other. */
+    /** All first members have connected, and they watch each other. */
     INTACT,
-    /** The fuse burnt under reform Manual, and the resume annotation has no new value. */
+    /** The epoch has ended under {@code reform: Manual}, and a person has yet to change the resume annotation. */
     AWAITING_RESUME,
-    /** The fuse burnt under fate RestartPods, and the survivors are being replaced. */
+    /** The epoch has ended under {@code fate: RestartPods}, and the pods that did not fail are being replaced. */
     REPLACING_PODS;
 
-    /** Returns the phase of a group whose takeover has ended. */
+    /** Returns the phase of a group that is past {@link #TAKING_OVER}. */
     static GroupPhase of(Fuse fuse, boolean awaitsResume, PodReplacements replacements) {
         return switch (fuse) {
             case NONE -> GATHERING;
@@ -27,7 +34,9 @@ public enum GroupPhase {
         };
     }
 
-    /** Returns whether an epoch is under way, so that pods join and leave by revisions of its roster. */
+    /**
+     * Returns whether an epoch is under way, so that pods join and leave that epoch instead of waiting for the next.
+     */
     public boolean hasEpoch() {
         return this == FORMING || this == INTACT;
     }

@@ -14,12 +14,18 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Decides from the agents' reports which pods may be members now. Pure; keeps nothing between evaluations.
+ * Decides which pods may be members of a group's attempt to run (epoch), and which absent pods are worth waiting for. A
+ * pod that is frozen, cut off or still failing must stay out, because the epoch would never form with it, or would fail
+ * again at once.
  *
- * @param group the group's key
- * @param epoch the current epoch
+ * <p>The evidence is what each pod's Fusebox agent reports, and whether it is attached, that is, connected to the
+ * operator. A burn is the end of an epoch by a failure. Pure; keeps nothing between evaluations.
+ *
+ * @param group the FailureGroup's key, as namespace/name
+ * @param epoch the number of the current epoch
+ * @param fuse the state of that epoch
  * @param burntNanos when the operator learnt of the last burn
- * @param cases the open cases
+ * @param cases the members that were declared failed, and are not back yet
  * @param nowNanos monotonic
  */
 record MemberEligibility(
@@ -30,24 +36,27 @@ record MemberEligibility(
         List<Case> cases,
         AgentStates agentStates,
         long nowNanos) {
-    /** Pods join the first revision if they become ready within this time of each other. */
+    /** How long an epoch waits for further pods after the ready ones last changed, so that they begin together. */
     private static final long SETTLE_NANOS = 2_000_000_000L;
 
-    /** A message that arrives this long after a burn was not sent before it. */
+    /** The longest time that a message is on its way. One that arrives this long after a burn was sent after it. */
     private static final long IN_FLIGHT_NANOS = 2_000_000_000L;
 
-    /** A killed pod is back within this time, unless the kubelet backs off. */
+    /** The stream of a killed agent closes within this time of the burn; that of a frozen or cut-off one, later. */
+    private static final long KILLED_STREAM_NANOS = 2_000_000_000L;
+
+    /** How long an epoch waits for a killed pod. The pod is back within this time, unless the kubelet backs off. */
     private static final long RETURN_NANOS = 5_000_000_000L;
 
     /**
-     * Returns whether the pod may be in the first revision: its agent is attached, knows of the last burn and is
-     * reachable, and its application has neither failed nor finished.
+     * Returns whether the pod may be among an epoch's first members: its agent is attached, knows of the last burn and
+     * is reachable, and its application has neither failed nor finished.
      */
     boolean mayForm(PodFact pod) {
         return agentStates.isAttached(pod.uid()) && isEligible(pod.uid());
     }
 
-    /** Returns whether the pod may join a later revision. If the pod is running, its agent need not be attached yet. */
+    /** Returns whether the pod may join an epoch that is under way. A running pod's agent need not be attached yet. */
     boolean mayJoin(PodFact pod) {
         return (agentStates.isAttached(pod.uid()) || pod.running())
                 && isEligible(pod.uid())
@@ -91,7 +100,7 @@ record MemberEligibility(
         List<PodFact> absent = selected.stream()
                 .filter(pod -> !ready.contains(pod.uid()) && !agentStates.applicationFinished(pod.uid()))
                 .toList();
-        return absent.stream().noneMatch(this::comesBack)
+        return absent.stream().noneMatch(this::isRestarting)
                 && (nowNanos - changedNanos >= SETTLE_NANOS || absent.stream().allMatch(this::isUnreachable));
     }
 
@@ -100,29 +109,34 @@ record MemberEligibility(
     }
 
     /**
-     * Returns whether the agent's stream has just closed, which suggests that its processes were killed and the kubelet
-     * is restarting them. The stream of a frozen or cut-off agent closes too, but seconds after its verdict.
+     * Returns whether the pod is probably being restarted by its kubelet, because its agent's stream has just closed.
+     * When peers have found the pod unreachable, the stream must have closed at about the time of the burn: the stream
+     * of a frozen or cut-off agent closes too, but seconds later.
      */
-    private boolean comesBack(PodFact pod) {
+    private boolean isRestarting(PodFact pod) {
         return agentStates
                 .connection(pod.uid())
                 .filter(connection -> !connection.attached() && nowNanos - connection.sinceNanos() < RETURN_NANOS)
-                .filter(connection -> !isUnreachable(pod) || connection.sinceNanos() - burntNanos < IN_FLIGHT_NANOS)
+                .filter(connection -> !isUnreachable(pod) || connection.sinceNanos() - burntNanos < KILLED_STREAM_NANOS)
                 .isPresent();
     }
 
+    /** Returns whether both the operator and the other members reach the pod's agent. */
     boolean isInContact(String uid) {
-        return agentStates.isAttached(uid) && aware(uid) && !outOfReach(uid);
+        return agentStates.isAttached(uid) && isAwareOfBurn(uid) && !outOfReach(uid);
     }
 
     private boolean isEligible(String uid) {
         return !agentStates.applicationFailed(uid)
                 && !agentStates.applicationFinished(uid)
-                && aware(uid)
+                && isAwareOfBurn(uid)
                 && !outOfReach(uid);
     }
 
-    /** Returns whether all fresh probes by the member's voters fail. An epoch with such a member would never form. */
+    /**
+     * Returns whether the members that voted the pod failed still cannot reach it: they have fresh peer probes, and all
+     * of them fail. An epoch with that pod would never form.
+     */
     boolean outOfReach(String uid) {
         Stream<String> voters = cases.stream()
                 .filter(c -> c.uid().equals(uid))
@@ -132,11 +146,12 @@ record MemberEligibility(
     }
 
     /**
-     * Returns false if the agent's latest report misses a burn, as with a frozen or cut-off agent. An agent that
-     * attached or was heard after the burn is alive and counts as aware. The next roster informs it; its peers may still use the
-     * address that it had before its pod was killed.
+     * Returns false if the agent's latest report shows an epoch as running that is over, as with a frozen or cut-off
+     * agent. When the agent has attached or sent a message since the burn, it counts as aware anyway: it is alive, and
+     * the next member list informs it. Its peers may be unable to, if they still use the address that it had before its
+     * pod was killed.
      */
-    private boolean aware(String uid) {
+    private boolean isAwareOfBurn(String uid) {
         return agentStates
                 .report(uid, group)
                 .filter(r -> r.getFuse() != FuseState.BURNT)

@@ -13,10 +13,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The members that a group's next epoch would have now, and whether it may begin with them. Pure; keeps nothing between
+ * A preview of a group's next attempt to run (epoch): which pods would be its members if it began now, and which pods
+ * hold it up. {@link EpochFormation} builds one in each evaluation while the group waits. Pure; keeps nothing between
  * evaluations.
  *
- * @param ready the pods that may be in its first revision
+ * @param eligibility judges whether a pod's agent and application are fit to take part
+ * @param barrier judges whether the job's old processes have ended, and its new ones can start
+ * @param ready the pods that pass both checks
  * @param awaited the pods that the barrier waits for
  */
 record NextEpoch(
@@ -25,7 +28,10 @@ record NextEpoch(
         CommandBarrier barrier,
         List<PodFact> ready,
         List<AwaitedPod> awaited) {
-    /** Delay between a burn and the next epoch, in which other applications fail too, or the fate restarts them. */
+    /**
+     * The pause between a failure and the next epoch. In it, other applications fail as a consequence, or are restarted
+     * by the group's {@code fate}, which would otherwise end the new epoch too.
+     */
     static final long REFORM_DELAY_NANOS = 1_000_000_000L;
 
     static NextEpoch of(GroupSpec spec, GroupPods pods, MemberEligibility eligibility, CommandBarrier barrier) {
@@ -43,14 +49,16 @@ record NextEpoch(
         return uids(ready);
     }
 
+    /** Returns the ready pods, up to the largest size that a group can have. */
     List<PodFact> members() {
         return ready.stream().limit(GroupSpec.MAX_MEMBERS).toList();
     }
 
     /**
-     * Returns whether the delay after the burn has yet to pass. Under fate Notify there is none if every member's
-     * supervisor waits, or if a member is unreachable: then no further application goes down. Such a member's case is
-     * Isolated if its own report came first.
+     * Returns whether the pause after the failure has yet to pass. Under {@code fate: Notify}, the pause is skipped
+     * when every member's {@code fusebox-run} already waits for the next epoch, or when the failure was an unreachable
+     * member, because then no further application goes down. An unreachable member has the verdict Isolated if its own
+     * report arrived first.
      */
     boolean isTooSoon() {
         boolean unreachable = eligibility.cases().stream()

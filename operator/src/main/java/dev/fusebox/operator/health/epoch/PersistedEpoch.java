@@ -3,34 +3,43 @@ package dev.fusebox.operator.health.epoch;
 import dev.fusebox.operator.health.model.EpochState;
 
 /**
- * Tracks which epoch and fuse of a group are persisted, and infers outages of the API server from delayed writes.
+ * Decides when a group may start its next attempt to run (epoch), given what the API server has stored in the group's
+ * status. It also infers an outage of the API server from a status write that stays pending.
  *
- * <p>An epoch's number is persisted before any agent receives it, and a burn before the next epoch begins. This keeps
- * two leaders from each beginning an epoch with a part of the group. If an epoch leaves out fewer than minMembers,
- * another leader has too few for an epoch of its own, so the group need not wait for slow writes. If the burn's write
- * only waits behind those of other groups, one write stores the burn and the next epoch together. Not thread-safe; time
- * is an argument.
+ * <p>Normally an epoch's number is stored before any agent receives it, and the epoch's end (its burn) before the next
+ * epoch begins. Otherwise an old and a new leader of the operator could each begin an epoch with a part of the group.
+ * There are two shortcuts. When an epoch leaves out fewer than {@code minMembers} pods, another leader has too few for
+ * an epoch of its own, so the group need not wait for slow writes. When the burn's write is only queued behind those of
+ * other groups, one write stores the burn and the next epoch together. Not thread-safe; time is an argument.
  */
 public final class PersistedEpoch {
-    /** A status write takes a fraction of this. An epoch that is safe without the write waits no longer for it. */
+    /**
+     * How long an epoch that is safe without a status write waits for it. A write normally takes a fraction of this.
+     */
     private static final long WRITE_NANOS = 200_000_000L;
 
-    /** After a write is pending this long, the API server counts as unavailable. */
+    /** When a write has been pending for this long, the API server counts as unavailable. */
     private static final long OUTAGE_NANOS = 2_000_000_000L;
 
-    /** Watches reconnect within this time after an outage. */
-    static final long WATCH_NANOS = 35_000_000_000L;
+    /** The time that watches may need to reconnect after an outage. Until then, the operator's pods may be stale. */
+    static final long WATCH_RECONNECT_NANOS = 35_000_000_000L;
 
-    private EpochState life;
+    /** The epoch and fuse that the API server has stored. */
+    private EpochState stored;
+    /** When the stored state was last seen to equal the current one. */
     private long upToDateNanos;
-    private long awayNanos;
+    /** When the API server last counted as unavailable. */
+    private long lastOutageNanos;
+
     private long otherStoredNanos;
     private boolean leftTooFewOut;
 
-    PersistedEpoch(EpochState life, long nowNanos) {
-        this.life = life;
+    PersistedEpoch(EpochState stored, long nowNanos) {
+        this.stored = stored;
         this.upToDateNanos = nowNanos;
-        this.awayNanos = nowNanos - WATCH_NANOS;
+        this.lastOutageNanos = nowNanos - WATCH_RECONNECT_NANOS;
+        // This must equal the time that CurrentEpoch assumes for a stored burn, so that no write counts as later than
+        // that burn until one has happened.
         this.otherStoredNanos = nowNanos - NextEpoch.REFORM_DELAY_NANOS;
     }
 
@@ -46,8 +55,8 @@ public final class PersistedEpoch {
 
     /** Records a persisted epoch and fuse; an older epoch is ignored. */
     public void confirmed(EpochState newer) {
-        if (newer.epoch() >= life.epoch()) {
-            life = newer;
+        if (newer.epoch() >= stored.epoch()) {
+            stored = newer;
         }
     }
 
@@ -56,12 +65,13 @@ public final class PersistedEpoch {
         if (matches(now)) {
             upToDateNanos = nowNanos;
         } else if (nowNanos - upToDateNanos >= OUTAGE_NANOS) {
-            awayNanos = nowNanos;
+            lastOutageNanos = nowNanos;
         }
     }
 
+    /** Returns whether the API server has stored exactly this epoch and fuse. */
     public boolean matches(EpochState now) {
-        return life.equals(now);
+        return stored.equals(now);
     }
 
     /**
@@ -70,6 +80,8 @@ public final class PersistedEpoch {
      * @param tooFewOut whether it would leave out too few pods for another leader's epoch
      */
     boolean mayBegin(EpochState ended, long burntNanos, boolean tooFewOut, long nowNanos) {
+        // When the API server has stored another group's status since the burn, it works, and this burn only waits its
+        // turn.
         boolean burnIsQueued = includes(ended.epoch()) && otherStoredNanos - burntNanos > 0;
         return matches(ended) || burnIsQueued || (isOverdue(nowNanos) && tooFewOut);
     }
@@ -80,15 +92,16 @@ public final class PersistedEpoch {
     }
 
     private boolean includes(long epoch) {
-        return life.epoch() == epoch;
+        return stored.epoch() == epoch;
     }
 
+    /** Returns whether the pending status write has taken longer than a safe epoch waits for it. */
     boolean isOverdue(long nowNanos) {
         return nowNanos - upToDateNanos >= WRITE_NANOS;
     }
 
     /** Returns whether watch events may be stale, because the API server is or recently was unavailable. */
     boolean isLate(long nowNanos) {
-        return nowNanos - awayNanos < WATCH_NANOS;
+        return nowNanos - lastOutageNanos < WATCH_RECONNECT_NANOS;
     }
 }

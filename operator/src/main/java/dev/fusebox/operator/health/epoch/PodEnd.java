@@ -9,9 +9,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The end of a member's pod.
+ * How the end of a member's pod is reported to the other members of its group, and to the user. The members' agents
+ * cannot see the pod's object, but must know whether it left as planned, so that they go on, or failed, so that they
+ * end the group's current attempt to run (epoch).
  *
- * @param event the event to emit; empty if the pod is only known to be gone
+ * @param facts what the agents are told, in order
+ * @param event the Kubernetes event to emit; empty if the pod is only known to be gone
  */
 record PodEnd(List<Fact> facts, Optional<HealthEvent> event) {
     /** Returns the fact about a pod that is being deleted. */
@@ -19,14 +22,17 @@ record PodEnd(List<Fact> facts, Optional<HealthEvent> event) {
         return new Fact(uid, ReportedFact.Kind.POD_LEFT, "pod is ending");
     }
 
-    /** Returns the end of a rank that leaves although the job needs it. */
+    /**
+     * Returns the end of a pod that leaves as planned although the job needs it, which ends the epoch without a
+     * failure.
+     */
     static PodEnd departure(PodFact pod) {
         return new PodEnd(
                 List.of(new Fact(pod.uid(), ReportedFact.Kind.POD_LEFT, "pod is ending", true)),
                 Optional.of(new HealthEvent.Left(pod.name())));
     }
 
-    /** Returns the end of any other pod that is gone or no longer live. */
+    /** Returns the end of a pod that terminates, has finished or has failed; {@code pod} is null if it is gone. */
     static PodEnd of(String uid, @Nullable PodFact pod) {
         if (pod == null) {
             return new PodEnd(List.of(new Fact(uid, ReportedFact.Kind.POD_GONE, "its pod is gone")), Optional.empty());
@@ -35,6 +41,7 @@ record PodEnd(List<Fact> facts, Optional<HealthEvent> event) {
             Fact fact = pod.ending() ? leave(uid) : new Fact(uid, ReportedFact.Kind.POD_LEFT, "pod has finished");
             return new PodEnd(List.of(fact), Optional.of(new HealthEvent.Left(pod.name())));
         }
+        // A failed pod is reported twice, because older agents know only POD_GONE.
         String how = "its pod failed: " + pod.failure();
         return new PodEnd(
                 List.of(
@@ -43,11 +50,12 @@ record PodEnd(List<Fact> facts, Optional<HealthEvent> event) {
                 Optional.of(new HealthEvent.Ended(pod.name(), pod.failure())));
     }
 
+    /** Returns whether this is a planned leave that ends the epoch. */
     boolean isDeparture() {
         return facts.getFirst().endsEpoch();
     }
 
-    /** Returns whether the members go on without the pod. */
+    /** Returns whether this is a planned leave after which the members go on without the pod. */
     boolean isPlainLeave() {
         return facts.getFirst().kind() == ReportedFact.Kind.POD_LEFT && !isDeparture();
     }

@@ -15,25 +15,33 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Finds the facts about an epoch's live members that only Kubernetes knows, and reports each once: a container
- * restarted next to a live agent, or a node was deleted. Not thread-safe; time is an argument.
+ * Finds two failures of a group's members that Kubernetes shows, but that the Fusebox agents in the pods may not see:
+ * the application's container restarted while its agent kept running, or the pod's node was deleted. Each is reported
+ * once, and the agents then end the group's current attempt to run (epoch). Not thread-safe; time is an argument.
  *
- * <p>The kubelet reports a restart seconds late. So restarts are ignored if they appear soon after the member joined,
- * its agent reattached, or the API server recovered: a restart that followed the last burn, or that Fusebox ordered,
- * must not burn the next epoch. They are also ignored while the agent is detached, because its peers detect that
- * themselves.
+ * <p>The kubelet reports a restart seconds late. So a restart is ignored when it appears soon after the member joined,
+ * its agent reconnected, or the API server recovered. Otherwise a restart that followed the last failure, or that
+ * Fusebox ordered, would end the next epoch too. A restart is also ignored while the agent is disconnected, because the
+ * agent's peers detect that failure themselves.
  */
 final class PodFactReporter {
-    /** Well above the time from a restart to the pod's status that shows it. */
+    /** How long restarts are ignored. This is well above the time from a restart to the pod status that shows it. */
     static final long SETTLE_NANOS = 10_000_000_000L;
 
     private final Map<String, RestartCount> counted = new HashMap<>();
     private final Set<String> reattached = new HashSet<>();
+    /** The members whose deleted node has been reported. */
     private final Set<String> withoutNode = new HashSet<>();
 
+    /** A container's last known restart count, and the start of the period in which its restarts are ignored. */
     private record RestartCount(int restarts, long settlingSinceNanos) {}
 
-    /** A fact to send to all members. */
+    /**
+     * Something that Kubernetes shows about one pod, to be sent to the members.
+     *
+     * @param detail for display
+     * @param endsEpoch whether the pod leaves as planned, but the job cannot go on without it
+     */
     record Fact(String uid, ReportedFact.Kind kind, String detail, boolean endsEpoch) {
         Fact(String uid, ReportedFact.Kind kind, String detail) {
             this(uid, kind, detail, false);

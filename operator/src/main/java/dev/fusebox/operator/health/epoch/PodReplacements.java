@@ -14,24 +14,30 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Tracks the pods to replace after a burn under fate RestartPods: those with an agent that reported the burn. The next
- * epoch waits for them as long as replacement makes progress and is not abandoned; after that the fate acts like
- * Notify. Not thread-safe; time is an argument.
+ * Chooses the pods to replace under {@code fate: RestartPods}, where the failure of one member gives all the others new
+ * pods too. These are the surviving pods whose agents have reported the end (burn) of the group's attempt to run
+ * (epoch). The repair planner does the replacing.
+ *
+ * <p>The next epoch waits while there are pods to replace. When the planner has abandoned them all, or no pod has gone
+ * for {@link #PATIENCE_NANOS}, the group goes on with its old pods, as under {@code fate: Notify}. Not thread-safe;
+ * time is an argument.
  */
 public final class PodReplacements {
-    /** Timeout without progress. Longer than the period in which a new leader only observes. */
+    /** How long the group waits for the next pod to go. It outlasts the period in which a new leader only observes. */
     public static final long PATIENCE_NANOS = 90_000_000_000L;
 
-    /** Maximum number of replacements judged at a time; the others follow later. */
+    /** The most pods that are handed to the planner at a time; the others follow later. */
     static final int MAX_DUE = 32;
 
     private List<Case> due = List.of();
+    /** The UIDs of all pods that have yet to be replaced. */
     private Set<String> waiting = Set.of();
+
     private boolean begun;
     private long openedNanos;
     private long lastProgressNanos;
 
-    /** Returns one case for each pod to replace now. */
+    /** Returns the pods to replace now, each as a {@link Case}, which is the form that the repair rules judge. */
     public List<Case> due() {
         return due;
     }
@@ -74,6 +80,7 @@ public final class PodReplacements {
             return;
         }
         List<PodFact> burnt = survivors.stream()
+                // A pod stays when it has opted out, or when its JobSet or LeaderWorkerSet restarts the group itself.
                 .filter(p -> !p.excluded() && !p.owner().restartsItsOwnGroup())
                 .filter(p -> agentStates.isAttached(p.uid()) && agentStates.burnt(p.uid(), spec.key(), epoch))
                 .toList();

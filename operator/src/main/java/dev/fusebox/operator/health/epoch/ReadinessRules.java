@@ -15,13 +15,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Tells the agent of each selected pod what the group asks of its readiness probe, in every phase of the group. A group
- * that asks nothing says so too, because a probe may fail until its pod has a group. Not thread-safe.
+ * Lets a group keep its pods unready until enough of them run together. Each pod's Fusebox agent serves a readiness
+ * probe, and this class sends the agent its rule: the number of members that the intact group must have for the
+ * readiness probe to pass, or 0 if the group asks nothing.
+ *
+ * <p>Rules are sent whether or not the group is running. A group that asks nothing says so too, because an agent's
+ * readiness probe may fail until its pod has a group. Not thread-safe.
  */
 final class ReadinessRules {
     private final AgentStates agentStates;
 
-    /** By pod UID: the size that the agent got on its current stream. */
+    /** By pod UID, the number of members in the rule that the agent got on its current connection. */
     private final Map<String, Integer> sent = new HashMap<>();
 
     ReadinessRules(AgentStates agentStates) {
@@ -32,7 +36,11 @@ final class ReadinessRules {
         sent.remove(uid);
     }
 
-    /** Returns the rules that are due. A pod that terminates keeps its rule, so it does not become ready again. */
+    /**
+     * Returns the rules that are due. A pod that terminates keeps its rule, so that it does not become ready again.
+     *
+     * @param saving the number of members whose pods terminate while their commands still run
+     */
     List<AgentPush> update(GroupSpec spec, GroupPods pods, int saving) {
         List<String> unselected = sent.keySet().stream()
                 .filter(uid -> {
@@ -41,7 +49,8 @@ final class ReadinessRules {
                 })
                 .toList();
         List<AgentPush> due = new ArrayList<>(withdraw(spec.key(), unselected));
-        // A member whose pod terminates is still in the roster, but must not keep its group ready.
+        // Agents still count a terminating member, so the size is raised by those, which would otherwise keep the group
+        // ready.
         int fullSize = spec.groupReadiness() ? Math.min(GroupSpec.MAX_MEMBERS, spec.minMembers() + saving) : 0;
         for (PodFact pod : pods.selected()) {
             String uid = pod.uid();
@@ -58,7 +67,7 @@ final class ReadinessRules {
         return due;
     }
 
-    /** Returns the withdrawals for a deleted group. */
+    /** Returns the messages that withdraw the rule of a deleted group from all agents. */
     List<AgentPush> withdrawAll(String group) {
         return withdraw(group, List.copyOf(sent.keySet()));
     }

@@ -12,11 +12,18 @@ import dev.fusebox.operator.roster.PodFact;
 import java.util.List;
 import java.util.Set;
 
-/** Keeps the roster of an epoch that is under way in line with the pods. */
+/**
+ * Adds and removes the members of a group's running attempt (epoch) as its pods come and go. The list of members is the
+ * roster, and each change of it is a revision. When an epoch loses members that it needs before it has formed, this
+ * class gives it up, so that the group gathers its pods again.
+ *
+ * @param barrier knows whether a pod's {@code fusebox-run} waits for the epoch, or may have started its command
+ */
 public record RosterReviser(CurrentEpoch epoch, CommandBarrier barrier) {
     /**
-     * Gives up a forming epoch that loses a member of its first revision, if fewer than minMembers would remain, or if
-     * that member may have started its command or has lost its supervisor. An epoch that has formed anywhere goes on.
+     * Gives up a forming epoch that cannot start with its first members: fewer than {@code minMembers} of them remain,
+     * one that leaves may already have started its command, or one has lost its {@code fusebox-run}, as in a restart of
+     * its pod. When any member reports that the epoch has formed, it goes on, and the agents judge the loss.
      *
      * @param missing the members that were missing at the last evaluation
      */
@@ -55,6 +62,9 @@ public record RosterReviser(CurrentEpoch epoch, CommandBarrier barrier) {
         }
     }
 
+    /**
+     * Returns the members to drop: their pods have ended or are no longer selected, or a forming epoch has lost them.
+     */
     private Set<String> leaving(Evaluation now, List<MissingMember> missing) {
         GroupSpec spec = epoch.spec();
         EpochMembers members = epoch.members();
@@ -66,9 +76,10 @@ public record RosterReviser(CurrentEpoch epoch, CommandBarrier barrier) {
             MemberEligibility eligibility = epoch.eligibility(now.nowNanos());
             List<String> missed = missing.stream().map(MissingMember::uid).toList();
             Set<String> lost = uids(members.uids(), uid -> eligibility.isLost(uid, missed.contains(uid)));
-            Set<String> there = uids(members.uids(), uid -> !leaving.contains(uid) && !lost.contains(uid));
-            // The epoch stops waiting for lost members if enough remain. They join a later revision when they are back.
-            if (there.size() >= now.pods().minMembers()) {
+            Set<String> remaining = uids(members.uids(), uid -> !leaving.contains(uid) && !lost.contains(uid));
+            // When enough members remain, a forming epoch stops waiting for the lost ones. They join a later revision
+            // when they are back.
+            if (remaining.size() >= now.pods().minMembers()) {
                 leaving.addAll(uids(members.firstMembers(), lost::contains));
             }
         }

@@ -21,14 +21,19 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Describes what a group that is not intact waits for, with the reason for each pod. Waiting is no failure; if it takes
- * long, an event names the awaited members. Not thread-safe; time is an argument.
+ * Tells the user what a group is waiting for before it can run, with a reason for each awaited pod. The text goes into
+ * the group's status. A group runs in attempts, called epochs, and waits both before an epoch begins and while its
+ * members connect.
+ *
+ * <p>Waiting is no failure. When it takes long, this class also produces an event that names the pods. When it looks
+ * like a deadlock that only a person can end, it produces a stall, which sets the condition Stalled. Not thread-safe;
+ * time is an argument.
  */
 public final class WaitReason {
-    /** A group normally forms within this time, so no members are named earlier. */
+    /** An epoch normally forms within this time, so no member is named as late before it has passed. */
     private static final long QUIET_NANOS = 2_000_000_000L;
 
-    /** Time for the first pod of a workload to become Ready before the group counts as stalled. */
+    /** How long a workload's first pod may stay unready, with the others not created, before the group is stalled. */
     private static final long HELD_UP_NANOS = 300_000_000_000L;
 
     private static final String NOT_CREATED =
@@ -36,24 +41,31 @@ public final class WaitReason {
     private static final String NONE_SELECTED =
             "no pod matches the selector; compare it with the pods' labels, or look for FailedCreate events";
 
-    private final PodAbsence absence;
+    private final AbsenceReason absence;
     private String what = "";
     /** The reasons of the members that {@link #what} names. */
     private Set<String> reasons = Set.of();
 
+    /** The reasons at the last call of {@link #event}, which have been the same since {@link #lastingSinceNanos}. */
     private Set<String> lastingReasons = Set.of();
+
     private long lastingSinceNanos;
+    /** The reasons that an event has named during this wait. */
     private final Set<String> announcedReasons = new HashSet<>();
+
     private final Since namedSince = new Since();
+    /** The suspected deadlock, which becomes the {@link #stall} once the wait has lasted. */
     private Optional<RemediationView.Stall> heldUp = Optional.empty();
+
     private Optional<RemediationView.Stall> stall = Optional.empty();
     private long formingSinceNanos;
 
-    WaitReason(PodAbsence absence, long nowNanos) {
+    WaitReason(AbsenceReason absence, long nowNanos) {
         this.absence = absence;
         formingSinceNanos = nowNanos;
     }
 
+    /** Returns the text that completes "the group waits for"; empty if the group is not waiting. */
     public String what() {
         return what;
     }
@@ -64,7 +76,7 @@ public final class WaitReason {
         reasons = Set.of();
     }
 
-    /** Records that the group waits after a burn under reform Manual. */
+    /** Records that the group waits for a person after a failure, under {@code reform: Manual}. */
     void onResume() {
         on("a person, because reform is Manual. To begin the next epoch, give the annotation " + GroupSpec.RESUME
                 + " a new value");
@@ -81,7 +93,8 @@ public final class WaitReason {
     }
 
     /**
-     * Records that the barrier waits for pods, or that too few pods are ready to begin an epoch.
+     * Records that no epoch can begin, because too few pods are ready, or because the barrier waits for pods to end
+     * their old commands or to get ready for new ones.
      *
      * @param selected the existing pods
      */
@@ -92,7 +105,7 @@ public final class WaitReason {
                 .filter(pod -> !ready.contains(pod.uid()) && !atBarrier.contains(pod.name()))
                 .toList();
         Map<String, List<String>> names = new LinkedHashMap<>(AwaitedPod.byReason(next.awaited()));
-        // A pod that the barrier waits for will be ready, or be replaced.
+        // A pod that the barrier waits for is not counted as lacking, because it will become ready or be replaced.
         int uncreated = Math.max(0, minMembers - ready.size() - atBarrier.size() - absent.size());
         if (ready.size() + atBarrier.size() < minMembers) {
             names.putAll(byReason(absent, pod -> absence.fromNextEpoch(pod, next.eligibility())));
@@ -114,6 +127,10 @@ public final class WaitReason {
                 .map(WaitReason::oneByOne);
     }
 
+    /**
+     * Describes the deadlock in which a controller creates further pods only once the first is Ready, while the first
+     * pod waits for the rest of its group.
+     */
     private static RemediationView.Stall oneByOne(PodFact first) {
         String remedy =
                 switch (first.owner().kind()) {
@@ -131,7 +148,7 @@ public final class WaitReason {
     }
 
     /**
-     * Records that the epoch waits for members of its first revision.
+     * Records that an epoch has begun, and waits for its first members to acknowledge it and connect to each other.
      *
      * @param silent UIDs of the members that have not reported the epoch
      * @param missing members that others report as missing

@@ -7,12 +7,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Says why a pod takes no part in an epoch. It names the first step that the pod has not taken on its way from the
- * scheduler to the group, and decides nothing. Pure; keeps nothing between evaluations.
+ * Explains to the user why a pod takes no part in its group's attempt to run (epoch). The text appears in the group's
+ * status and events.
  *
- * @param tookOver whether the group had an epoch under another leader, to which an agent may have been connected
+ * <p>A pod must have a Fusebox agent, be scheduled, have that agent connect to the operator, and be reachable by its
+ * peers. The explanation names the first requirement that the pod does not meet. This class only words the reason, and
+ * decides nothing. Pure; keeps nothing between evaluations.
+ *
+ * @param tookOver whether the group had an epoch under another leader of the operator, to which an agent may have been
+ *     connected
  */
-record PodAbsence(AgentStates agentStates, boolean tookOver) {
+record AbsenceReason(AgentStates agentStates, boolean tookOver) {
     /** The port of the operator's Service, which the chart does not let a user change. */
     private static final int OPERATOR_PORT = 7443;
 
@@ -29,7 +34,7 @@ record PodAbsence(AgentStates agentStates, boolean tookOver) {
         return beforeAttachment(pod).or(() -> ofApplication(pod)).orElseGet(() -> ofAttachedAgent(pod, group));
     }
 
-    /** Returns the pods, with a diagnosis for each that is not among the present members of an intact epoch. */
+    /** Returns the pods, with an explanation attached to each that takes no part in the intact epoch. */
     List<PodFact> diagnosed(List<PodFact> pods, EpochReports reports) {
         return pods.stream()
                 .map(pod -> reports.isPresent(pod.uid())
@@ -38,6 +43,7 @@ record PodAbsence(AgentStates agentStates, boolean tookOver) {
                 .toList();
     }
 
+    /** Returns why the pod's agent is not connected to the operator; empty if it is. */
     private Optional<String> beforeAttachment(PodFact pod) {
         if (!pod.injected()) {
             return Optional.of("it has no agent; see the condition MembersInjected");

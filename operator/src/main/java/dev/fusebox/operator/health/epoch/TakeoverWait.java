@@ -9,20 +9,26 @@ import dev.fusebox.proto.v1.GroupEpoch;
 import java.util.HashSet;
 import java.util.Set;
 
-/** The wait for the agents of an epoch that another leader began. Not thread-safe; time is an argument. */
-final class Takeover {
-    /** Time for agents to attach to a new leader before they count as absent, so that the next epoch includes them. */
+/**
+ * Makes a new leader of the operator wait for the Fusebox agents of a group to connect, before it changes anything. The
+ * stored status does not list the members of the group's current attempt to run (epoch), so only the agents can say who
+ * they are. {@link EpochTakeover} restores the members when this wait is over. Not thread-safe; time is an argument.
+ */
+final class TakeoverWait {
+    /** How long agents get to connect to a new leader before the group goes on without them. */
     private static final long WAIT_NANOS = 15_000_000_000L;
 
     private final AgentStates agentStates;
     private long startNanos;
-    private boolean timeRuns;
+    /** Whether enough agents of a running epoch have connected for the timeout to begin. */
+    private boolean timeoutBegun;
+
     private boolean done;
 
     /** Pods with no attached agent when this operator took over the epoch. */
     private Set<String> absentAtTakeover = Set.of();
 
-    Takeover(AgentStates agentStates, long nowNanos) {
+    TakeoverWait(AgentStates agentStates, long nowNanos) {
         this.agentStates = agentStates;
         this.startNanos = nowNanos;
     }
@@ -31,7 +37,7 @@ final class Takeover {
         return done;
     }
 
-    /** Takes over again, because agents report a later epoch than the stored one. */
+    /** Reopens the wait, because agents report a later epoch than the stored one. */
     void repeat() {
         done = false;
     }
@@ -42,23 +48,28 @@ final class Takeover {
     }
 
     /**
-     * Ends the wait if all agents are there or the time is over, and returns whether it has ended. Only agents know
-     * what has become of an epoch that is under way, so its time counts from the arrival of an agent that knows the
-     * group, or of most agents. A new pod that joined earlier would be unknown to the members, and burn the fuse as
-     * isolated.
+     * Ends the wait if all agents have connected or the time is over, and returns whether it has ended.
+     *
+     * <p>When the stored epoch is under way, only its agents know what has become of it. The time then counts only from
+     * the arrival of an agent that knows the group, or of most agents. Otherwise a new pod could be let in while the
+     * members are out of contact; they would not know it, so it would find itself isolated and end the epoch.
+     *
+     * @param life the stored epoch and its state
+     * @param candidates the UIDs of the pods that could be members
      */
     boolean tryEnd(String group, EpochState life, Set<String> candidates, long nowNanos) {
         Set<String> absent = new HashSet<>(candidates);
         absent.removeIf(agentStates::isAttached);
         boolean underWay = life.fuse() == Fuse.FORMING || life.fuse() == Fuse.INTACT;
-        if (underWay && !timeRuns && !candidates.isEmpty()) {
+        if (underWay && !timeoutBegun && !candidates.isEmpty()) {
             startNanos = nowNanos;
-            timeRuns = 2 * absent.size() < candidates.size()
+            timeoutBegun = 2 * absent.size() < candidates.size()
                     || candidates.stream()
                             .anyMatch(uid -> !absent.contains(uid) && agentStates.epochOf(uid, group) > 0);
         }
         if (life.epoch() > 0 && !absent.isEmpty()) {
-            // Members with a verdict are not waited for, even if the last leader was lost before it stored the burn.
+            // When its peers have declared a member failed, it is not waited for, even if the last leader was lost
+            // before it could store that failure.
             GroupEpoch stored = GroupEpoch.newBuilder()
                     .setGroup(group)
                     .setEpoch(life.epoch())
