@@ -22,8 +22,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The latest state that each agent reported, by pod UID. Newer reports replace older ones. The state outlives the
- * agent's stream and is kept until its pod is forgotten. Bounded per agent. Not thread-safe.
+ * The operator's memory of what each agent has reported, by pod UID. An agent is the Fusebox container in a pod. It
+ * watches the other members of its groups, and reports over one stream to the operator; it is "attached" while that
+ * stream is open.
+ *
+ * <p>Most reports are about one epoch, a group's attempt to run, which the first failure ends ("burns"). Newer reports
+ * replace older ones. An agent sends its whole state in the first message of a stream, the hello, so a restarted
+ * operator loses nothing. The state outlives the stream, and is kept until the pod is forgotten. Memory is bounded per
+ * agent. Not thread-safe.
  */
 public final class AgentStates {
     /** An agent that restarts, or switches to TLS, attaches again within this time. */
@@ -35,26 +41,33 @@ public final class AgentStates {
     /** Maximum number of member reports kept per agent, over all its groups. */
     static final int MAX_MEMBERS = 4_096;
 
-    /** A higher epoch comes from a broken agent, and would leave no room below the CRD's bound. */
+    /**
+     * A reported epoch above this is ignored: it comes from a broken agent, and leaves no room below the CRD's bound.
+     */
     private static final long MAX_ADOPTED_EPOCH = 1L << 52;
 
+    /** The size of the largest report that {@link #shared} keeps. */
     private static final int MAX_SHARED_BYTES = 512;
+    /** The longest time for which an agent can claim that its peer probes have had the same result. */
     private static final long MAX_AGE_MILLISECONDS = 86_400_000;
 
     /** Maximum number of burn reports kept per agent; the oldest are dropped. */
     static final int MAX_BURNS = 128;
 
-    /** The status shows a version, so other text of an agent is not kept. */
+    /** The group's status shows the agents' versions, so any text that does not look like a version is dropped. */
     private static final Pattern VERSION = Pattern.compile("[0-9A-Za-z.+-]{1,63}");
 
     private static final int MAX_DELETED_PODS = 1_024;
 
     private final Map<String, AgentState> agents = new HashMap<>();
 
-    /** A command outlives a pod that is deleted by force, and its agent still reports the command's end. */
+    /**
+     * The last reports about {@code fusebox-run} in deleted pods. When a pod is deleted by force, its command outlives
+     * it, and the agent still reports the command's end.
+     */
     private final Map<String, ReportedSupervisors> ofDeletedPods = new BoundedMap<>(MAX_DELETED_PODS);
 
-    /** By group, the attached agents whose hello named the group and that {@link #drainArrivals} has not returned yet. */
+    /** By group, the attached agents whose hello named it, until {@link #drainArrivals} has returned them. */
     private final Map<String, Set<String>> arrivals = new HashMap<>();
 
     /** Recent member reports. Most agents report a failure in the same words, which are then stored once. */
@@ -72,7 +85,9 @@ public final class AgentStates {
         String peerAddress = "";
         int peerPort;
         boolean peerTls;
+        /** This flag and the next five say which protocol features the agent's release has; see {@code AgentHello}. */
         boolean readinessAndRanks;
+
         boolean runAdvice;
         boolean leaveLists;
         boolean departures;
@@ -80,9 +95,7 @@ public final class AgentStates {
         boolean ringSeeds;
         String version = "";
         Set<String> refusedGroups = Set.of();
-        /**
-         * The pod's IP on the API server when the agent attached. If it changes, it overrides the agent's own address.
-         */
+        /** The pod's IP on the API server when the agent attached. */
         Optional<String> addressAtHello = Optional.empty();
 
         final Map<String, GroupReport> groups = new BoundedMap<>(MAX_GROUPS);
@@ -91,6 +104,11 @@ public final class AgentStates {
         final Map<SubjectKey, Evidence> votes = new BoundedMap<>(MAX_MEMBERS);
         final Map<String, ProbeResult> probed = new BoundedMap<>(Case.MAX_OPEN);
 
+        /**
+         * Returns the address at which peers reach the agent. The agent's own word comes first, because the API server
+         * may not know yet of a restart with a new IP. When the pod's IP has changed since the hello, that IP is newer
+         * and counts instead.
+         */
         String address(PodFact pod) {
             addressAtHello = addressAtHello.or(() -> Optional.of(pod.address()));
             return peerAddress.isEmpty() || !addressAtHello.get().equals(pod.address()) ? pod.address() : peerAddress;
@@ -143,7 +161,7 @@ public final class AgentStates {
     public record Connection(boolean attached, long sinceNanos, long lastMessageNanos, boolean applicationFailed) {}
 
     /**
-     * The result of an agent's own probes of the subject of an open case.
+     * The result of an agent's peer probes, its attempts to connect to a member that was declared failed.
      *
      * @param sinceNanos when {@code reachable} last changed
      * @param atNanos when the report arrived
@@ -184,7 +202,8 @@ public final class AgentStates {
         hello.getGroupsList().stream()
                 .filter(report -> report.getGroupEpoch().getGroup().startsWith(own))
                 .forEach(report -> agent.put(report, true));
-        // A report without a revision is a tombstone.
+        // A report without a revision only recalls an epoch that has ended. The agent no longer holds that group, so it
+        // does not count as an arrival.
         agent.groups.forEach((group, report) -> {
             if (report.getRevision() > 0) {
                 arrivals.computeIfAbsent(group, g -> new HashSet<>()).add(hello.getMember());
@@ -192,7 +211,7 @@ public final class AgentStates {
         });
     }
 
-    /** Returns the agents that have attached with a roster of the group since the last call. */
+    /** Returns the agents that have attached since the last call, and hold a member list of the group. */
     public Set<String> drainArrivals(String group) {
         return Objects.requireNonNullElse(arrivals.remove(group), Set.of());
     }
@@ -206,12 +225,12 @@ public final class AgentStates {
         return agent(uid).filter(agent -> agent.readinessAndRanks).isPresent();
     }
 
-    /** Returns whether the agent is known to be of a release that is no witness for a hard lease. */
+    /** Returns whether the agent is known to be too old to confirm a peer's contact, which a hard lease needs. */
     public boolean predatesHardLeases(String uid) {
         return agent(uid).filter(agent -> !agent.hardLeases).isPresent();
     }
 
-    /** Returns whether the agent is known to be of a release that ignores a ring seed. */
+    /** Returns whether the agent is known to be too old to choose the peers that it watches by {@code ring_seed}. */
     public boolean predatesRingSeeds(String uid) {
         return agent(uid).filter(agent -> !agent.ringSeeds).isPresent();
     }
@@ -221,7 +240,7 @@ public final class AgentStates {
         return agent(uid).filter(agent -> !agent.leaveLists).isPresent();
     }
 
-    /** Returns whether the agent is known to be of a release that ends no epoch for a rank that leaves. */
+    /** Returns whether the agent is known to be too old to end its epoch when a pod that the job needs leaves. */
     public boolean predatesDepartures(String uid) {
         return agent(uid).filter(agent -> !agent.departures).isPresent();
     }
@@ -231,6 +250,7 @@ public final class AgentStates {
         return agent(uid).map(agent -> agent.version).filter(version -> !version.isEmpty());
     }
 
+    /** Returns whether the agent is attached, and understands the message {@code RunAdvice}. */
     public boolean takesAdvice(String uid) {
         return agent(uid).filter(agent -> agent.attached && agent.runAdvice).isPresent();
     }
@@ -286,7 +306,8 @@ public final class AgentStates {
         boolean well =
                 report.getState() == MemberReport.State.HEALTHY || report.getState() == MemberReport.State.HAS_LEFT;
         if (well && report.getBlindObserversCount() == 0) {
-            // Older agents report every healthy member: a million reports in a group of 1000.
+            // When a member is well, its report is not stored, because older agents report every healthy member, which
+            // makes a million reports in a group of 1000.
             agent.ifPresent(a -> a.members.remove(about));
         } else {
             agent.ifPresent(a -> a.members.put(about, report));
@@ -295,9 +316,10 @@ public final class AgentStates {
     }
 
     /**
-     * Stores the agent's own statement about a subject: a vote replaces the previous one, and a vouch or withdrawal
-     * removes it. Returns false for a statement about another epoch, about the agent itself, or in the name of another
-     * observer, because only the stream identifies the reporter.
+     * Stores the agent's own statement about a member that it watches, the subject. A vote says that the subject cannot
+     * be reached, and replaces the previous vote; a vouch (it can be reached) or a withdrawal removes it. Returns false
+     * for a statement about another epoch, about the agent itself, or in the name of another agent, because only the
+     * stream identifies the reporter.
      */
     public boolean report(String uid, Evidence evidence) {
         Optional<AgentState> agent = agent(uid)
@@ -313,7 +335,7 @@ public final class AgentStates {
         return agent.isPresent();
     }
 
-    /** Stores the result of the agent's probes of the subject of a case. */
+    /** Stores the result of the agent's peer probes of a failed member. */
     public void report(String uid, CaseReport report, long nowNanos) {
         long age = Math.clamp(report.getForMilliseconds(), 0, MAX_AGE_MILLISECONDS) * 1_000_000L;
         ProbeResult result = new ProbeResult(report.getReachable(), nowNanos - age, nowNanos);
@@ -337,7 +359,7 @@ public final class AgentStates {
         return agent.isPresent();
     }
 
-    /** Stores the states of the supervisors in the agent's pod. Returns whether they changed. */
+    /** Stores the states of the supervisors ({@code fusebox-run}) in the agent's pod. Returns whether they changed. */
     public boolean supervisors(String uid, SupervisorReports reports) {
         ReportedSupervisors before = supervisors(uid);
         agent(uid).ifPresent(a -> a.supervisors = before.with(reports));
@@ -375,7 +397,7 @@ public final class AgentStates {
                 .isPresent();
     }
 
-    /** Returns whether the application holds a lifeline, or has passed a check. */
+    /** Returns whether the application has passed a check, or holds a lifeline: an open connection to its agent. */
     public boolean applicationHealthy(String uid) {
         return agent(uid)
                 .filter(a -> a.application == ApplicationState.APPLICATION_HEALTHY)
@@ -388,7 +410,10 @@ public final class AgentStates {
                 .isPresent();
     }
 
-    /** Returns whether the pod's command is known to be done. That holds only until its epoch burns. */
+    /**
+     * Returns whether the pod's command is known to be done. The answer is valid only until the epoch burns, because a
+     * supervisor also pauses after a failure.
+     */
     public boolean hasFinished(PodFact pod, String group) {
         return pod.hasSucceeded()
                 || applicationFinished(pod.uid())
@@ -453,7 +478,7 @@ public final class AgentStates {
                         .toList();
     }
 
-    /** Returns the latest result of the agent's probes of the subject of a case. */
+    /** Returns the latest result of the agent's peer probes of a failed member, the subject. */
     public Optional<ProbeResult> probed(String uid, String subject) {
         return agent(uid).map(a -> a.probed.get(subject));
     }

@@ -18,32 +18,40 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * The latest state of pods, nodes and node Leases from the watches: evidence that is independent of the agents. A pod's
- * zone is filled in from its node. Not thread-safe.
+ * The operator's cache of the pods, nodes and nodes' Leases that its watches deliver, reduced to the fields that
+ * Fusebox uses. It is the evidence about a failure that does not depend on the Fusebox agents in the pods. A pod is
+ * stored together with what its node adds: the zone, and a warning about a wrong clock. Not thread-safe.
  */
 public final class ClusterFacts {
     private final Map<String, PodFact> pods = new HashMap<>();
     private final Index<String> byNamespace = new Index<>();
     private final Index<String> byNode = new Index<>();
     private final Map<String, NodeFact> nodes = new HashMap<>();
+    /** The deleted nodes that still have pods. */
     private final Set<String> gone = new HashSet<>();
+    /** By node, the text that tells the user that the node's clock is wrong. */
     private final Map<String, String> wrongClocks = new HashMap<>();
+
     private final NodeLeaseTracker leases = new NodeLeaseTracker();
 
     /** Adds or updates a pod. Returns whether anything changed. */
     public boolean pod(PodFact pod) {
-        PodFact placed =
-                placed(pod(pod.uid()).map(known -> keepLearnt(known, pod)).orElse(pod));
-        PodFact before = pods.put(pod.uid(), placed);
+        PodFact updated = withNodeFacts(
+                pod(pod.uid()).map(known -> keepLearnt(known, pod)).orElse(pod));
+        PodFact before = pods.put(pod.uid(), updated);
         if (before != null && !before.node().equals(pod.node())) {
             byNode.remove(before.node(), pod.uid());
         }
         byNode.add(pod.node(), pod.uid());
         byNamespace.add(pod.namespace(), pod.uid());
-        return !placed.equals(before);
+        return !updated.equals(before);
     }
 
-    /** A pod's object shows neither the rules of its workload nor that its command has stepped aside. */
+    /**
+     * Carries over two things that a pod's object does not show, and that an update from the watch would otherwise
+     * erase: the rules derived from its workload, and that its command has stepped aside, that is, runs without
+     * {@code fusebox-run}.
+     */
     private static PodFact keepLearnt(PodFact known, PodFact read) {
         CommandFact command = read.command().with(known.command().rules());
         return read.with(known.command().aside() ? command.steppedAside() : command);
@@ -56,6 +64,7 @@ public final class ClusterFacts {
                 && !before.equals(pods.merge(uid, before, (pod, same) -> pod.with(change.apply(pod.command()))));
     }
 
+    /** Returns the node's state. When the node's Lease is stale, its condition Ready is ignored. */
     public NodeState nodeState(String name, long nowNanos) {
         Optional<NodeFact> node = node(name);
         if (leases().freshness(name, nowNanos).isStale()) {
@@ -125,7 +134,7 @@ public final class ClusterFacts {
         return on.stream().map(PodFact::uid).collect(Collectors.toSet());
     }
 
-    /** Sets or clears the diagnosis of a node's clock, and returns the UIDs of the pods that changed. */
+    /** Sets or clears the warning about a node's clock, and returns the UIDs of the pods that changed. */
     public Set<String> wrongClock(String node, Optional<String> diagnosis) {
         if (diagnosis.equals(Optional.ofNullable(wrongClocks.get(node)))) {
             return Set.of();
@@ -149,12 +158,13 @@ public final class ClusterFacts {
         return Collections.unmodifiableSet(gone);
     }
 
-    /** Returns the tracker of node Leases. */
+    /** Returns the tracker of the nodes' Leases. */
     public NodeLeaseTracker leases() {
         return leases;
     }
 
-    private PodFact placed(PodFact pod) {
+    /** Adds what the pod's node says about it. Only a pod that uses TLS gets the warning about the clock. */
+    private PodFact withNodeFacts(PodFact pod) {
         return node(pod.node())
                 .map(n -> pod.withZone(n.zone()))
                 .orElse(pod)

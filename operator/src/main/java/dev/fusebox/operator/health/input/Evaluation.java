@@ -11,13 +11,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The input of one evaluation of a group, and the output that its phases collect.
+ * One pass of the operator over a FailureGroup, comparable to one reconciliation. Every phase of the pass gets this
+ * record, so that all see the same pods and the same time. The phases send nothing themselves; they add their output to
+ * the two mutable collections.
  *
- * @param nodesGone nodes that were deleted while they had pods
- * @param nowNanos monotonic
- * @param wall wall-clock time, for the status only
- * @param pushes the messages to send, in order and without repeats
- * @param events the events to emit
+ * @param nodesGone the names of nodes that were deleted while they had pods
+ * @param nowNanos monotonic time, for all timeouts
+ * @param wall wall-clock time, for timestamps in the status and for comparison with those of Kubernetes
+ * @param pushes collects the messages for the agents in the pods, in order and without repeats
+ * @param events collects the Kubernetes events to emit
  */
 public record Evaluation(
         GroupPods pods,
@@ -26,10 +28,12 @@ public record Evaluation(
         Instant wall,
         Set<AgentPush> pushes,
         List<HealthEvent> events) {
+    /** Begins an evaluation that has no output yet. */
     public static Evaluation of(GroupPods pods, Set<String> nodesGone, long nowNanos, Instant wall) {
         return new Evaluation(pods, nodesGone, nowNanos, wall, new LinkedHashSet<>(), new ArrayList<>());
     }
 
+    /** Returns the pods that could be members of the group; see {@link GroupPods}. */
     public List<PodFact> candidates() {
         return pods.candidates();
     }

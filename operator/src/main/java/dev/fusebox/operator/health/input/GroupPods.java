@@ -15,13 +15,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pods of one evaluation of a group.
+ * The pods of a FailureGroup at one moment, sorted into the sets that the operator's rules work with. It also says how
+ * many members the group needs to begin an epoch, its attempt to run.
  *
- * @param all the pods that concern the group, including terminating ones
- * @param byUid the same pods
- * @param selected the live pods that the spec selects, sorted by name
- * @param candidates the selected pods that have an agent and an address
- * @param minMembers the fewest members with which an epoch forms
+ * @param all the pods that concern the group, including terminating and finished ones
+ * @param byUid the same pods, by UID
+ * @param selected the pods that the selector matches and that are neither terminating nor finished, sorted by name
+ * @param candidates the selected pods that could be members, which takes a Fusebox agent and an IP address
+ * @param minMembers the fewest members with which an epoch forms; it can be lower than the spec's value
  * @param wanted the replicas that the pods' StatefulSets and Deployments want; empty for other owners
  */
 public record GroupPods(
@@ -50,7 +51,11 @@ public record GroupPods(
                 wanted);
     }
 
-    /** A single replica gets an epoch of its own, in which its check runs. A job must not start with too few ranks. */
+    /**
+     * Returns whether a workload's only replica may form an epoch alone, which it needs because application checks
+     * begin only with an epoch. A pod under {@code fusebox-run} may not, because a job must not start with too few
+     * ranks.
+     */
     private static boolean isSingleReplica(
             List<PodFact> selected, GroupSpec spec, AgentStates agentStates, OptionalInt wanted) {
         return wanted.equals(OptionalInt.of(1))
@@ -59,7 +64,12 @@ public record GroupPods(
                         .noneMatch(pod -> agentStates.supervisors(pod.uid()).supervise(pod, spec.key()));
     }
 
-    /** Commands that have stepped aside have ranks of their own, so they share no epoch with supervised ones. */
+    /**
+     * Returns a filter that keeps two kinds of commands out of one epoch: those that {@code fusebox-run} supervises,
+     * and those that have stepped aside, which run without it and so have ranks of their own. While any supervised
+     * command runs, the pods that have stepped aside stay out; otherwise the supervised pods do. When no pod has
+     * stepped aside, only the supervised pods of a workload that Fusebox merely watches stay out.
+     */
     private static Predicate<PodFact> mayBeMember(Collection<PodFact> all, GroupSpec spec, AgentStates agentStates) {
         if (all.stream().noneMatch(pod -> pod.command().aside() && !pod.finished() && spec.selects(pod))) {
             return pod -> !(pod.command().supervised() && pod.command().rules().watchedOnly());
@@ -69,7 +79,10 @@ public record GroupPods(
                 : pod -> !pod.command().supervised();
     }
 
-    /** A created group that only watches does not wait for the pods that have done their work. */
+    /**
+     * Returns the number of members that an epoch needs. When a group that a label has created only watches its pods,
+     * without {@code fusebox-run}, the pods that have succeeded are subtracted, because they will not come back.
+     */
     private static int minMembers(Collection<PodFact> all, GroupSpec spec) {
         if (!spec.controllerRanks()
                 || all.stream().anyMatch(pod -> pod.live() && pod.command().supervised())) {
@@ -90,7 +103,7 @@ public record GroupPods(
         return selected.stream().allMatch(pod -> pod.diagnosis(Kind.GATED).isPresent());
     }
 
-    /** Returns the UIDs of the pods that have opted out, or that another controller restarts. */
+    /** Returns the UIDs of the pods that Fusebox must not restart: they have opted out, or their controller does it. */
     public Set<String> withoutRestart() {
         return PodUids.uids(all.stream()
                 .filter(pod -> pod.excluded() || pod.owner().restartsItsOwnGroup())

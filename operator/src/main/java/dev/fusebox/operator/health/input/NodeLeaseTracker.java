@@ -5,24 +5,35 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Tracks when each node's Lease last changed, by this process's monotonic clock. The timestamp in a Lease comes from
- * another host and is only compared for equality.
+ * Judges from each node's Lease whether its kubelet is still alive. It measures how long ago the Lease last changed, by
+ * this process's monotonic clock. The timestamp in a Lease comes from another host's clock, so it is only compared for
+ * equality.
  *
- * <p>A missing renewal is evidence only if the watch would have delivered it. So freshness is unknown while the watch
- * is broken; after that, until the Lease has changed or has been watched for its whole duration; and while no Lease
- * changes at all, which means that the API server is silent or the operator is cut off. Not thread-safe.
+ * <p>A missing renewal is evidence only if the watch would have delivered it. So a node's state is unknown in three
+ * cases: while the watch is broken; after that, until the node's Lease has changed or has been watched for its whole
+ * duration; and while no node's Lease changes at all, which means that the API server is silent or the operator is cut
+ * off. Not thread-safe.
  */
 public final class NodeLeaseTracker {
     /**
-     * A watch that reconnects within this time resumes without missing anything. Routine reconnects are not instant.
+     * How long the watch may be disconnected before it counts as broken. A routine reconnect takes a moment, and
+     * resumes without missing anything.
      */
     static final long BROKEN_NANOS = 5_000_000_000L;
 
     private final Map<String, Entry> entries = new HashMap<>();
     private boolean working = true;
     private long brokenSinceNanos;
+    /** When any node's Lease was last renewed. */
     private long lastChangeNanos = Long.MIN_VALUE;
 
+    /**
+     * What is known of one node's Lease.
+     *
+     * @param renewed the renewal time that the Lease states
+     * @param changedNanos when a renewal was last seen, or else when the watching began
+     * @param changed whether a renewal has been seen since the watching began
+     */
     private record Entry(
             String renewed, long durationNanos, long watchedSinceNanos, long changedNanos, boolean changed) {
         Entry reset(long nowNanos) {
@@ -72,7 +83,7 @@ public final class NodeLeaseTracker {
     /** Returns how fresh the node's Lease is. */
     public Lease freshness(String node, long nowNanos) {
         Entry entry = entries.get(node);
-        if (entry == null || !entry.known(nowNanos) || inDoubt(entry, nowNanos)) {
+        if (entry == null || !entry.known(nowNanos) || mayMissRenewals(entry, nowNanos)) {
             return Lease.UNKNOWN;
         }
         long age = entry.ageNanos(nowNanos);
@@ -82,7 +93,8 @@ public final class NodeLeaseTracker {
         return age >= entry.durationNanos / 2 ? Lease.HALF_EXPIRED : Lease.FRESH;
     }
 
-    private boolean inDoubt(Entry entry, long nowNanos) {
+    /** Returns whether renewals may be happening without reaching the operator. */
+    private boolean mayMissRenewals(Entry entry, long nowNanos) {
         boolean broken = !working && nowNanos - brokenSinceNanos >= BROKEN_NANOS;
         boolean noRenewals = lastChangeNanos == Long.MIN_VALUE || nowNanos - lastChangeNanos >= entry.durationNanos / 2;
         return broken || noRenewals;

@@ -1,15 +1,20 @@
 package dev.fusebox.operator.health.input;
 
-/** What Kubernetes knows of a node, as far as the commands on it are concerned. */
+/**
+ * What Kubernetes shows of a node, reduced to what matters before a job restarts without it: whether its kubelet can
+ * still learn that a pod was deleted, and whether the job's processes can still run there.
+ */
 public enum NodeState {
+    /** The node's condition Ready is True, and its Lease is not known to be stale. */
     READY,
-    /** It is not ready, or unknown. Its kubelet may still act. */
+    /** The node is not ready, or the operator does not know it. Its kubelet may still act. */
     NOT_READY,
-    /** Its kubelet does not renew its Lease, and so misses deletions. */
+    /** The kubelet does not renew the node's Lease, and so is taken to miss deletions. Processes may still run. */
     SILENT,
-    /** It is silent, and a taint says that its machine is off. */
+    /** The node is silent, and a taint says that its machine is off, so nothing runs there. */
     OFF;
 
+    /** Returns whether the kubelet has stopped renewing the node's Lease. */
     public boolean isSilent() {
         return this == SILENT || this == OFF;
     }

@@ -11,13 +11,24 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Says what the agents' probes show of a pod at one monotonic time. No other class reads their results. Pure. */
+/**
+ * Decides whether a pod that was declared failed is still unreachable. The operator asks before it repairs or replaces
+ * the pod, and before it lets the pod back into its group.
+ *
+ * <p>The evidence is peer probes: the Fusebox agents of other pods, the probers, keep trying to connect to the pod's
+ * agent, and report the result. They are unrelated to the kubelet's probes. No other class reads these results, so all
+ * decisions agree on which ones count. Pure.
+ *
+ * @param nowNanos the monotonic time at which the results are judged
+ */
 public record ProbeJudge(AgentStates agents, long nowNanos) {
-    /** Maximum age of a result. Agents repeat their probes every 5 s, so one may be lost. */
+    /**
+     * The age up to which a result counts. Agents repeat their reports every 5 s, so this allows for one lost report.
+     */
     private static final long FRESH_PROBE_NANOS = 12_000_000_000L;
 
-    /** Time for observers to probe an agent that returned after a burn, possibly at a new address. */
-    private static final long FOUND_NANOS = 2_000_000_000L;
+    /** The time that probers get to find an agent that has returned, possibly at a new address. */
+    private static final long REDISCOVERY_NANOS = 2_000_000_000L;
 
     /** Returns whether the report says the same as that prober's last one. */
     public boolean isRepeated(String prober, CaseReport report) {
@@ -36,15 +47,26 @@ public record ProbeJudge(AgentStates agents, long nowNanos) {
         return anyReaches(results(probers.stream(), uid).filter(result -> isFresh(result.atNanos())));
     }
 
-    /** Returns whether all fresh probes fail. {@code returnedNanos} is when the pod's agent attached after a burn. */
+    /**
+     * Returns whether there are fresh peer probes of the pod, and all of them fail.
+     *
+     * @param returnedNanos when the pod's agent reconnected to the operator after the group's last failure. Results
+     *     from before then, or shortly after, are ignored, because the probers may not have found the agent yet
+     */
     public boolean isOutOfReach(Stream<String> probers, String uid, Optional<Long> returnedNanos) {
         Stream<ProbeResult> fresh = results(probers, uid)
                 .filter(result -> nowNanos - result.atNanos() <= FRESH_PROBE_NANOS)
-                .filter(result -> returnedNanos.isEmpty() || result.atNanos() - returnedNanos.get() >= FOUND_NANOS);
+                .filter(result ->
+                        returnedNanos.isEmpty() || result.atNanos() - returnedNanos.get() >= REDISCOVERY_NANOS);
         return !anyReaches(fresh).orElse(true);
     }
 
-    /** Counts the fresh results since the pod's failure, for a quorum. The probers must be attached. */
+    /**
+     * Counts the fresh results since the pod's failure, so that the repair rules can tell whether enough probers agree.
+     *
+     * @param asked the probers, whose agents must be connected to the operator
+     * @param needsTwoZones whether the probers that fail must be in at least two zones
+     */
     public Evidence.Probes count(List<PodFact> asked, String uid, long failedNanos, boolean needsTwoZones) {
         List<PodFact> failing = new ArrayList<>();
         int steady = 0;
@@ -56,7 +78,8 @@ public record ProbeJudge(AgentStates agents, long nowNanos) {
                 reached = true;
             } else if (result.isPresent()) {
                 failing.add(prober);
-                // If this prober has only just reached the operator again, the suspect's agent may be about to.
+                // A failure counts as steady only once the prober has also been connected for that long. When the
+                // prober has only just reached the operator again, the failed pod's agent may be about to as well.
                 long attachedNanos =
                         agents.connection(prober.uid()).orElseThrow().sinceNanos();
                 long nanos = Math.min(

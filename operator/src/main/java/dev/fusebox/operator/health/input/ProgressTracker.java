@@ -5,26 +5,37 @@ import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.proto.v1.ProgressReport;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Keeps the agents' latest report about a group's progress. Not thread-safe; time is an argument. */
+/**
+ * Keeps the latest report about whether a job makes progress or hangs, for the group's status. The reports come from
+ * the Fusebox agents in the job's pods, mainly from the coordinator: the one agent that collects the progress of all
+ * members. They change with every training step, so this class also limits how often they cause a status write. Not
+ * thread-safe; time is an argument.
+ */
 public final class ProgressTracker {
-    /** Agents repeat a report every 10 s. */
+    /** How long a report stays valid. Agents repeat it every 10 s, so this allows for one lost report. */
     public static final long EXPIRY_NANOS = 25_000_000_000L;
-    /** A new step alone is taken from every third report, to limit status writes. */
-    private static final long STEP_NANOS = 29_000_000_000L;
+    /** When only the training step has changed, the status takes it from every third report, to limit writes. */
+    private static final long STEP_UPDATE_NANOS = 29_000_000_000L;
 
     private ProgressReport latest = ProgressReport.getDefaultInstance();
+    /** The report as the status shows it. */
     private ProgressReport shown = latest;
+
     private String reporter = "";
-    private long heardNanos;
+    private long reportedNanos;
     private long changedNanos;
+    /** How many lifeless pauses of the job's current attempt (epoch) are already counted in the total. */
     private int pausesOfEpoch;
+
     private final AtomicLong lifelessPauses = new AtomicLong();
 
-    /** Stores a report, unless a current one of another agent takes precedence. Returns whether the status may change. */
+    /** Stores a report, unless a valid earlier one takes precedence. Returns whether the status may change. */
     public boolean record(String uid, ProgressReport report, long nowNanos) {
-        boolean current = nowNanos - heardNanos < EXPIRY_NANOS
+        boolean current = nowNanos - reportedNanos < EXPIRY_NANOS
                 && report.getGroupEpoch().getEpoch() <= latest.getGroupEpoch().getEpoch();
-        // Every agent that cannot read connections says so, but only the coordinator has a finding.
+        // While the last report is valid, a report about an older epoch is ignored. So is another agent's report that
+        // has no finding: every agent that cannot read its pod's connections says so, which would otherwise displace
+        // the coordinator's finding, and make the status flap.
         if (current
                 && (!report.getGroupEpoch().equals(latest.getGroupEpoch())
                         || (!uid.equals(reporter)
@@ -33,14 +44,15 @@ public final class ProgressTracker {
             return false;
         }
         reporter = uid;
-        heardNanos = nowNanos;
+        reportedNanos = nowNanos;
         countPauses(report);
         boolean workBegins = report.hasSinceFirstProgressMilliseconds() && !latest.hasSinceFirstProgressMilliseconds();
         latest = report;
         ProgressReport next = forStatus(report);
         boolean onlyStep = next.hasStep()
                 && next.toBuilder().setStep(shown.getStep()).build().equals(shown);
-        boolean changes = !current || (!next.equals(shown) && (!onlyStep || nowNanos - changedNanos >= STEP_NANOS));
+        boolean changes =
+                !current || (!next.equals(shown) && (!onlyStep || nowNanos - changedNanos >= STEP_UPDATE_NANOS));
         if (changes) {
             shown = next;
             changedNanos = nowNanos;
@@ -48,24 +60,31 @@ public final class ProgressTracker {
         return changes || workBegins;
     }
 
-    /** Returns the current report for the status: with a step that may be older, and without the figures that it does not show. */
+    /**
+     * Returns the report for the status, whose training step may lag. It is empty when the last report has expired, or
+     * is not about the intact epoch.
+     */
     public ProgressReport shown(EpochState life, long nowNanos) {
         return isCurrent(life, nowNanos) ? shown : ProgressReport.getDefaultInstance();
     }
 
-    /** Returns the lifeless pauses that ended by themselves, in the epochs that this leader has seen. Thread-safe. */
+    /**
+     * Returns how often the job showed no sign of life for a long time and then went on by itself, over the epochs that
+     * this leader has seen. Thread-safe.
+     */
     public long lifelessPauses() {
         return lifelessPauses.get();
     }
 
-    /** Returns whether the report is of a hang, with or without a name. */
+    /** Returns whether the report says that the job hangs, whether or not it names a member as the cause. */
     public static boolean showsHang(ProgressReport report) {
         return report.getState() == ProgressReport.State.MEMBER_HANGS || report.getHangMilliseconds() > 0;
     }
 
     /**
-     * Returns the report for a server, which is idle if it pauses without a sign of a hang. An agent knows that its pod
-     * serves only under fusebox-run.
+     * Adapts a report to a workload that serves requests. When a server pauses without a sign of a hang, it is merely
+     * idle, and so counts as progressing. The operator makes this correction because an agent knows that its pod serves
+     * only under {@code fusebox-run}.
      */
     public static ProgressReport ofServer(ProgressReport report) {
         return report.getState() == ProgressReport.State.NO_MEMBER_NAMED && !showsHang(report)
@@ -76,7 +95,7 @@ public final class ProgressTracker {
     private boolean isCurrent(EpochState life, long nowNanos) {
         return life.fuse() == Fuse.INTACT
                 && life.epoch() == latest.getGroupEpoch().getEpoch()
-                && nowNanos - heardNanos < EXPIRY_NANOS;
+                && nowNanos - reportedNanos < EXPIRY_NANOS;
     }
 
     private void countPauses(ProgressReport report) {
@@ -85,6 +104,7 @@ public final class ProgressTracker {
         lifelessPauses.addAndGet(pausesOfEpoch - counted);
     }
 
+    /** Removes the figures that the status does not show, so that their changes cause no write. */
     private static ProgressReport forStatus(ProgressReport report) {
         return report.toBuilder()
                 .clearIdleMilliseconds()
@@ -99,6 +119,7 @@ public final class ProgressTracker {
                 .build();
     }
 
+    /** Returns whether the report says something about the job, and not only that the agent cannot measure. */
     private static boolean isFinding(ProgressReport report) {
         return switch (report.getState()) {
             case LEARNING, PROGRESSING, MEMBER_HANGS, NO_MEMBER_NAMED -> true;

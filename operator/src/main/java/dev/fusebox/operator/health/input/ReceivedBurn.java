@@ -5,14 +5,20 @@ import dev.fusebox.proto.v1.VerdictKind;
 import java.util.Optional;
 
 /**
- * An agent's report of a burn.
+ * One agent's report of a burn, with what the operator knows about its arrival. A burn is the end of a group's attempt
+ * to run, of which the Fusebox agent in each pod notifies its application. The operator uses these reports to explain
+ * the failure, and to show how soon each member learnt of it.
  *
- * @param notifiedNanos when the agent notified its application, on the operator's monotonic clock; late by the time
- *     that the report was on its way
- * @param inHello whether the agent was not attached at the burn
+ * @param notifiedNanos when the agent notified its application, on the operator's monotonic clock. It is late by the
+ *     time that the report was on its way, and empty if unknown
+ * @param inHello whether the report came in the first message of a new connection, so that the agent was not connected
+ *     to this operator at the burn
  */
 public record ReceivedBurn(GroupReport report, Optional<Long> notifiedNanos, boolean inHello) {
-    /** Creates a burn from a report that arrives now. The hello of a restarted agent has no age, and so no time. */
+    /**
+     * Wraps a report that arrives now. Agents send the notification's age instead of its time, because clocks differ.
+     * When an agent has restarted, it no longer knows that age and sends 0, so the time stays empty.
+     */
     static ReceivedBurn of(GroupReport report, boolean inHello, long nowNanos) {
         long age = report.getToldAgeMilliseconds();
         return new ReceivedBurn(

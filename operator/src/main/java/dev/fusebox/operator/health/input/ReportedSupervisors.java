@@ -10,14 +10,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What one agent has reported about the supervisors in its pod.
+ * What the Fusebox agent in one pod has reported about the pod's supervisors and application checks. A supervisor is a
+ * {@code fusebox-run} process, which starts and ends the job's command; the operator needs its state to know when a job
+ * may restart. An application check is a health check that the agent runs against the application.
  *
  * @param supported whether agent and supervisors are of a release that reports
- * @param current whether the reports are from the agent's current session; a restarted agent knows of no supervisor
+ * @param current whether the reports come from the agent's current process; a restarted agent knows of no supervisor
+ *     until that reports again
+ * @param reports one for each supervisor in the pod
  * @param checksPassed whether the pod has application checks, and each has passed
- * @param checksPending whether one of them has not; agents before 0.6.0 do not say
- * @param answersLate whether the application misses a check only because it is slow; likewise
- * @param lastPass when a check that fails or is pending is last known to have passed, by the node's clock; likewise
+ * @param checksPending whether one of the checks has yet to pass; agents before 0.6.0 do not say
+ * @param answersLate whether the application misses a check only because it is slow; agents before 0.6.0 do not say
+ * @param lastPass when a check that fails or is pending is last known to have passed, by the node's clock; agents
+ *     before 0.6.0 do not say
  */
 public record ReportedSupervisors(
         boolean supported,
@@ -30,7 +35,10 @@ public record ReportedSupervisors(
     static final ReportedSupervisors UNSUPPORTED =
             new ReportedSupervisors(false, false, List.of(), false, false, false, Optional.empty());
 
-    /** Returns the state after a further message of the agent. */
+    /**
+     * Returns the state after a further message of the agent. When the message names no supervisor, as after a restart
+     * of the agent, the old reports are kept as not current, so that the operator still expects those supervisors.
+     */
     ReportedSupervisors with(SupervisorReports latest) {
         boolean reported = latest.getReportsCount() > 0;
         boolean earlier = !reported && latest.getEarlierRelease();
@@ -46,6 +54,7 @@ public record ReportedSupervisors(
                         .map(Instant::ofEpochMilli));
     }
 
+    /** Returns what the pod's supervisors do for the group. When their reports are not current, they are expected. */
     public Supervisor state(PodFact pod, String group) {
         if (!supported) {
             return Supervisor.NONE;
@@ -60,18 +69,24 @@ public record ReportedSupervisors(
         return current || reported == Supervisor.NONE ? reported : Supervisor.EXPECTED;
     }
 
-    /** Returns whether the agent's current session says that a command of the group runs. */
+    /** Returns whether the agent's current process says that a command of the group runs. */
     public boolean isRunning(String group) {
         return current && of(group).anyMatch(report -> state(report) == Supervisor.RUNNING);
     }
 
-    /** Returns whether the pod's command is under fusebox-run. A script may call that, which only the reports show. */
+    /**
+     * Returns whether the pod's command runs under {@code fusebox-run}. When a script calls {@code fusebox-run}, the
+     * pod's spec does not show it, so a report counts too.
+     */
     public boolean supervise(PodFact pod, String group) {
         return pod.command().supervised()
                 || (!pod.command().aside() && of(group).findAny().isPresent());
     }
 
-    /** Returns the reports of the supervisors of the group with that key. */
+    /**
+     * Returns the reports of the supervisors that serve the group, given as namespace/name. A supervisor may name its
+     * group without the namespace, or name none while it waits for any group.
+     */
     public Stream<SupervisorReport> of(String group) {
         return reports.stream()
                 .filter(report -> report.getGroup().isEmpty()

@@ -1,17 +1,23 @@
 package dev.fusebox.operator.health.input;
 
-/** What a pod's {@code fusebox-run} does for one group. With several in a pod, the first of these values counts. */
+/**
+ * The state of a pod's supervisor, as far as the operator knows it. The supervisor is {@code fusebox-run}: it starts
+ * the job's command for each of the group's attempts to run (epochs), and ends it after a failure. The operator begins
+ * the next epoch only when the supervisors wait for it.
+ *
+ * <p>The order of the constants matters: when a pod has several supervisors for one group, the earliest state counts.
+ */
 public enum Supervisor {
-    /** A process of its command may run. */
+    /** A process of the command may run. */
     RUNNING,
-    /** No command runs, and it does not wait for an epoch yet. */
+    /** No command runs, and the supervisor does not ask for an epoch yet, as in a back-off after repeated failures. */
     PAUSED,
-    /** No command runs, and it waits for an epoch. */
+    /** No command runs, and the supervisor waits for an epoch. */
     WAITING,
-    /** It has ended, and so has its command. */
+    /** The supervisor has ended, and so has its command. */
     ENDED,
-    /** The pod has one, but it has not reported to the agent's current session. */
+    /** The pod has a supervisor, which has not reported since the pod's Fusebox agent last started. */
     EXPECTED,
-    /** The pod has none, or its agent or {@code fusebox-run} is of a release that reports nothing. */
+    /** The pod has no supervisor, or its agent or {@code fusebox-run} is of a release that reports nothing. */
     NONE
 }
