@@ -5,15 +5,17 @@ import java.util.Map;
 import java.util.OptionalInt;
 
 /**
- * What keeps a group from its full strength, apart from the verdicts of its members.
+ * Says which pods of a group are still starting, and how many pods the group lacks since a failure. The condition Ready
+ * and the repair rules need this beside the list of failed members: a member that is starting has not failed, but is
+ * not healthy yet, and a failed pod that was evicted is in no list at all.
  *
- * @param startups by pod UID, of the pods whose start is not done
+ * @param startups how far each unfinished start has got, by pod UID
  * @param wanted the replicas that the group's StatefulSets and Deployments want; empty for other owners
- * @param afterFailure whether a member has failed since the group last had its full strength
- * @param unreplaced the number of pods that the group has lacked since that failure
+ * @param afterFailure whether a member has failed since the group last had all its pods healthy
+ * @param unreplaced the number of pods that the group still lacks after that failure
  */
 public record Availability(Map<String, Startup> startups, OptionalInt wanted, boolean afterFailure, int unreplaced) {
-    /** Nothing is starting or lacking. */
+    /** The availability of a group in which no pod is starting or lacking. */
     public static final Availability FULL = new Availability(Map.of(), OptionalInt.empty(), false, 0);
 
     /** Returns whether any member is starting. */
@@ -21,7 +23,7 @@ public record Availability(Map<String, Startup> startups, OptionalInt wanted, bo
         return startups.values().stream().anyMatch(Startup::isStarting);
     }
 
-    /** Returns the start of that pod. */
+    /** Returns how far the pod's start has got; {@link Startup#DONE} if none is under way. */
     public Startup of(String uid) {
         return startups.getOrDefault(uid, Startup.DONE);
     }

@@ -6,20 +6,25 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A verdict about a member, with the evidence at the time of the verdict. A case outlives its epoch: it stays open
- * until the member is back in an intact group, or its pod is gone.
+ * The operator's record of a member that has failed, and is not yet back, replaced or gone. Repairs are decided per
+ * case, and the group's status lists the open ones.
  *
- * @param uid the member's pod
+ * <p>Members are watched by other members, their observers, which vote against a member that they cannot reach. A case
+ * opens when the agents conclude that the member has failed, which is a verdict, and keeps the evidence of that moment.
+ * It outlives the group's attempt to run (epoch), and stays open until the member is back in an intact group, or its
+ * pod ends.
+ *
+ * @param uid the UID of the member's pod
  * @param name the pod's name
  * @param node the pod's node
- * @param verdict name of the verdict
- * @param votes distinct members that voted
- * @param observers distinct members that observe it
- * @param levelMilli highest level of suspicion among the reporters, in thousandths
+ * @param verdict the kind of failure as the status names it, such as {@code Unreachable}
+ * @param votes how many members voted against the member
+ * @param observers how many members watch it
+ * @param levelMilli the highest suspicion level (phi) among the reporters, in thousandths
  * @param epoch the epoch of the verdict
- * @param openedNanos monotonic
- * @param since wall-clock time, for display
- * @param uncorroborated whether the verdict had less than a quorum behind it
+ * @param openedNanos when the case was opened, by the monotonic clock
+ * @param since the same by the wall clock, for display
+ * @param uncorroborated whether fewer than two unsuspected members voted for the verdict
  * @param voters the current votes, each reported by the observer that cast it
  */
 public record Case(
@@ -40,17 +45,20 @@ public record Case(
 
     private static final String FATE = "Fate";
 
+    /** Returns the name under which the status shows a verdict. */
     public static String word(VerdictKind kind) {
         boolean known = kind != VerdictKind.VERDICT_UNSPECIFIED && kind != VerdictKind.UNRECOGNIZED;
         return known ? Reason.camelCase(kind.name()) : "Unknown";
     }
 
-    /** Returns whether the case has that verdict. The stored name may be one of a later release. */
+    /**
+     * Returns whether the case has that verdict. Names are compared, because a later release may have stored the case.
+     */
     public boolean is(VerdictKind kind) {
         return verdict.equals(word(kind));
     }
 
-    /** Creates a case for a member that did not fail, but must be replaced because its group burnt. */
+    /** Creates a case for a member that did not fail, but that {@code fate: RestartPods} replaces after another did. */
     public static Case ofFate(String uid, String name, String node, long epoch, long openedNanos, Instant since) {
         return new Case(uid, name, node, FATE, 0, 0, 0, epoch, openedNanos, since, true, List.of());
     }

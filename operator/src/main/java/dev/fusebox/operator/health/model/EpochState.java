@@ -1,4 +1,10 @@
 package dev.fusebox.operator.health.model;
 
-/** The epoch and its fuse. A change of either is written to the status at once. */
+/**
+ * Says which attempt to run (epoch) a group is in, and how that attempt stands. The operator writes each change of this
+ * pair to the group's status at once, because its next leader continues from there.
+ *
+ * @param epoch the attempt's number, which is never used twice; 0 before the first
+ * @param fuse whether the attempt is forming, intact, or has been ended by a failure
+ */
 public record EpochState(long epoch, Fuse fuse) {}

@@ -1,10 +1,16 @@
 package dev.fusebox.operator.health.model;
 
-/** The fuse of a group's current epoch, as the operator knows it. */
+/**
+ * The state of a group's current attempt to run (epoch), as the operator knows it. Like an electrical fuse, it burns at
+ * the first failure of any member, and stays burnt. The group then needs a new epoch, with a new fuse.
+ */
 public enum Fuse {
-    /** No epoch has begun, or all members of the last one left. */
+    /** No epoch has begun, or the last one was given up, as when all its members left. */
     NONE,
+    /** The epoch has begun, and its members are connecting to each other. */
     FORMING,
+    /** The members watch each other, and none has failed. */
     INTACT,
+    /** A failure, or a leave that the group does not tolerate, has ended the epoch. */
     BURNT
 }

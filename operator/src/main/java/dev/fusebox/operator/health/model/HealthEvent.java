@@ -2,12 +2,16 @@ package dev.fusebox.operator.health.model;
 
 import dev.fusebox.operator.rules.Action;
 
-/** A change of a member, a node or an action. Emitted once, when it happens. */
+/**
+ * Something that has happened to a group's member, to a node or to a repair, and that the user should learn of. The
+ * classes that decide return these values, and the operator turns them into Kubernetes events. Each is emitted once,
+ * when it happens. A component {@code name} is a pod's name, and an action is a repair of a pod or a node.
+ */
 public sealed interface HealthEvent {
-    /** A member has a vote against it, but no verdict. */
+    /** A member cannot be reached by a peer that watches it, but has not been declared failed. */
     record Suspected(String name) implements HealthEvent {}
 
-    /** A verdict declared a member failed. */
+    /** The group's agents have declared a member failed. */
     record Failed(Case opened) implements HealthEvent {}
 
     /** A failed member is back in an intact group. */
@@ -27,14 +31,18 @@ public sealed interface HealthEvent {
      */
     record Ended(String name, String how) implements HealthEvent {}
 
-    /** Fusebox leaves the commands to their controller. {@code what} consists of whole sentences. */
+    /**
+     * Fusebox no longer supervises the job's commands, which run as they would without it.
+     *
+     * @param what whole sentences, for display
+     */
     record SteppedAside(String what) implements HealthEvent {}
 
     /** A member left as planned. */
     record Left(String name) implements HealthEvent {}
 
     /**
-     * An action is charged to the budget and about to be carried out.
+     * An action has been counted against the group's budget of repairs, and is about to be carried out.
      *
      * @param why the reason, for display
      */
@@ -56,7 +64,7 @@ public sealed interface HealthEvent {
      */
     record ActionSkipped(Action action, String reason, String detail) implements HealthEvent {}
 
-    /** All rules allow an action, and mode is DryRun. */
+    /** All rules allow an action, but it is only reported, because the group's mode is DryRun. */
     record DryRun(Action action) implements HealthEvent {}
 
     /**
@@ -70,7 +78,7 @@ public sealed interface HealthEvent {
     record NodeUncordoned(String node, String nodeUid, String why) implements HealthEvent {}
 
     /**
-     * An agent was quarantined: its messages are refused for a while.
+     * A pod's agent has sent too many invalid or excess messages, so the operator refuses it for a while.
      *
      * @param name the pod's name
      */

@@ -6,7 +6,10 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** A set of values for each key, in order of insertion. A key without values takes no memory. Not thread-safe. */
+/**
+ * A multimap from a string to a set of values, for look-ups such as the pods on a node. Values keep their order of
+ * insertion. A key without values takes no memory, so keys that come and go do not pile up. Not thread-safe.
+ */
 public final class Index<V> {
     private final Map<String, Set<V>> values = new HashMap<>();
 

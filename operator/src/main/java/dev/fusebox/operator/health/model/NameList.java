@@ -2,7 +2,10 @@ package dev.fusebox.operator.health.model;
 
 import java.util.List;
 
-/** Formats a list of names, shortened to fit in a message. */
+/**
+ * Formats names, such as those of pods, for a condition or an event. A group can have 1000 pods, so a long list is cut
+ * short, and ends like "and 12 more".
+ */
 public final class NameList {
     private static final int MAX_NAMES = 8;
 

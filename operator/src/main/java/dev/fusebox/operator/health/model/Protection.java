@@ -6,14 +6,19 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What each kind of fault would do to a group's job.
+ * Tells the user, before anything has failed, how well a group's job is protected: what Fusebox would do after each
+ * kind of fault, and which settings keep it from doing more. The operator derives this from the group's spec, pods and
+ * workload, and shows it in the status.
  *
+ * @param wrappedContainers the names of the containers whose commands run under {@code fusebox-run}
+ * @param agentVersions the releases of the Fusebox agents in the pods
  * @param forecasts one for each {@link Fault}, in that order; empty until the group has had a pod
- * @param blockedRepairs what the spec of a service asks for, and the rules allow after no fault
+ * @param blockedRepairs the repairs that a service's spec asks for, but that a rule would block after any fault
  * @param gaps the settings of the workload that defeat what the group's spec asks for
  * @param weaknesses what else keeps the spec from its full effect
- * @param watchesRanks whether the supervisors report {@code --watch-ranks}
- * @param ignoredOptions what a supervisor has left out of the annotation, with the reasons; empty for nothing
+ * @param watchesRanks whether the pods report {@code fusebox-run --watch-ranks}
+ * @param ignoredOptions the options of the pod's annotation that {@code fusebox-run} has left out, with the reasons;
+ *     empty for none
  */
 public record Protection(
         List<String> wrappedContainers,
@@ -25,7 +30,7 @@ public record Protection(
         boolean watchesRanks,
         String ignoredOptions) {
 
-    /** The protection of a group whose pods this leader has not seen. */
+    /** The protection of a group whose pods this leader of the operator has not seen. */
     public static final Protection UNKNOWN =
             new Protection(List.of(), List.of(), List.of(), List.of(), List.of(), Set.of(), false, "");
 
@@ -88,11 +93,11 @@ public record Protection(
     public record BlockedRepair(String setting, Reason rule) {}
 
     /**
-     * The forecast for one fault.
+     * What would happen after one kind of fault.
      *
-     * @param noticed when, as in "after 10 s"
-     * @param follows whole sentences
-     * @param improve the one change that would help; empty if there is none
+     * @param noticed when Fusebox would notice the fault, as in "after 10 s"
+     * @param follows what would happen next, in whole sentences
+     * @param improve the one change that would give a better outcome; empty if there is none
      */
     public record Forecast(Fault fault, Outcome outcome, String noticed, String follows, String improve) {}
 }

@@ -13,13 +13,16 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What is decided and done about one group's failures, as status, conditions and events show it.
+ * A snapshot of what the repair planner has decided and done about one group's failed members. The group's status,
+ * conditions and events are written from it. An action is one thing done to a pod or a node, such as an eviction, and a
+ * case is the record of one failed member.
  *
- * @param policy what the owner allows
+ * @param policy what the group's {@code spec.remediation} allows
  * @param decisions the newest decisions about each open case
  * @param abandoned UIDs of the pods that get no repair, because of a dry run or an exhausted budget
  * @param stalls why the group waits for a person, if it does
- * @param limits reasons that block every repair, but no replacement
+ * @param limits reasons that block every repair of a failed member, but not the replacement of pods under
+ *     {@code remediation.replace}
  * @param against reasons that block every action, regardless of the member
  * @param done actions that ended, newest first
  * @param actionDue whether the rules allow an action now that is neither done nor known to be refused. The decisions
@@ -38,7 +41,9 @@ public record RemediationView(
     public static final RemediationView EMPTY = new RemediationView(
             RemediationPolicy.DEFAULT, List.of(), Set.of(), Stalls.NONE, List.of(), List.of(), List.of(), false);
 
-    /** Returns the decisions, those about pods first: users ask about the pod, unless it has no action. */
+    /**
+     * Returns the decisions in the order of their interest to a user: actions on pods, on nodes, and then no action.
+     */
     public Stream<Decision> podsFirst() {
         return decisions.stream()
                 .sorted(Comparator.comparing((Decision d) -> d.action().kind() == Action.Kind.NONE)
@@ -63,7 +68,7 @@ public record RemediationView(
     }
 
     /**
-     * Why a group waits.
+     * Why a group cannot go on without a person. It sets the condition Stalled.
      *
      * @param message what the user should do. Must not change while the reason stays, because each change costs a
      *     status write
@@ -78,7 +83,7 @@ public record RemediationView(
             PDB_BLOCKED,
             /** A rule has blocked the repair of a failed member for ten minutes. */
             REPAIR_BLOCKED,
-            /** The fuse burnt, and spec.reform is Manual. */
+            /** A failure has stopped the group, and spec.reform is Manual. */
             REFORM_MANUAL,
             /** The pods that the group waits for fit no node, are not created, or take too long to start. */
             MEMBERS_CANNOT_START,
@@ -102,14 +107,19 @@ public record RemediationView(
     /**
      * An action that ended.
      *
-     * @param caseUid pod UID of the case it was about
-     * @param epoch of the case, which is the epoch of its first incident
-     * @param action its name
+     * @param caseUid the UID of the failed pod that it was about
+     * @param epoch the number of the group's attempt to run in which that pod first failed
+     * @param action the action's name
      * @param result how it ended, one CamelCase word
-     * @param note whole sentences for the incident's message, or empty
+     * @param note whole sentences for the message of the incident (the status's record of the failure), or empty
      */
     public record Done(String caseUid, long epoch, String action, String result, Instant at, String note) {
-        /** Returns whether the case began with that burn, or was open when its pod caused that burn. */
+        /**
+         * Returns whether this action belongs to the incident that ended an epoch. It does when its pod first failed in
+         * that epoch, or when its pod had failed earlier, caused this incident too, and was acted on afterwards.
+         *
+         * @param podUids the pods that caused the incident
+         */
         public boolean follows(long burntEpoch, List<String> podUids, Instant burntAt) {
             return burntEpoch == epoch || (burntEpoch > epoch && podUids.contains(caseUid) && !at.isBefore(burntAt));
         }

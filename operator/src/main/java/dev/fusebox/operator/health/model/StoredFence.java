@@ -7,15 +7,23 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * What a new leader needs to know of the commands that may run.
+ * The content of {@code status.fence}, by which one leader of the operator tells the next which pods may be running the
+ * job's command. A pod that was deleted by force can still run it, so a new leader that cannot find one of these pods
+ * delays the job's restart until that command must have been killed. See docs/develop/fence.md, "A new leader".
  *
- * @param pods the {@linkplain #hash hashes} of the pods that may run one in that epoch or the next
- * @param gracePeriodSeconds the longest of these pods
- * @param hardLeaseMilliseconds the hard lease that all the commands hold; 0 if one may hold none
+ * @param epoch the number of the job's attempt to run for which the record was written
+ * @param pods the {@linkplain #hash hashes} of the pods that may run a command in that epoch or the next
+ * @param fenceMilliseconds how long a command can run on after its pod has lost contact with its peers
+ * @param gracePeriodSeconds the longest termination grace period of these pods
+ * @param hardLeaseMilliseconds the time after a pod's last confirmed contact at which each of the commands is killed,
+ *     whatever its grace; 0 if one of them may have no such limit
  */
 public record StoredFence(
         long epoch, Set<String> pods, long fenceMilliseconds, long gracePeriodSeconds, int hardLeaseMilliseconds) {
-    /** With 48 bits, 1000 pods take 8 kB, and one new pod in 2<sup>38</sup> is mistaken for one of them. */
+    /**
+     * The characters of a hash, which hold 48 bits. 1000 pods then take 8 kB of the status, and one new pod in
+     * 2<sup>38</sup> is mistaken for one of them.
+     */
     public static final int HASH_LENGTH = 8;
 
     /** A group with more pods stores no fence. */
