@@ -26,25 +26,35 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Follows the starts of a group's members, and remembers a failure until the group has made up for it. Without that
- * memory, the eviction of a failed pod would look like a scale-down, and its replacement like a scale-up. Not
- * thread-safe; time is an argument.
+ * Works out which of a group's pods are still starting, and how many pods the group lacks since a failure. The
+ * condition Ready and the repair rules use the result, so that a pod does not count as healthy before it works.
+ *
+ * <p>The tracker remembers a failure until the group has as many healthy members as it should. Without that memory, the
+ * eviction of a failed pod would look like a scale-down, and its replacement like a scale-up. It learns of most
+ * failures from incidents, the status's records of why one of the group's attempts to run (epochs) ended. A check is a
+ * health check that the pod's Fusebox agent runs against the application. Not thread-safe; time is an argument.
  */
 public final class AvailabilityTracker {
-    /** Time for an agent to report the result of a check. */
-    private static final Duration REPORT = Duration.ofSeconds(2);
+    /** The time that an agent needs to report the result of a check. */
+    private static final Duration CHECK_REPORT_DELAY = Duration.ofSeconds(2);
 
     private final AgentStates agents;
 
     private Map<String, MemberStart> starts = Map.of();
+    /** Whether a member has failed since the group last had all its pods healthy. */
     private boolean afterFailure;
+    /** Whether the stored status showed a failure, and this leader has yet to read how many replicas are wanted. */
     private boolean inheritedFailure;
+    /** The epoch of the newest incident that was caused by a pod; 0 for none. */
     private long lastIncident;
 
-    /** The most pods that the group has had since the failure. */
+    /** The number of pods that the group should get back to after a failure; otherwise, the number that it has. */
     private int size;
 
-    /** The most pods that have been ready at once. Some services keep their standby members unready. */
+    /**
+     * The most pods that have been ready at once. A recovery waits for no more than these to be ready, because some
+     * services keep their standby members unready.
+     */
     private int mostReady;
 
     /**
@@ -64,10 +74,10 @@ public final class AvailabilityTracker {
     /**
      * Returns the group's availability.
      *
-     * @param well the UIDs of the members that take part in the epoch without a verdict against them
+     * @param well the UIDs of the members that take part in the epoch, and have not been declared failed
      * @param incidents newest first
      * @param unreplaced the terminating pods whose replacements the group lacks
-     * @param lost whether the node of that name is silent
+     * @param lost whether the kubelet of the named node has stopped renewing the node's Lease
      */
     public Availability update(
             Evaluation now,
@@ -82,14 +92,17 @@ public final class AvailabilityTracker {
                 .filter(pod -> pod.ready() == ConditionStatus.TRUE)
                 .count();
         mostReady = Math.max(mostReady, ready);
-        afterFailure |= follow(now, spec) || newestFailure(incidents) > lastIncident;
+        afterFailure |= trackStarts(now, spec) || newestFailure(incidents) > lastIncident;
         lastIncident = newestFailure(incidents);
 
         boolean recovers = afterFailure && ready < mostReady;
+        // Fewer pods exist than are wanted, as when a StatefulSet creates each only once the last is ready.
         boolean oneByOne = selected.size() < Math.min(wanted.orElse(0), spec.minMembers());
         Map<String, Startup> startups = new HashMap<>();
         starts.forEach((uid, start) -> {
-            // A pod has no check before its first epoch. If it holds a lifeline, it may wait for the group.
+            // Checks begin only with a pod's first epoch, so until then its readiness shows the end of its start. When
+            // the application is already connected to its agent, readiness is not awaited, because the application may
+            // itself be waiting for the group.
             boolean unchecked = oneByOne || spec.application().isPresent();
             boolean awaitsReadiness = recovers || (unchecked && !agents.applicationHealthy(uid));
             PodFact pod = Objects.requireNonNull(now.byUid().get(uid));
@@ -97,14 +110,15 @@ public final class AvailabilityTracker {
                     uid, start.update(pod, checks(uid, spec), awaitsReadiness, lost.test(pod.node()), now.nowNanos()));
         });
         startups.values().removeIf(Startup.DONE::equals);
-        // A pod that is starting or terminating loses its node without an incident.
+        // When a starting or terminating pod loses its node, no incident records it, so the failure is noted here.
         afterFailure |= Stream.concat(
                         selected.stream().filter(pod -> startups.containsKey(pod.uid())), unreplaced.stream())
                 .anyMatch(pod -> lost.test(pod.node()));
 
-        // An agent that has restarted finds a failed check outside an epoch, and so without an incident too.
+        // When a restarted agent finds a failing check outside an epoch, no incident records that either.
         afterFailure |= startups.values().stream().anyMatch(startup -> startup.phase() == Startup.Phase.FAILS_CHECK);
-        // A new leader may find all pods healthy before it has read how many there should be.
+        // When a new leader finds all existing pods healthy, it drops the stored failure. So the failure is restored
+        // once the leader has read how many pods there should be.
         afterFailure |= inheritedFailure && wanted.isPresent();
         inheritedFailure &= wanted.isEmpty();
 
@@ -119,13 +133,16 @@ public final class AvailabilityTracker {
         return new Availability(startups, wanted, afterFailure, size - selected.size());
     }
 
-    /** Keeps a record for each pod that has a start of its own. Returns whether one shows a crash. */
-    private boolean follow(Evaluation now, GroupSpec spec) {
+    /**
+     * Keeps a {@link MemberStart} for each pod whose start is tracked. Returns whether any of those pods has crashed.
+     */
+    private boolean trackStarts(Evaluation now, GroupSpec spec) {
         Map<String, MemberStart> before = starts;
         starts = new LinkedHashMap<>();
         boolean crash = false;
         for (PodFact pod : now.pods().selected()) {
-            // A command under fusebox-run starts only with its epoch, so the group must not wait for that start.
+            // When a command runs under fusebox-run, it starts only with its epoch, so the group must not wait for that
+            // start. Its pod counts as starting only while the kubelet reruns all its containers.
             boolean supervised = agents.supervisors(pod.uid()).supervise(pod, spec.key());
             if (pod.injected() && (!supervised || isRestartingInPlace(pod))) {
                 MemberStart start = Optional.ofNullable(before.get(pod.uid()))
@@ -143,6 +160,7 @@ public final class AvailabilityTracker {
                 && pod.containers().terminated();
     }
 
+    /** Collects what the pod's agent says about its checks, and how long the agent needs to find that one fails. */
     private MemberStart.Checks checks(String uid, GroupSpec spec) {
         ReportedSupervisors reported = agents.supervisors(uid);
         long windowMilliseconds = spec.application()
@@ -155,10 +173,13 @@ public final class AvailabilityTracker {
                 reported.checksPending(),
                 agents.applicationFailed(uid),
                 reported.lastPass(),
-                REPORT.plusMillis(windowMilliseconds));
+                CHECK_REPORT_DELAY.plusMillis(windowMilliseconds));
     }
 
-    /** If the owner's wish is unknown, a failed pod counts for as long as it terminates. */
+    /**
+     * Returns the pods that caused an incident and are still terminating. When the wanted replicas are unknown, these
+     * pods are the only sign that the group lacks a replacement.
+     */
     private static List<PodFact> failedPodsLeft(GroupPods pods, GroupSpec spec, List<Incident> incidents) {
         return incidents.stream()
                 .flatMap(incident -> incident.blamedPods().stream())
@@ -168,6 +189,7 @@ public final class AvailabilityTracker {
                 .toList();
     }
 
+    /** Returns the epoch of the newest incident that a pod caused and that still stands; 0 if there is none. */
     private static long newestFailure(List<Incident> incidents) {
         return incidents.stream()
                 .filter(incident ->
@@ -177,7 +199,7 @@ public final class AvailabilityTracker {
                 .orElse(0);
     }
 
-    /** Returns the stall for the first member whose start has taken too long. */
+    /** Returns the reason for the condition Stalled if a member's start has taken too long. */
     public Optional<Stall> stall(long nowNanos) {
         return starts.values().stream()
                 .flatMap(start -> start.overdue(nowNanos).stream())

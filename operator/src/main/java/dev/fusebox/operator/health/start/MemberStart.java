@@ -6,7 +6,6 @@ import dev.fusebox.operator.roster.ContainerStart;
 import dev.fusebox.operator.roster.ContainerStart.Stage;
 import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.operator.rules.StartRule;
 import dev.fusebox.operator.rules.Startup;
 import dev.fusebox.operator.rules.Startup.Phase;
 import java.time.Duration;
@@ -14,20 +13,36 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Follows the starts of one pod. A start lasts until the container has started and the check, if there is one, has
- * passed. The agent cannot tell by itself: its check outlives a restart of the container, and begins anew with the
- * agent. Not thread-safe; time is an argument.
+ * Tracks whether one pod's application is still starting. A member that is starting does not count as healthy, and the
+ * repair rules leave it time, so that Fusebox does not evict a server that is only loading.
+ *
+ * <p>A start begins with each run of the application's container. It lasts until the container has passed its startup
+ * probe and the application check has passed, if the pod has them. The check is a health check that the pod's Fusebox
+ * agent runs. The agent cannot tell by itself whether a start is over: it remembers a pass across a restart of the
+ * container, and forgets it when the agent restarts. So this class combines the agent's reports with the pod's status.
+ * Not thread-safe; time is an argument.
  */
 final class MemberStart {
-    /** The time for init containers, before the group is stalled. */
+    /** How long a pod may take to pull its images and run its init containers before the group is stalled. */
     private static final Duration LONGEST_INIT = Duration.ofMinutes(30);
 
-    /** The kubelet also forgets the crashes of a container that has run for this long. */
-    private static final Duration STEADY = Duration.ofMinutes(10);
+    /**
+     * How long a start without a startup probe may outlast {@code patienceSeconds} before the group is stalled. From
+     * outside, an application that hangs before it listens looks like a long start, so a person has to decide.
+     */
+    private static final int EXTRA_START_SECONDS = 600;
 
+    /**
+     * A container that has run for this long counts as working even if it is not ready. The kubelet forgets a
+     * container's crashes after the same time.
+     */
+    private static final Duration STEADY_RUN = Duration.ofMinutes(10);
+
+    /** This many restarts without a working run in between are a crash loop. */
     private static final int CRASH_LOOP_RESTARTS = 3;
 
-    private final Since unpassed = new Since();
+    /** How long a check that had passed in this run has been pending again, as after a restart of the agent. */
+    private final Since pendingAgain = new Since();
 
     private PodFact pod;
     private Startup startup = Startup.DONE;
@@ -37,13 +52,15 @@ final class MemberStart {
     /** When the pod began to prepare, or the application to run. */
     private long beganNanos;
 
-    /** Whether that was before this leader saw the pod. */
+    /** Whether the start began before this leader of the operator saw the pod. */
     private boolean inherited = true;
 
-    /** Whether the agent has been attached since then. */
-    private boolean heard;
+    /** Whether the agent has been connected to the operator since the start began. */
+    private boolean agentConnected;
 
-    /** Whether the agent has since said that its check has yet to pass, so that a pass is one of this run. */
+    /**
+     * Whether the agent has reported its check as pending since the start began, so that a later pass is of this run.
+     */
     private boolean checkIsNew;
 
     /** When the check was last known to have passed in this run. */
@@ -52,12 +69,12 @@ final class MemberStart {
     /**
      * What the pod's agent says about its checks.
      *
-     * @param attachedNanos when the agent attached; empty while it is not attached
+     * @param attachedNanos when the agent connected to the operator; empty while it is not connected
      * @param passed whether each check has passed at some time in the agent's life
-     * @param pending whether one has not
+     * @param pending whether a check has yet to pass
      * @param failed whether the agent reports a failure of the application
      * @param lastPass when a check that fails or is pending is last known to have passed, by the node's clock
-     * @param window the time in which an agent finds that a check fails
+     * @param window the time that an agent needs to find and report that a check fails
      */
     record Checks(
             Optional<Long> attachedNanos,
@@ -67,7 +84,7 @@ final class MemberStart {
             Optional<Instant> lastPass,
             Duration window) {}
 
-    /** Takes the first state of the pod. */
+    /** Begins to track a pod. A start that is already under way is dated by the pod's status. */
     MemberStart(PodFact first, long nowNanos, Instant wall) {
         pod = first;
         restartsWhenWorking =
@@ -76,12 +93,12 @@ final class MemberStart {
         beganNanos = nowNanos - Math.min(Duration.between(since, wall).toSeconds(), Integer.MAX_VALUE) * 1_000_000_000L;
     }
 
-    /** Sets the time for a start without a startup probe. */
+    /** Sets the group's {@code patienceSeconds}, on which the time for a start without a startup probe is based. */
     void patience(int seconds) {
         patienceSeconds = seconds;
     }
 
-    /** Returns whether that state of the pod shows a crash. */
+    /** Returns whether the pod's container is down, or has restarted since the last update. */
     boolean showsCrash(PodFact now) {
         return now.containers().start().stage() == Stage.DOWN
                 || now.containers().restarts() > pod.containers().restarts();
@@ -103,12 +120,12 @@ final class MemberStart {
         if (stage.runs()) {
             checks.attachedNanos().ifPresent(attached -> observe(checks, attached, nowNanos));
         }
-        unpassed.update(passedNanos.isPresent() && checks.pending(), nowNanos);
+        pendingAgain.update(passedNanos.isPresent() && checks.pending(), nowNanos);
         Phase phase = phase(checks, awaitsReadiness, nowNanos);
         if (nodeLost && phase != Phase.DONE) {
             phase = Phase.DOWN;
         }
-        if (phase == Phase.DONE && (hasBeenReady() || age(nowNanos).compareTo(STEADY) >= 0)) {
+        if (phase == Phase.DONE && (hasBeenReady() || age(nowNanos).compareTo(STEADY_RUN) >= 0)) {
             restartsWhenWorking = pod.containers().restarts();
         }
         boolean crashLoop = pod.containers().restarts() - restartsWhenWorking >= CRASH_LOOP_RESTARTS;
@@ -119,19 +136,21 @@ final class MemberStart {
     private void begin(long nowNanos) {
         beganNanos = nowNanos;
         inherited = false;
-        heard = false;
+        agentConnected = false;
         checkIsNew = false;
         passedNanos = Optional.empty();
     }
 
+    /** Records whether the check has passed in this run of the container. */
     private void observe(Checks checks, long attachedNanos, long nowNanos) {
         boolean agentRestarted =
                 passedNanos.filter(at -> attachedNanos - at > 0).isPresent();
-        if (checks.pending() && heard && startup.phase() == Phase.DONE && !agentRestarted) {
-            // The group has a new check, or the application has begun a new life in its container.
+        if (checks.pending() && agentConnected && startup.phase() == Phase.DONE && !agentRestarted) {
+            // When the same agent reports a pending check after a finished start, a new start begins: the group has a
+            // new check, or the application has started again inside its container.
             begin(nowNanos);
         }
-        heard = true;
+        agentConnected = true;
         checkIsNew |= checks.pending();
         boolean passedBeforeRestart = checks.pending()
                 && passedNanos.isEmpty()
@@ -148,6 +167,10 @@ final class MemberStart {
                 .isPresent();
     }
 
+    /**
+     * Returns whether a pass that the agent reports belongs to this run of the container. When nothing dates the pass,
+     * it counts once the container has run for so long that the agent would have reported a failing check.
+     */
     private boolean hasPassedInThisRun(Checks checks, long nowNanos) {
         if (checkIsNew) {
             return true;
@@ -156,7 +179,8 @@ final class MemberStart {
             return isInThisRun(checks.lastPass().get());
         }
         if (checks.failed()) {
-            // If the agent names no pass, a new leader needs another sign that the start is over.
+            // When the check fails and the agent names no earlier pass, a new leader needs another sign that the start
+            // had ended: the pod has been ready, or the time for a start is over.
             return inherited && (start().lostReadiness() || isPastLimit(nowNanos));
         }
         return age(nowNanos).compareTo(checks.window()) >= 0;
@@ -172,16 +196,20 @@ final class MemberStart {
                         ? Phase.DOWN
                         : Phase.PROTECTED;
             case PROBING -> Phase.PROTECTED;
-            case STARTED -> afterProbe(checks, awaitsReadiness, nowNanos);
+            case STARTED -> afterStartupProbe(checks, awaitsReadiness, nowNanos);
         };
     }
 
-    private Phase afterProbe(Checks checks, boolean awaitsReadiness, long nowNanos) {
+    /**
+     * Returns the phase of a container that has passed its startup probe, or has none. While it waits for its check or
+     * its readiness, it is protected from repairs for as long as the startup probe would have allowed.
+     */
+    private Phase afterStartupProbe(Checks checks, boolean awaitsReadiness, long nowNanos) {
         if (passedNanos.isPresent() && !checks.pending()) {
             return Phase.DONE;
         }
         if (passedNanos.isPresent()) {
-            return unpassed.length(nowNanos).compareTo(checks.window()) < 0 ? Phase.UNPROTECTED : Phase.FAILS_CHECK;
+            return pendingAgain.length(nowNanos).compareTo(checks.window()) < 0 ? Phase.UNPROTECTED : Phase.FAILS_CHECK;
         }
         if (checks.passed() || checks.pending() || (awaitsReadiness && !hasBeenReady())) {
             return age(nowNanos).toSeconds() < start().probeSeconds() ? Phase.PROTECTED : Phase.UNPROTECTED;
@@ -189,7 +217,7 @@ final class MemberStart {
         return Phase.DONE;
     }
 
-    /** Returns what the start has outlasted, with the pod's name and a remedy; empty while it has time. */
+    /** Returns a message for the condition Stalled if the start has taken too long; empty while it has time. */
     Optional<String> overdue(long nowNanos) {
         if (startup.phase() == Phase.DONE || passedNanos.isPresent()) {
             return Optional.empty();
@@ -200,8 +228,8 @@ final class MemberStart {
                             + " minutes, and Fusebox keeps waiting. Check its events and its init containers.")
                     .filter(any -> startup.isStarting() && age(nowNanos).compareTo(LONGEST_INIT) >= 0);
         }
-        // While the probe runs, the kubelet decides when its time is up.
-        boolean late = start().stage() == Stage.STARTED && heard && isPastLimit(nowNanos);
+        // While the startup probe runs, the start is not late, because the kubelet decides when its time is up.
+        boolean late = start().stage() == Stage.STARTED && agentConnected && isPastLimit(nowNanos);
         String time = start().probeSeconds() == 0
                 ? "in patienceSeconds and ten more minutes"
                 : "in the " + start().probeSeconds() + " s that its startup probe allows";
@@ -212,7 +240,7 @@ final class MemberStart {
 
     private boolean isPastLimit(long nowNanos) {
         long limitSeconds =
-                start().probeSeconds() == 0 ? patienceSeconds + StartRule.DOUBT_SECONDS : start().probeSeconds();
+                start().probeSeconds() == 0 ? patienceSeconds + EXTRA_START_SECONDS : start().probeSeconds();
         return age(nowNanos).toSeconds() >= limitSeconds;
     }
 
