@@ -12,10 +12,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * A roster member that never answered within the startup grace period, or whose agent refused the roster.
+ * A pod that the operator has listed as a member of a group, but that has never taken part. Either it did not answer
+ * its peers within {@code startupGraceSeconds}, or its Fusebox agent refused the group. The group's status names these
+ * pods with the likely cause, such as a blocked port.
  *
+ * @param uid the pod's UID
  * @param unconnected whether other members tried to connect to its agent and never succeeded
- * @param refused whether the roster exceeds the limits of its agent
+ * @param refused whether the group exceeds the limits of its agent
  */
 public record MissingMember(String uid, boolean unconnected, boolean refused) {
     /** Creates a member that others report as missing. */

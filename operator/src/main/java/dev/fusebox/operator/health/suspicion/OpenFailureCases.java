@@ -16,8 +16,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The open cases of one group. A verdict opens one case; it is closed when the member is back or its pod is gone
- * or ending. Not thread-safe; time is an argument.
+ * The list of a group's failed members, from which the operator decides about repairs. Each entry is a {@link Case}.
+ *
+ * <p>A case opens when the agents in the pods declare a member failed, which is a verdict. The agents' reports expire
+ * with the group's attempt to run (epoch), but a repair may come later, so the case keeps the evidence. It closes when
+ * the member is back in an intact group, or its pod is gone or ending. Not thread-safe; time is an argument.
  */
 public final class OpenFailureCases {
 
@@ -26,9 +29,14 @@ public final class OpenFailureCases {
 
     private final Map<String, Case> open = new TreeMap<>();
 
+    /**
+     * The members that were suspected without a verdict at the last update, so that each suspicion causes one event.
+     */
     private Set<String> suspected = Set.of();
+
     private long epoch;
 
+    /** Continues with the cases that the group's status has stored. */
     public OpenFailureCases(Collection<Case> stored) {
         stored.stream().limit(Case.MAX_OPEN).forEach(c -> open.put(c.uid(), c));
     }
@@ -42,8 +50,9 @@ public final class OpenFailureCases {
     }
 
     /**
-     * Removes cases that rest on reports of members that turned out to be cut off. The two sides of a partition report
-     * each other as failed, and the reports of the smaller side may arrive first.
+     * Removes the current epoch's cases about these members, because their verdicts came from members that turned out
+     * to be cut off themselves. The two sides of a network partition report each other as failed, and the reports of
+     * the smaller side may arrive first.
      */
     public void discredit(long currentEpoch, Set<String> subjects) {
         open.values().removeIf(c -> c.epoch() == currentEpoch && subjects.contains(c.uid()));
@@ -66,7 +75,7 @@ public final class OpenFailureCases {
         List<HealthEvent> events = new ArrayList<>();
         Set<String> failed = new HashSet<>();
         Set<String> nowSuspected = new HashSet<>();
-        Set<String> accused = suspicions.stream().map(Suspicion::uid).collect(Collectors.toSet());
+        Set<String> underSuspicion = suspicions.stream().map(Suspicion::uid).collect(Collectors.toSet());
         for (Suspicion suspicion : suspicions) {
             PodFact pod = pods.get(suspicion.uid());
             if (pod == null || !pod.live()) {
@@ -74,7 +83,7 @@ public final class OpenFailureCases {
             }
             if (suspicion.hasVerdict()) {
                 failed.add(suspicion.uid());
-                open(suspicion, pod, accused, pods, nowNanos, now).ifPresent(events::add);
+                open(suspicion, pod, underSuspicion, pods, nowNanos, now).ifPresent(events::add);
             } else if (nowSuspected.add(suspicion.uid()) && !suspected.contains(suspicion.uid())) {
                 events.add(new HealthEvent.Suspected(pod.name()));
             }
@@ -97,14 +106,15 @@ public final class OpenFailureCases {
     private Optional<HealthEvent> open(
             Suspicion suspicion,
             PodFact pod,
-            Set<String> accused,
+            Set<String> underSuspicion,
             Map<String, PodFact> pods,
             long nowNanos,
             Instant now) {
         Case existing = open.get(suspicion.uid());
-        List<Vote> voters = voters(suspicion, pods, accused);
+        List<Vote> voters = voters(suspicion, pods, underSuspicion);
         if (existing != null && existing.epoch() == epoch) {
-            // Reports of one verdict come one after the other; the case is frozen when its epoch ends.
+            // The reports of one verdict arrive one after the other, so a case takes further votes until its epoch
+            // ends.
             boolean uncorroborated = existing.uncorroborated() && suspicion.uncorroborated();
             open.put(suspicion.uid(), existing.with(uncorroborated, voters));
         }
@@ -128,14 +138,18 @@ public final class OpenFailureCases {
         return Optional.of(new HealthEvent.Failed(opened));
     }
 
-    private static List<Vote> voters(Suspicion suspicion, Map<String, PodFact> pods, Set<String> accused) {
+    /**
+     * Returns the votes against a member. A vote does not count when its voter is under suspicion too, or gave it the
+     * weight 0 because it was starved of CPU.
+     */
+    private static List<Vote> voters(Suspicion suspicion, Map<String, PodFact> pods, Set<String> underSuspicion) {
         return suspicion.standing().stream()
                 .flatMap(evidence -> Optional.ofNullable(pods.get(evidence.getObserver())).stream()
                         .map(observer -> new Vote(
                                 observer.uid(),
                                 observer.node(),
                                 observer.zone(),
-                                evidence.getVote().getWeight() > 0 && !accused.contains(observer.uid()))))
+                                evidence.getVote().getWeight() > 0 && !underSuspicion.contains(observer.uid()))))
                 .limit(MAX_VOTERS)
                 .toList();
     }

@@ -20,12 +20,16 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Assigns the subject of each open case to the agents that voted against it, for continued probing. An agent has one
- * list for all its groups, sent when the list changes or the agent reattaches. Not thread-safe.
+ * Tells the Fusebox agents in the pods which failed members they must keep trying to reach. The results of these peer
+ * probes show the operator whether a failure lasts, before it repairs the pod or lets it back into its group.
+ *
+ * <p>A failed member, the subject, is assigned to the members that voted it unreachable, and to any others that the
+ * repair planner asks for. An agent has one list of subjects for all its groups, which is sent when it changes or the
+ * agent reconnects. Not thread-safe.
  */
 public final class ProbeAssignments {
     private final Map<String, CaseWatch> sent = new HashMap<>();
-    /** The subjects by group and voter. */
+    /** The subjects to probe, by group and then by the UID of the probing pod. */
     private final Map<String, Map<String, List<CaseWatch.Subject>>> wanted = new HashMap<>();
 
     private final Index<String> groupsByVoter = new Index<>();
@@ -46,7 +50,8 @@ public final class ProbeAssignments {
     /**
      * Replaces the assignments of one group.
      *
-     * @param forRepairs further members that shall probe, by subject
+     * @param cases the group's failed members, with their voters
+     * @param forRepairs the UIDs of further members that must send peer probes, by the subject's UID
      * @param pods finds a pod by its UID
      */
     public void update(
@@ -96,7 +101,7 @@ public final class ProbeAssignments {
     }
 
     private CaseWatch listOf(String voter) {
-        // A voter and a subject may share several groups.
+        // When a voter and a subject share several groups, the subject is listed once.
         Map<String, CaseWatch.Subject> subjects = new TreeMap<>();
         for (String group : groupsByVoter.get(voter)) {
             wanted.getOrDefault(group, Map.of())

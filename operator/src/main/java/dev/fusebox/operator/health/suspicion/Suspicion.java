@@ -6,12 +6,16 @@ import dev.fusebox.proto.v1.VerdictKind;
 import java.util.List;
 
 /**
- * A member that at least one agent reports as suspected or failed.
+ * The combined view of a group's agents about one member that at least one of them reports as suspected or failed. Each
+ * member is watched by a few others, its observers. It is suspected while an observer votes that it cannot be reached,
+ * and has failed once the agents reach a verdict.
  *
- * @param verdict unspecified while there is none
- * @param votes the highest count over all reporters, as is {@code observers}
- * @param levelMilli highest level of suspicion over all reporters, in thousandths
- * @param uncorroborated whether every reporter of the verdict marks it as uncorroborated
+ * @param uid the UID of the member's pod
+ * @param verdict the kind of failure; unspecified while the member is only suspected
+ * @param votes the highest number of votes that any agent reports
+ * @param observers the highest number of observers that any agent reports
+ * @param levelMilli the highest suspicion level (phi) that any agent reports, in thousandths
+ * @param uncorroborated whether every agent that reports the verdict says that it rests on fewer than two votes
  * @param standing the current votes, each reported by the observer that cast it
  */
 public record Suspicion(

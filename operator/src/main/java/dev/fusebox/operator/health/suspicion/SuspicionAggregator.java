@@ -19,14 +19,22 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Combines all agents' reports about the members of one epoch. A member that was cut off reports all others as failed
- * when it reconnects. So a report counts only if there are no more reports against its reporter than against its
- * subject. The cost is linear in the number of reports and votes.
+ * Works out which members of a group are suspected or have failed, from the possibly conflicting reports of the Fusebox
+ * agents in its pods. An instance is a snapshot for one epoch, the group's current attempt to run.
+ *
+ * <p>In a report, one member (the reporter) says that another (the subject) is suspected, missing, or has failed, which
+ * is a verdict. A member that was cut off reports all others as failed when it reconnects. So a report counts only if
+ * there are no more reports against its reporter than against its subject. The cost is linear in the number of reports
+ * and votes.
  */
 public final class SuspicionAggregator {
+    /** The reports of suspicions and verdicts, by subject and then by reporter. */
     private final Map<String, Map<String, MemberReport>> bySubject = new TreeMap<>();
+
     private final Map<String, Set<String>> blind = new TreeMap<>();
+    /** By subject, the reporters that have never heard from it. */
     private final Map<String, Set<String>> missedBy = new TreeMap<>();
+    /** By subject, those of the reporters in {@link #missedBy} that try to connect to it and cannot. */
     private final Map<String, Set<String>> unconnectedFrom = new TreeMap<>();
 
     private final Map<String, Integer> verdictCounts = new HashMap<>();
@@ -75,6 +83,7 @@ public final class SuspicionAggregator {
         }
     }
 
+    /** Returns one summary for each member with a report against it that counts. */
     public List<Suspicion> all() {
         return all;
     }
@@ -104,6 +113,7 @@ public final class SuspicionAggregator {
                 .collect(Collectors.toSet());
     }
 
+    /** Returns the broken links: for each member, the peers that should watch it but cannot see it. */
     public Map<String, List<String>> blindLinks() {
         Map<String, List<String>> links = new TreeMap<>();
         blind.forEach((subject, observers) -> links.put(subject, List.copyOf(observers)));
