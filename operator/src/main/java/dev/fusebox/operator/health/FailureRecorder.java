@@ -18,9 +18,20 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 
-/** Records what agents report about failures: the burn, its incident, and the cases. */
+/**
+ * Turns the failures that the Fusebox agents in a group's pods report into the operator's own records. The agents
+ * detect a failure and end the group's attempt to run (epoch) by themselves, which is called burning the fuse. This
+ * class follows their reports, and under {@code fate: RestartPods} marks the surviving pods for replacement.
+ *
+ * @param epoch the group's current epoch, which is marked as burnt
+ * @param cases the list of failed members, from which repairs are decided
+ * @param incidents the status's record of each burn and its cause
+ */
 record FailureRecorder(CurrentEpoch epoch, OpenFailureCases cases, IncidentTracker incidents) {
-    /** Burns the fuse at the first report of a burn, and adds later reports to the incident. Returns whether it burnt. */
+    /**
+     * Marks the epoch as burnt at the first report of a burn, and adds later reports to its incident. Returns true if
+     * this call burnt the epoch.
+     */
     boolean recordBurns(Evaluation now) {
         if (epoch.fuse() == Fuse.NONE) {
             return false;
@@ -30,14 +41,15 @@ record FailureRecorder(CurrentEpoch epoch, OpenFailureCases cases, IncidentTrack
         if (burnsNow) {
             epoch.burn(now.nowNanos());
         }
-        // Agents of version 0.1.0 burn an epoch that does not form.
+        // Agents of release 0.1.0 also burn an epoch that does not form. No pod is replaced then, because the group was
+        // never intact.
         if (burns.stream().anyMatch(b -> b.getCause().getKind() == Cause.Kind.NOT_FORMED)) {
             epoch.replacements().end();
         }
         return burnsNow;
     }
 
-    /** Opens and closes cases, and returns the suspicions that they rest on. */
+    /** Brings the list of failed members up to date, and returns the agents' combined reports on which it rests. */
     SuspicionAggregator updateCases(Evaluation now) {
         SuspicionAggregator suspicions = epoch.suspicions(now.candidates());
 
@@ -49,7 +61,8 @@ record FailureRecorder(CurrentEpoch epoch, OpenFailureCases cases, IncidentTrack
     }
 
     /**
-     * Finds the survivors of a burn that the fate replaces. A burn by a member that completed its work restarts none.
+     * Finds the surviving pods that {@code fate: RestartPods} replaces after a burn. When the burn came from a member
+     * that completed its work, nothing has failed, so no pod is replaced or restarted.
      *
      * @param abandoned pods that will not be replaced, because of a dry run or an exhausted budget
      */

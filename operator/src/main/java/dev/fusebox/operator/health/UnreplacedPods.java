@@ -14,18 +14,26 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Finds the terminating pods whose replacements a group lacks. Whether a controller waits for such a pod depends on
- * settings that the operator cannot read, so the other pods decide, unless the workload has stopped. Not thread-safe.
+ * Finds the terminating pods that hold up a job, because their controller has not created a replacement. A pod on a
+ * dead node can stay terminating for ever, and some controllers wait for it. The operator reports these pods in the
+ * condition Stalled.
+ *
+ * <p>Whether a controller waits depends on settings that the operator cannot read. So this class infers it from the
+ * group's other pods: a terminating pod is missed when the group is incomplete without it. Not thread-safe.
  */
 final class UnreplacedPods {
-    /** UIDs of the terminating pods without which the group has been intact and complete. */
+    /** UIDs of the terminating pods without which the group has already run, complete and intact. */
     private final Set<String> replaced = new HashSet<>();
 
     /**
-     * Returns those pods, sorted by name. A job that has recovered may be suspended later, so a pod that was replaced
-     * counts again only after another failure.
+     * Returns the terminating pods that the group misses, sorted by name.
      *
-     * @param interrupted whether the job has not resumed since a burn
+     * <p>When the workload is suspended or has finished, and no pod is meant to run, none is missed. When a job has
+     * recovered without a pod and then loses all its other pods, it may only have been suspended, so that pod is missed
+     * again only after another failure.
+     *
+     * @param fuse the state of the group's current attempt to run
+     * @param interrupted whether the job has not resumed since a failure
      */
     List<PodFact> update(GroupPods pods, GroupSpec spec, Fuse fuse, boolean interrupted, WorkloadState workload) {
         replaced.retainAll(pods.byUid().keySet());
@@ -47,18 +55,24 @@ final class UnreplacedPods {
                 .toList();
     }
 
+    /** Returns the terminating pods that the other pods do not make up for. */
     private static List<PodFact> withoutReplacement(List<PodFact> terminating, GroupPods pods, GroupSpec spec) {
+        // A pod that has succeeded counts only if it belongs to the same run of the workload as a terminating pod,
+        // because a group outlives its workload.
         Set<String> runs = terminating.stream().map(IncidentRun::idOf).collect(Collectors.toSet());
         List<PodFact> others = pods.all().stream()
                 .filter(spec::selects)
                 .filter(pod -> pod.live() || (pod.hasSucceeded() && runs.contains(IncidentRun.idOf(pod))))
                 .toList();
+        // When the workload has all its replicas, only a gap in a StatefulSet's ordinals needs a replacement.
         if (others.size() >= pods.wanted().orElse(Integer.MAX_VALUE)) {
             return RankOrder.gaps(terminating, others);
         }
         if (others.size() < spec.minMembers()) {
             return terminating;
         }
+        // A minMembers above the default declares that so many pods are enough. At the default the group needs all its
+        // pods, so a pod is missed while no other has its index.
         if (spec.minMembers() > GroupSpec.DEFAULT_MIN_MEMBERS) {
             return List.of();
         }

@@ -7,17 +7,22 @@ import dev.fusebox.operator.roster.PodFact;
 import java.util.List;
 import java.util.Optional;
 
-/** Reports a group that cannot have minMembers because pods fit no node. Not thread-safe; time is an argument. */
+/**
+ * Notices that a group cannot reach {@code minMembers} because some of its pods fit no node. When that lasts, it
+ * produces a stall: the reason and message of the group's condition Stalled, which asks a person to act, and quotes the
+ * scheduler. Not thread-safe; time is an argument.
+ */
 final class UnschedulablePods {
-    /** Time for the scheduler to preempt other pods, or for an autoscaler to add a node. */
+    /** The wait before the stall, in which the scheduler can preempt other pods, or an autoscaler can add a node. */
     private static final long PATIENCE_NANOS = 300_000_000_000L;
 
     private final Since shortage = new Since();
 
     /**
-     * Returns the stall, once the shortage has lasted.
+     * Returns the stall, once too few pods have been schedulable for {@link #PATIENCE_NANOS}.
      *
-     * @param interrupted whether the job has not resumed since a burn
+     * @param selected the group's pods that are neither terminating nor finished
+     * @param interrupted whether the job has not resumed since a failure, so that the pending pods are replacements
      */
     Optional<Stall> update(List<PodFact> selected, int minMembers, boolean interrupted, long nowNanos) {
         List<PodFact> pending = selected.stream()
