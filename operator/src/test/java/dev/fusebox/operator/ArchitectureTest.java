@@ -1,6 +1,7 @@
 package dev.fusebox.operator;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -13,6 +14,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ProbeJudge;
+import dev.fusebox.operator.health.recovery.Remedy;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -20,18 +22,16 @@ import java.util.regex.Pattern;
 class ArchitectureTest {
     /** The types of health whose methods change nothing, and Since, of which the planner has its own instances. */
     private static final Set<String> SAFE_TYPES = Set.of(
-            "Attempt",
+            "Actions",
             "Availability",
             "Case",
             "Fence",
             "GroupState",
-            "History",
+            "Connection",
             "Incident",
-            "Ladder",
             "Moment",
             "ProbeJudge",
             "ReceivedBurn",
-            "Recovery",
             "RemediationView",
             "RepairResults",
             "ReportedSupervisors",
@@ -165,6 +165,21 @@ class ArchitectureTest {
                     "it is AgentStates.probed",
                     access -> access.getTargetOwner().isEquivalentTo(AgentStates.class)
                             && access.getName().equals("probed")));
+
+    @ArchTest
+    static final ArchRule RECOVERY_HAS_NO_FIELD_THAT_CHANGES = fields().that()
+            .areDeclaredInClassesThat()
+            .resideInAPackage("dev.fusebox.operator.health.recovery")
+            .should()
+            .beFinal();
+
+    @ArchTest
+    static final ArchRule ONLY_THE_RECOVERY_TABLE_ORDERS_A_REPLACEMENT_OR_A_HAND_OVER = noClasses()
+            .that()
+            .resideOutsideOfPackage("dev.fusebox.operator.health.recovery")
+            .should()
+            .callConstructorWhere(DescribedPredicate.describe(
+                    "it makes a remedy", call -> call.getTargetOwner().isAssignableTo(Remedy.class)));
 
     @ArchTest
     static final ArchRule REPAIR_CHANGES_NO_STATE_OF_HEALTH = noClasses()

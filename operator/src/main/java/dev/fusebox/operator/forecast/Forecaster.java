@@ -279,7 +279,7 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
             return AWAITS_RESUME;
         }
         Optional<Reason> obstacle = rules.againstReplacing(scene).or(setUp.evictions()::obstacle);
-        if (acts(obstacle) && new LadderQuestions(setUp.weakest()).keepsLostPod()) {
+        if (acts(obstacle) && new RecoveryQuestions(setUp.weakest()).keepsLostPod()) {
             return new Consequence(
                     Outcome.WAIT,
                     "An eviction would end the job, so the pod stays. The job fails unless it returns.",
@@ -365,19 +365,19 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
         Optional<Reason> obstacle = rules.againstMoving();
         boolean burns = burn().outcome() == Outcome.RESTART && crash().outcome() == Outcome.RESTART;
         if (setUp.isSupervised() && burns && acts(obstacle)) {
-            LadderQuestions ladder = new LadderQuestions(setUp.weakest());
+            RecoveryQuestions recovery = new RecoveryQuestions(setUp.weakest());
             Consequence stays = new Consequence(
                     Outcome.WAIT,
                     "The pod cannot move, and the job goes back to its controller.",
                     setUp.evictions()
                             .refusal()
                             .map(any -> Suggestions.RELAX_BUDGET)
-                            .orElse(ladder.keepsLostPod() ? Suggestions.ALLOW_EVICTIONS : Suggestions.SELECT_POOL));
-            return (ladder.leavesBadNode(setUp.evictions()) ? moved() : stays)
+                            .orElse(recovery.keepsLostPod() ? Suggestions.ALLOW_EVICTIONS : Suggestions.SELECT_POOL));
+            return (recovery.leavesBadNode(setUp.evictions()) ? moved() : stays)
                     .unless(Optional.of(Consequence.unknown(
                                     "The workload survives only one eviction, and the new pod can land on the same node.",
                                     Suggestions.ALLOW_EVICTIONS))
-                            .filter(any -> ladder.hasOneEvictionLeft()))
+                            .filter(any -> recovery.hasOneEvictionLeft()))
                     .of(Fault.BAD_NODE, "at the third failure");
         }
         if (!spec.remediation().nodeConditions().isEmpty() && acts(againstPodAction(Scene.BAD_NODE))) {
@@ -483,7 +483,7 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
     /** Returns whether one evicted pod would make the workload fail for good, as by a Job's limit on failures. */
     private boolean endsAtEviction() {
         return setUp.has(WorkloadGap.Kind.ENDS_AT_FIRST_REPLACEMENT)
-                || new LadderQuestions(setUp.weakest()).keepsLostPod();
+                || new RecoveryQuestions(setUp.weakest()).keepsLostPod();
     }
 
     /**

@@ -1,7 +1,5 @@
 package dev.fusebox.operator.health;
 
-import dev.fusebox.operator.health.aside.WrappedCommands;
-import dev.fusebox.operator.health.barrier.AwaitedPod;
 import dev.fusebox.operator.health.barrier.CommandBarrier;
 import dev.fusebox.operator.health.barrier.CommandDeadlines;
 import dev.fusebox.operator.health.barrier.Fence;
@@ -12,9 +10,8 @@ import dev.fusebox.operator.health.epoch.EpochFormation;
 import dev.fusebox.operator.health.epoch.EpochMembers;
 import dev.fusebox.operator.health.epoch.EpochTakeover;
 import dev.fusebox.operator.health.epoch.RosterReviser;
-import dev.fusebox.operator.health.incident.AttemptRecorder;
+import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.IncidentTracker;
-import dev.fusebox.operator.health.incident.LifelessRestarts;
 import dev.fusebox.operator.health.incident.RecoveryRecorder;
 import dev.fusebox.operator.health.incident.TimeLostTracker;
 import dev.fusebox.operator.health.input.AgentStates;
@@ -23,13 +20,15 @@ import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.EpochState;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.RemediationView;
-import dev.fusebox.operator.health.recovery.RecoveryTracker;
+import dev.fusebox.operator.health.recovery.Agents;
 import dev.fusebox.operator.health.start.AvailabilityTracker;
 import dev.fusebox.operator.health.suspicion.MissingMember;
 import dev.fusebox.operator.health.suspicion.OpenFailureCases;
 import dev.fusebox.operator.health.suspicion.SuspicionAggregator;
+import dev.fusebox.operator.health.tracking.RecoveryTracker;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.WorkloadState;
@@ -48,6 +47,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * The state machine of one group: forms epochs from live members, keeps the roster in line with the pods, and records
@@ -65,13 +65,10 @@ public final class GroupController {
     private final EpochTakeover takeover;
     private final RosterReviser roster;
     private final FailureRecorder failures;
-    private final RecoveryRecorder recovery;
+    private final RecoveryRecorder timeline;
     private final EpochFormation formation;
     private final AgentNotifier notifier;
-    private final WrappedCommands wrapped;
-    private final AttemptRecorder attempts;
-    private final RecoveryTracker ladder;
-    private final LifelessRestarts lifeless;
+    private final RecoveryTracker recovery;
     private final GroupStateBuilder stateBuilder;
     private List<HealthEvent> events = new ArrayList<>();
     private RemediationView remediation = RemediationView.EMPTY;
@@ -83,7 +80,7 @@ public final class GroupController {
     private List<AgentPush> sent = List.of();
 
     private Optional<GroupState> state = Optional.empty();
-    private List<AwaitedPod> unended = List.of();
+    private Map<String, RunAdvice> advice = Map.of();
 
     /**
      * Creates a controller that continues from the stored status.
@@ -105,16 +102,12 @@ public final class GroupController {
         this.takeover = new EpochTakeover(epoch, agentStates, barrier, incidents::firstError);
         this.roster = new RosterReviser(epoch, barrier);
         this.failures = new FailureRecorder(epoch, cases, incidents);
-        this.recovery = new RecoveryRecorder(epoch, agentStates, cases, incidents);
+        this.timeline = new RecoveryRecorder(epoch, agentStates, cases, incidents);
         this.formation = new EpochFormation(epoch, agentStates, barrier, nowNanos);
         this.notifier = new AgentNotifier(epoch, agentStates, cases);
-        this.attempts = new AttemptRecorder(epoch, incidents, stored.history());
-        this.lifeless = new LifelessRestarts(epoch, incidents, attempts);
-        this.ladder = new RecoveryTracker(epoch, incidents, attempts, lifeless);
-        this.wrapped = new WrappedCommands(epoch, agentStates, barrier, ladder);
+        this.recovery = new RecoveryTracker(epoch, incidents, barrier, fence, this::lastVerdicts, stored.attempts());
         AvailabilityTracker availability = new AvailabilityTracker(agentStates, stored.degraded(), stored.incidents());
-        this.stateBuilder =
-                new GroupStateBuilder(epoch, formation.waiting(), cases, incidents, wrapped, lifeless, availability);
+        this.stateBuilder = new GroupStateBuilder(epoch, formation.waiting(), cases, incidents, recovery, availability);
     }
 
     /**
@@ -122,7 +115,7 @@ public final class GroupController {
      *
      * @param all the pods that concern the group, including terminating ones
      * @param nodesGone nodes that were deleted while they had pods
-     * @param wall wall-clock time, for the status only
+     * @param wall wall-clock time, for the status and for comparisons with stored times
      * @return the messages to send, in order
      */
     public List<AgentPush> evaluate(Collection<PodFact> all, Set<String> nodesGone, long nowNanos, Instant wall) {
@@ -144,7 +137,7 @@ public final class GroupController {
         epoch.persisted().update(epoch.life(), now.nowNanos());
         incidents.observeRun(now.pods());
         // Before a new burn takes the place of a stored incident.
-        attempts.update(now);
+        recovery.recordIncident(now);
         takeover.update(now);
     }
 
@@ -161,12 +154,11 @@ public final class GroupController {
             failures.updateCases(now);
         }
         // After the burn, which creates the incident.
-        incidents.weigh(now, workload, attempts.history());
-        attempts.update(now);
-        lifeless.update(now);
+        incidents.weigh(now, workload, recovery.attempts());
+        recovery.recordIncident(now);
 
         // Before the next epoch begins, which may happen in the evaluation in which the last command has ended.
-        recovery.observe(now, remediation);
+        timeline.observe(now, remediation);
     }
 
     /** Phase 3: changes the members, or moves on. Only this phase makes a fuse intact or begins an epoch. */
@@ -176,20 +168,14 @@ public final class GroupController {
         // Last: pending replacements hold up the next epoch, and the barrier tracks the commands of the revised roster.
         long before = epoch.number();
         updateFence(now);
-        formation.advance(now, () -> otherWait(now));
+        formation.advance(now, () -> recovery.decide(now, nodes, leading));
         if (epoch.number() > before) {
             notifier.epochBegins();
             // The write that stores the epoch has its commands too.
             updateFence(now);
-            epoch.members()
-                    .announce(
-                            incidents.firstError(before),
-                            incidents.blame(!ladder.countsBySteps(now.pods().selected())));
-            attempts.epochBegins(now.nowNanos());
-            ladder.epochBegins(now);
-            lifeless.epochBegins();
+            recovery.epochBegins(before, now);
         }
-        wrapped.update(now);
+        advice = recovery.advice(now);
     }
 
     private void updateFence(Evaluation now) {
@@ -206,10 +192,18 @@ public final class GroupController {
         sent = List.of();
     }
 
-    /** Returns what the next epoch has to wait for, apart from its members. */
-    private Optional<String> otherWait(Evaluation now) {
-        unended = epoch.phase().hasEpoch() ? List.of() : barrier.unended(now.pods());
-        return ladder.update(now, unended, node -> nodes.apply(node) == NodeState.READY, leading);
+    /** When the fuse has burnt in this evaluation, the last one's word that members are well no longer holds. */
+    private Agents.Verdicts lastVerdicts() {
+        boolean intact = epoch.fuse() == Fuse.INTACT;
+        return state.map(last -> new Agents.Verdicts(
+                        intact
+                                && last.atRest()
+                                && last.present().size() >= last.selected().size(),
+                        intact ? last.reachedByPeers().collect(Collectors.toSet()) : Set.of(),
+                        last.cases(),
+                        last.faulty(),
+                        last.incidents().stream().findFirst().map(Incident::at)))
+                .orElse(Agents.Verdicts.NONE);
     }
 
     /** Phase 4: tells the agents. These messages follow the facts, so a member knows why a pod leaves the roster. */
@@ -224,10 +218,10 @@ public final class GroupController {
     /** Phase 5: updates the cases and describes the group. The other phases see new cases at the next evaluation. */
     private GroupState describe(Evaluation now) {
         SuspicionAggregator suspicions = failures.updateCases(now);
-        recovery.observe(now, remediation);
+        timeline.observe(now, remediation);
         return stateBuilder
                 .build(now, suspicions, remediation, workload, nodes)
-                .forNextLeader(fence.toStore(now.pods()), attempts.history());
+                .forNextLeader(fence.toStore(now.pods()), recovery.attempts());
     }
 
     private List<MissingMember> lastMissing() {
@@ -265,7 +259,7 @@ public final class GroupController {
 
     /** Returns the advice of the last evaluation for the commands that a label wraps, by pod UID. */
     public Map<String, RunAdvice> advice() {
-        return wrapped.advice();
+        return advice;
     }
 
     /** Stores the repair state for the next evaluation. Returns whether it changed. */
@@ -303,14 +297,14 @@ public final class GroupController {
     /** Records a member's report about the application's progress in the current epoch. */
     public void progressReported(ProgressReport report, long nowNanos) {
         incidents.progressReported(report, nowNanos);
-        lifeless.progressReported(report, nowNanos);
+        recovery.progressReported(report, nowNanos);
     }
 
     /** Records a member's first step of an epoch. Returns whether the status changes. */
     public boolean firstStepReported(String uid, FirstStep first, long nowNanos) {
         return first.getGroupEpoch().getEpoch() == epoch.number()
                 && epoch.members().uids().contains(uid)
-                && recovery.firstStepReported(first, nowNanos);
+                && timeline.firstStepReported(first, nowNanos);
     }
 
     /** Returns what is known of the ends of the group's commands. */
@@ -327,17 +321,9 @@ public final class GroupController {
         fence.onLastAnswer(witness, last, nowNanos);
     }
 
-    /** Returns the input and the answer of the ladder. */
-    public RecoveryTracker ladder() {
-        return ladder;
-    }
-
-    /** Returns the names of the pods whose commands cannot be killed, for remediation.replace. */
-    public List<String> unkillable() {
-        return unended.stream()
-                .filter(AwaitedPod::outlivesItsKill)
-                .map(AwaitedPod::name)
-                .toList();
+    /** Returns the tracker that has the recovery table's latest actions, and takes their results. */
+    public RecoveryTracker recovery() {
+        return recovery;
     }
 
     /** Records that the agent has a new stream. */

@@ -2,7 +2,6 @@ package dev.fusebox.operator.health;
 
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.TimeLost;
-import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.EpochState;
@@ -10,6 +9,7 @@ import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.StoredFence;
+import dev.fusebox.operator.health.recovery.Attempts;
 import dev.fusebox.operator.health.suspicion.MissingMember;
 import dev.fusebox.operator.health.suspicion.Suspicion;
 import dev.fusebox.operator.roster.PodDiagnosis.Kind;
@@ -69,25 +69,25 @@ public record GroupState(
         ProgressReport progress,
         Protection protection,
         Optional<StoredFence> fence,
-        History history,
+        Attempts attempts,
         Availability availability) {
 
     /** Returns a copy with that progress. */
     public GroupState with(ProgressReport known) {
-        return with(known, protection, fence, history);
+        return with(known, protection, fence, attempts);
     }
 
     /** Returns a copy with that protection. */
     public GroupState with(Protection forecast) {
-        return with(progress, forecast, fence, history);
+        return with(progress, forecast, fence, attempts);
     }
 
-    GroupState forNextLeader(Optional<StoredFence> toStore, History attempts) {
+    GroupState forNextLeader(Optional<StoredFence> toStore, Attempts attempts) {
         return with(progress, protection, toStore, attempts);
     }
 
     private GroupState with(
-            ProgressReport known, Protection forecast, Optional<StoredFence> toStore, History attempts) {
+            ProgressReport known, Protection forecast, Optional<StoredFence> toStore, Attempts attempts) {
         return new GroupState(
                 key,
                 generation,

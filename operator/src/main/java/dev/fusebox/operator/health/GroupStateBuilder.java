@@ -2,7 +2,6 @@ package dev.fusebox.operator.health;
 
 import static dev.fusebox.operator.health.model.PodUids.uids;
 
-import dev.fusebox.operator.health.aside.WrappedCommands;
 import dev.fusebox.operator.health.epoch.CurrentEpoch;
 import dev.fusebox.operator.health.epoch.EpochMembers;
 import dev.fusebox.operator.health.epoch.EpochReports;
@@ -10,11 +9,9 @@ import dev.fusebox.operator.health.epoch.GroupPhase;
 import dev.fusebox.operator.health.epoch.WaitReason;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.IncidentTracker;
-import dev.fusebox.operator.health.incident.LifelessRestarts;
 import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.NodeState;
-import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
@@ -22,10 +19,12 @@ import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.health.model.Stalls.Source;
+import dev.fusebox.operator.health.recovery.Attempts;
 import dev.fusebox.operator.health.start.AvailabilityTracker;
 import dev.fusebox.operator.health.suspicion.MissingMember;
 import dev.fusebox.operator.health.suspicion.OpenFailureCases;
 import dev.fusebox.operator.health.suspicion.SuspicionAggregator;
+import dev.fusebox.operator.health.tracking.RecoveryTracker;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.WorkloadState;
@@ -42,8 +41,7 @@ final class GroupStateBuilder {
     private final WaitReason waiting;
     private final OpenFailureCases cases;
     private final IncidentTracker incidents;
-    private final WrappedCommands wrapped;
-    private final LifelessRestarts lifeless;
+    private final RecoveryTracker recovery;
 
     private final AvailabilityTracker availability;
     private final UnreplacedPods unreplacedPods = new UnreplacedPods();
@@ -54,12 +52,10 @@ final class GroupStateBuilder {
             WaitReason waiting,
             OpenFailureCases cases,
             IncidentTracker incidents,
-            WrappedCommands wrapped,
-            LifelessRestarts lifeless,
+            RecoveryTracker recovery,
             AvailabilityTracker availability) {
         this.availability = availability;
-        this.lifeless = lifeless;
-        this.wrapped = wrapped;
+        this.recovery = recovery;
         this.epoch = epoch;
         this.waiting = waiting;
         this.cases = cases;
@@ -107,26 +103,23 @@ final class GroupStateBuilder {
                 cases.open(),
                 survivorsToReplace(),
                 epoch.fuse() == Fuse.INTACT ? "" : waiting.what(),
-                remediation.under(spec.remediation(), stalls(unschedulable, strength, now.nowNanos())),
+                remediation.under(spec.remediation(), stalls(unschedulable, strength, now)),
                 now.pods().failedToStart(spec),
                 unreplaced,
                 updateTimeLost(now, unreplaced),
                 ProgressReport.getDefaultInstance(),
                 Protection.UNKNOWN,
                 Optional.empty(),
-                History.EMPTY,
+                Attempts.EMPTY,
                 strength);
     }
 
-    private Stalls stalls(Optional<RemediationView.Stall> unschedulable, Availability strength, long nowNanos) {
-        return Stalls.NONE
+    private Stalls stalls(Optional<RemediationView.Stall> unschedulable, Availability strength, Evaluation now) {
+        return recovery.stalls(now, waiting.what())
                 .with(Source.GIVEN_UP, incidents::givenUp)
                 .with(Source.UNSCHEDULABLE_PODS, () -> unschedulable)
-                .with(Source.WRAPPED_COMMANDS, wrapped::stall)
-                .with(Source.LIFELESS_RESTART, () -> lifeless.stall(nowNanos))
                 .with(Source.HELD_UP_PODS, () -> waiting.stall().filter(any -> !strength.hasStartingMember()))
-                .with(Source.LONG_WAIT, () -> wrapped.longWait(waiting.what(), nowNanos))
-                .with(Source.LONG_START, () -> availability.stall(nowNanos));
+                .with(Source.LONG_START, () -> availability.stall(now.nowNanos()));
     }
 
     private void updateWait(Evaluation now, List<MissingMember> missing) {

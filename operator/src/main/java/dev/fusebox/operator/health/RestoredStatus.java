@@ -2,10 +2,10 @@ package dev.fusebox.operator.health;
 
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.TimeLost;
-import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.StoredFence;
+import dev.fusebox.operator.health.recovery.Attempts;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,7 +25,7 @@ public record RestoredStatus(
         TimeLost timeLost,
         boolean hasStep,
         Optional<StoredFence> fence,
-        History history,
+        Attempts attempts,
         boolean degraded) {
     /** Creates the status of a group that was not degraded. */
     public RestoredStatus(
@@ -35,12 +35,12 @@ public record RestoredStatus(
             TimeLost timeLost,
             boolean hasStep,
             Optional<StoredFence> fence,
-            History history) {
-        this(life, incidents, cases, timeLost, hasStep, fence, history, false);
+            Attempts attempts) {
+        this(life, incidents, cases, timeLost, hasStep, fence, attempts, false);
     }
 
     /** Returns a status with that epoch and fuse, and no incidents or cases. */
     public static RestoredStatus of(EpochState life) {
-        return new RestoredStatus(life, List.of(), List.of(), TimeLost.NONE, false, Optional.empty(), History.EMPTY);
+        return new RestoredStatus(life, List.of(), List.of(), TimeLost.NONE, false, Optional.empty(), Attempts.EMPTY);
     }
 }

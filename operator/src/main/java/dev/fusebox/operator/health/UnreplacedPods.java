@@ -1,6 +1,6 @@
 package dev.fusebox.operator.health;
 
-import dev.fusebox.operator.health.incident.IncidentRun;
+import dev.fusebox.operator.health.incident.WorkloadRun;
 import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.roster.GroupSpec;
@@ -59,10 +59,10 @@ final class UnreplacedPods {
     private static List<PodFact> withoutReplacement(List<PodFact> terminating, GroupPods pods, GroupSpec spec) {
         // A pod that has succeeded counts only if it belongs to the same run of the workload as a terminating pod,
         // because a group outlives its workload.
-        Set<String> runs = terminating.stream().map(IncidentRun::idOf).collect(Collectors.toSet());
+        Set<String> runs = terminating.stream().map(WorkloadRun::idOf).collect(Collectors.toSet());
         List<PodFact> others = pods.all().stream()
                 .filter(spec::selects)
-                .filter(pod -> pod.live() || (pod.hasSucceeded() && runs.contains(IncidentRun.idOf(pod))))
+                .filter(pod -> pod.live() || (pod.hasSucceeded() && runs.contains(WorkloadRun.idOf(pod))))
                 .toList();
         // When the workload has all its replicas, only a gap in a StatefulSet's ordinals needs a replacement.
         if (others.size() >= pods.wanted().orElse(Integer.MAX_VALUE)) {

@@ -288,7 +288,7 @@ public final class Hub {
             case HubInput.ReplicasRead read -> groups.replicasRead(read);
             case HubInput.HandOverStored stored ->
                 groups.get(stored.key(), stored.uid())
-                        .ifPresent(group -> group.controller().ladder().handOverStored(stored.epoch()));
+                        .ifPresent(group -> group.controller().recovery().handOverStored(stored.epoch()));
             case HubInput.EpochStored stored ->
                 groups.get(stored.key(), stored.uid()).ifPresent(group -> {
                     boolean waited = !group.controller().isConfirmed();
@@ -423,7 +423,9 @@ public final class Hub {
         controller.leading(now.leading());
         controller.wanted(groups.wantedReplicas(group));
         controller.nodes(name -> facts.nodeState(name, now.nanos()));
-        controller.ladder().cluster(facts);
+        controller.recovery().cluster(facts);
+        group.passResults(planner.badNodes());
+        group.evaluatedAt(now.nanos());
         List<AgentPush> pushes = controller.evaluate(pods, facts.nodesGone(), now.nanos(), now.wall());
         // The advice comes before the roster with which the commands start.
         controller.advice().forEach(advisor::send);
@@ -431,9 +433,8 @@ public final class Hub {
         controller.drainEvents().forEach(event -> emit(group.spec(), event));
         GroupState state = controller.state().orElseThrow();
         assignProbes(group, state);
-        reviewWanted |= !state.toJudge().isEmpty()
-                || controller.ladder().answer().climb().isPresent()
-                || !group.isJudged();
+        reviewWanted |=
+                !state.toJudge().isEmpty() || controller.recovery().actions().hasReplacements() || !group.isJudged();
         if ((controller.isConfirmed() && hasReturningAgents(state)) || !group.isJudged()) {
             group.postpone();
         } else if (group.publishIfDue(state.with(forecasts.update(group, state)), now.nanos())) {
@@ -456,6 +457,11 @@ public final class Hub {
             return;
         }
         jobEnded = false;
+        // A pod that answers again may cause no evaluation, so each order to replace a pod is decided anew first.
+        groups.all().stream()
+                .filter(group -> group.hasOrdersFromBefore(now.nanos()))
+                .forEach(groups::markDirty);
+        evaluateDirty();
         Map<String, RepairPlanner.Group> all = new LinkedHashMap<>();
         groups.all().forEach(group -> group.forReview(facts)
                 .ifPresent(one -> all.put(one.state().key(), one)));
@@ -466,7 +472,8 @@ public final class Hub {
             if (group.evaluatedSinceJudged() || !one.planner().isIdle()) {
                 assignProbes(group, one.state());
                 Stalls ofSize = Stalls.NONE.with(Stalls.Source.SIZE_LIMIT, () -> sizeLimits.stall(one.state()));
-                if (group.judged(planner.view(one).under(one.spec().remediation(), ofSize))) {
+                boolean news = group.passResults(planner.badNodes());
+                if (group.judged(planner.view(one).under(one.spec().remediation(), ofSize)) || news) {
                     groups.markDirty(group);
                 }
             }
@@ -481,7 +488,7 @@ public final class Hub {
     }
 
     private void assignProbes(ManagedGroup group, GroupState state) {
-        probeAssignments.update(state.key(), state.cases(), group.planner().probers(), uid -> facts.pod(uid)
+        probeAssignments.update(state.key(), state.cases(), group.probers(), uid -> facts.pod(uid)
                 .map(agentStates::addressed));
     }
 

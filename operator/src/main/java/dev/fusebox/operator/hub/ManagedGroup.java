@@ -13,13 +13,17 @@ import dev.fusebox.operator.repair.GroupPlanner;
 import dev.fusebox.operator.repair.RepairPlanner;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.proto.v1.ProgressReport;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * All state of one FailureGroup object. Dropping the instance forgets the group; a new object of the same name gets a
@@ -45,6 +49,7 @@ final class ManagedGroup {
     private boolean evaluatedSinceJudged;
     private int periodTicks = 1;
     private long changedNanos;
+    private long evaluatedNanos;
 
     /** Restores a group from its status. The subjects of its open cases are tracked along with the selected pods. */
     ManagedGroup(
@@ -126,8 +131,7 @@ final class ManagedGroup {
                 state,
                 () -> pods(facts),
                 controller.fence(),
-                controller.ladder().answer(),
-                controller.unkillable(),
+                controller.recovery().actions(),
                 planner));
     }
 
@@ -175,8 +179,35 @@ final class ManagedGroup {
         boolean first = !judged;
         judged = true;
         evaluatedSinceJudged = false;
-        boolean news = controller.ladder().results(planner.results());
-        return controller.remediation(view) || news || first;
+        return controller.remediation(view) || first;
+    }
+
+    /** Tells the recovery table what has become of its actions. Returns whether that has changed. */
+    boolean passResults(Map<String, BadNodeMark> badNodes) {
+        return controller.recovery().repairs(planner.results(spec(), badNodes));
+    }
+
+    /** Returns the members that are to send peer probes, for a repair or a replacement, by the UID of the probed pod. */
+    Map<String, List<String>> probers() {
+        Map<String, List<String>> all = new TreeMap<>(planner.probers());
+        controller
+                .recovery()
+                .actions()
+                .probers()
+                .forEach((uid, asked) ->
+                        all.merge(uid, asked, (some, more) -> Stream.concat(some.stream(), more.stream())
+                                .distinct()
+                                .toList()));
+        return all;
+    }
+
+    /** Returns whether the recovery table wants a pod replaced, by a decision from before that time. */
+    boolean hasOrdersFromBefore(long nowNanos) {
+        return evaluatedNanos != nowNanos && controller.recovery().actions().hasReplacements();
+    }
+
+    void evaluatedAt(long nowNanos) {
+        evaluatedNanos = nowNanos;
     }
 
     /** Returns whether the repair rules have run. A status written earlier would contradict the previous leader's. */

@@ -1,9 +1,9 @@
 package dev.fusebox.operator.hub;
 
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.ladder.Step;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Since;
+import dev.fusebox.operator.health.recovery.Rung;
 import dev.fusebox.operator.status.StatusSummary;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +45,7 @@ final class StatusDebounce {
         long waitedNanos = deferred.length(now).toNanos();
         // RemediationAllowed must turn True before the repair's requests are sent.
         boolean atOnce = urgent
-                || !climbs(before.orElseThrow()).equals(climbs(state))
+                || !rungsTaken(before.orElseThrow()).equals(rungsTaken(state))
                 || StatusSummary.allowsRepairAgain(before.orElseThrow(), state);
         if (!atOnce && (waitedNanos < QUIET_NANOS || (waitedNanos < MORE_TO_COME_NANOS && isMoreToCome(state)))) {
             deferred.update(true, now);
@@ -60,12 +60,12 @@ final class StatusDebounce {
         return Outcome.PUBLISHED;
     }
 
-    /** The next leader must know of a step that has removed pods, or ended their commands. */
-    private static List<Step> climbs(GroupState state) {
-        return state.history()
+    /** The next leader must know at once of a rung that has removed pods, or ended their commands. */
+    private static List<Rung> rungsTaken(GroupState state) {
+        return state.attempts()
                 .runs()
                 .flatMap(entry -> entry.next().stream())
-                .filter(step -> step != Step.RESTART)
+                .filter(rung -> rung != Rung.RESTART)
                 .toList();
     }
 

@@ -28,8 +28,6 @@ record ClusterView(
         BadNodes bad,
         Limits.Cluster figures,
         Moment now) {
-    /** An agent sends a summary every 10 s. */
-    private static final int FRESH_REPORT_SECONDS = 15;
 
     static ClusterView of(
             ClusterFacts facts,
@@ -86,17 +84,12 @@ record ClusterView(
     /** Returns whether the pod's agent has reported lately. */
     boolean hears(PodFact pod) {
         return agents.connection(pod.uid())
-                .filter(c -> c.attached() && now.secondsSince(c.lastMessageNanos()) < FRESH_REPORT_SECONDS)
+                .filter(stream -> stream.isHeardAt(now.nanos()))
                 .isPresent();
     }
 
     boolean isSupervised(PodFact pod, String group) {
         return agents.supervisors(pod.uid()).supervise(pod, group);
-    }
-
-    /** Without any Node, the operator does not watch them. */
-    boolean isDeleted(String node) {
-        return facts.node(node).isEmpty() && !facts.nodes().isEmpty();
     }
 
     Lease lease(String node) {

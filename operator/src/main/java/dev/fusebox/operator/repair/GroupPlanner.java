@@ -1,16 +1,15 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.health.ladder.Recovery;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.health.model.RemediationView;
-import dev.fusebox.operator.health.model.Since;
 import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.health.recovery.RepairResults;
+import dev.fusebox.operator.health.recovery.Replacement;
 import dev.fusebox.operator.roster.GroupSpec;
-import dev.fusebox.operator.roster.PodDiagnosis;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
+import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.Decision;
 import dev.fusebox.operator.rules.Evidence;
 import dev.fusebox.operator.rules.Evidence.SelfReport;
@@ -22,7 +21,6 @@ import dev.fusebox.operator.rules.RepairHistory;
 import dev.fusebox.operator.rules.ReplacementSituation;
 import dev.fusebox.operator.rules.Situation;
 import dev.fusebox.operator.rules.Startup;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,9 +51,10 @@ public final class GroupPlanner {
     private final Map<String, List<String>> probers = new TreeMap<>();
     private final MemberViews views = new MemberViews();
     private final SilentPods silent = new SilentPods();
-    final Replacements replacements = new Replacements();
-    private final Since noRoom = new Since();
-    private RepairResults results = RepairResults.NONE;
+    /** What has become of the recovery table's replacements at the last review. */
+    private Optional<Removal> refused = Optional.empty();
+
+    private boolean underWay;
 
     /** The most pods that the group has had during the current failures. */
     private int largestSize;
@@ -102,8 +101,7 @@ public final class GroupPlanner {
                 && silent.isEmpty()
                 && onPods.isEmpty()
                 && onNodes.isEmpty()
-                && replacements.isIdle()
-                && results.equals(RepairResults.NONE);
+                && refused.isEmpty();
     }
 
     void review(RepairPlanner.Group group, ClusterView cluster, Consumer<HealthEvent> events) {
@@ -145,65 +143,27 @@ public final class GroupPlanner {
         Map<String, Members> members = views.update(group.state(), suspects, cluster);
         suspects.forEach((pod, evidence) ->
                 situations.addSuspect(pod, evidence, Objects.requireNonNull(members.get(pod.uid()))));
-        RepairHistory known = history.orElse(RepairHistory.empty(spec)).current(spec, now.wall());
-        Map<String, Removal> lost = replacements.review(group, pods, known, cluster);
-        // An order rests on the last review, and its pod may have answered since, or lost its node.
-        group.recovery()
-                .orders()
-                .filter(order -> ground(results.lost(), order).equals(ground(lost, order)))
-                .filter(order -> cluster.isSupervised(order.pod(), spec.key())
-                        || group.recovery().removals().contains(order))
-                .forEach(order -> situations.addOrder(
-                        order,
-                        Optional.ofNullable(lost.get(order.pod().uid()))
-                                .map(Removal::doubts)
-                                .orElse(List.of())));
-        replacements
-                .probers()
-                .forEach((uid, asked) ->
-                        probers.merge(uid, asked, (some, more) -> Stream.concat(some.stream(), more.stream())
-                                .distinct()
-                                .toList()));
+        group.recovery().replacements().forEach(situations::addReplacement);
         update(onNodes, situations.onNodes, now, events);
         update(onPods, situations.onPods, now, events);
-        results = results(group, lost, cluster);
+        refused = group.recovery()
+                .forFailure()
+                .filter(order -> !now.leading() || !isComing(order.pod()))
+                .map(Replacement::removal);
+        underWay = spec.remediation().mode() == Mode.ENFORCE && candidates().anyMatch(Candidate::isUnderWay);
     }
 
-    private static Optional<Removal.Ground> ground(Map<String, Removal> lost, Recovery.Order order) {
-        return Optional.ofNullable(lost.get(order.pod().uid())).map(Removal::ground);
+    private boolean isComing(PodFact pod) {
+        return Stream.of(onNodes, onPods)
+                .flatMap(all -> Stream.ofNullable(all.get(pod.uid())))
+                .anyMatch(Candidate::isComing);
     }
 
-    private RepairResults results(RepairPlanner.Group group, Map<String, Removal> lost, ClusterView cluster) {
-        GroupSpec spec = group.spec();
-        boolean awaitsRoom = cluster.bad().marks().values().stream()
-                        .anyMatch(mark -> mark.group().equals(spec.key()) && !mark.hasOutsideEvidence())
-                && group.state().selected().stream().anyMatch(pod -> pod.diagnosis(PodDiagnosis.Kind.UNSCHEDULABLE)
-                        .isPresent());
-        noRoom.update(awaitsRoom, cluster.now().nanos());
-        Optional<Removal> refused = group.recovery()
-                .climb()
-                .filter(order -> !cluster.now().leading()
-                        || Stream.of(onNodes, onPods)
-                                .flatMap(all ->
-                                        Stream.ofNullable(all.get(order.pod().uid())))
-                                .noneMatch(Candidate::isComing))
-                .map(Recovery.Order::removal);
-        return new RepairResults(
-                lost,
-                refused,
-                awaitsRoom
-                        || (spec.remediation().mode() == Mode.ENFORCE
-                                && candidates().anyMatch(Candidate::isUnderWay)));
-    }
-
-    /** Returns what the ladder needs to know of the last review. */
-    public RepairResults results() {
-        return results;
-    }
-
-    /** Returns for how long a pod has found no room while the group holds a bad node. */
-    Duration withoutRoom(Moment now) {
-        return noRoom.length(now.nanos());
+    /** Returns what has become of the recovery table's actions. Takes the bad nodes of all groups, by name. */
+    public RepairResults results(GroupSpec spec, Map<String, BadNodeMark> badNodes) {
+        Map<String, BadNodeMark> own = new TreeMap<>(badNodes);
+        own.values().removeIf(mark -> !mark.group().equals(spec.key()));
+        return new RepairResults(refused, underWay, history, own);
     }
 
     private static void update(

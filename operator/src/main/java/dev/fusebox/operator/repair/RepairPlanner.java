@@ -5,15 +5,13 @@ import dev.fusebox.operator.health.barrier.Fence;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
-import dev.fusebox.operator.health.ladder.Ladder;
-import dev.fusebox.operator.health.ladder.Recovery;
-import dev.fusebox.operator.health.ladder.Step;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.Stalls;
+import dev.fusebox.operator.health.recovery.Actions;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodFact;
@@ -57,8 +55,7 @@ public final class RepairPlanner {
             GroupState state,
             Supplier<List<PodFact>> pods,
             Fence fence,
-            Recovery recovery,
-            List<String> unkillable,
+            Actions recovery,
             GroupPlanner planner) {
         boolean repairs() {
             return spec.remediation().mode() != Mode.OBSERVE;
@@ -95,8 +92,7 @@ public final class RepairPlanner {
             // A member's failure or lost stream ends its group's rest.
             if (!group.state().atRest()
                     || !group.planner().isIdle()
-                    || group.recovery().step() != Step.RESTART
-                    || Replacements.needReview(group)
+                    || group.recovery().hasReplacements()
                     || (group.repairs()
                             && (!view.stale().isEmpty()
                                     || group.state().present().size()
@@ -108,9 +104,11 @@ public final class RepairPlanner {
                 view,
                 grants,
                 key -> group(key).map(g -> g.spec().remediation()).orElse(RemediationPolicy.DEFAULT),
-                (node, mark) -> group(mark.group())
-                        .flatMap(g -> Ladder.acquittal(
-                                g.state().history(), node, mark, g.planner().withoutRoom(now))));
+                (node, mark) -> group(mark.group()).flatMap(g -> g.recovery().releases().stream()
+                        .filter(release ->
+                                release.node().equals(node) && release.mark().equals(mark))
+                        .map(Actions.NodeRelease::why)
+                        .findFirst()));
         if (running.isPresent() || !now.leading() || awaitsOwnTaint(now)) {
             return Optional.empty();
         }

@@ -31,9 +31,6 @@ final class RepairStalls {
                 .with(
                         Source.STUCK_POD,
                         () -> StuckPods.stall(group.state().unreplaced(), enforced, cluster::lease, now))
-                .with(
-                        Source.UNREACHABLE_AGENTS,
-                        () -> group.planner().replacements.stall(cluster.now()))
                 .with(Source.NODE_GRANT, () -> ofNodeActions(spec, cluster))
                 .with(
                         Source.BLOCKED_REPAIR,

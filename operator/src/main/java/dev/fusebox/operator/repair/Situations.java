@@ -1,6 +1,6 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.health.ladder.Recovery;
+import dev.fusebox.operator.health.recovery.Replacement;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.Action;
@@ -9,7 +9,6 @@ import dev.fusebox.operator.rules.Evidence;
 import dev.fusebox.operator.rules.Evidence.SelfReport;
 import dev.fusebox.operator.rules.Limits;
 import dev.fusebox.operator.rules.Members;
-import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.operator.rules.RemovalId;
 import dev.fusebox.operator.rules.RepairHistory;
@@ -17,10 +16,8 @@ import dev.fusebox.operator.rules.RepairSituation;
 import dev.fusebox.operator.rules.ReplacementSituation;
 import dev.fusebox.operator.rules.Situation;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Collects what one review of a group asks the rules about: for each pod, one action on it and one on its node. */
 final class Situations {
@@ -49,13 +46,16 @@ final class Situations {
             onNodes.put(pod.uid(), ofNode);
         }
         RepairSituation ofPod = situation(false, pod, evidence, members);
-        if ((pod.live() || ofPod.isForced()) && !Replacements.supersede(ofPod)) {
+        if ((pod.live() || ofPod.isForced()) && !isLeftToRecovery(ofPod)) {
             onPods.put(pod.uid(), ofPod);
         }
     }
 
-    /** Adds the next action for one of the ladder's orders. A move's node comes first, so that no new pod lands there. */
-    void addOrder(Recovery.Order order, List<Reason> doubts) {
+    /**
+     * Adds the next action for a replacement that the recovery table has ordered. When the pod is to move, the taint of
+     * its node comes first, so that the new pod does not land there.
+     */
+    void addReplacement(Replacement order) {
         PodFact pod = cluster.facts().pod(order.pod().uid()).orElse(order.pod());
         Removal removal = order.removal();
         Optional<NodeFact> open = cluster.facts().node(pod.node()).filter(node -> removal.isMove() && !node.tainted());
@@ -68,12 +68,10 @@ final class Situations {
                     .orElse(1);
             id = new RemovalId(id.kind(), id.epoch(), id.rank(), round);
         }
-        List<Reason> allDoubts =
-                Stream.concat(removal.doubts().stream(), doubts.stream()).toList();
         Situation next = new ReplacementSituation(
                 open.isPresent(),
                 group.state().epoch(),
-                new Removal(removal.ground(), id, allDoubts),
+                new Removal(removal.ground(), id, removal.doubts()),
                 cluster.figures(),
                 group.spec(),
                 history,
@@ -84,13 +82,20 @@ final class Situations {
         (next.onNode() ? onNodes : onPods).put(pod.uid(), next);
     }
 
+    /** Under remediation.replace, the recovery table deals with a pod that has no podAction, and a node that looks well. */
+    private static boolean isLeftToRecovery(RepairSituation repair) {
+        boolean nodeLooksWell = !repair.evidence().lease().isStale() && !repair.hasNodeFault();
+        return repair.policy().replacesPods()
+                && (repair.onNode() ? nodeLooksWell : repair.action().kind() == Action.Kind.NONE);
+    }
+
     private static boolean needsNodeAction(RepairSituation now) {
         Action.Kind kind = now.action().kind();
         boolean held = now.node().filter(node -> !node.marker().isEmpty()).isPresent();
         return kind != Action.Kind.NONE
                 && now.evidence().selfReport() != SelfReport.BURNT
                 && (!held || kind == Action.Kind.REMEDIATION_TEMPLATE)
-                && !Replacements.supersede(now);
+                && !isLeftToRecovery(now);
     }
 
     private RepairSituation situation(boolean onNode, PodFact pod, Evidence evidence, Members members) {

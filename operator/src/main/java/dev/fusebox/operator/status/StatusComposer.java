@@ -61,7 +61,7 @@ public final class StatusComposer {
         status.runTime = RunTimeComposer.runTime(status, before.orElseGet(FailureGroupStatus::new), now)
                 .orElse(null);
         status.fence = state.fence().map(StatusComposer::fence).orElse(null);
-        status.recovery = StoredAttempts.compose(state.history()).orElse(null);
+        status.recovery = StoredAttempts.compose(state.attempts()).orElse(null);
         status.suspects = SuspectComposer.suspects(state);
         status.incidents = IncidentComposer.incidents(state, before);
         status.lastAction = state.remediation().done().stream()

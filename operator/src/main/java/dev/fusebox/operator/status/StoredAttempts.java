@@ -3,9 +3,9 @@ package dev.fusebox.operator.status;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.fusebox.api.v1alpha1.RecoveryStatus;
-import dev.fusebox.operator.health.ladder.Attempt;
-import dev.fusebox.operator.health.ladder.History;
-import dev.fusebox.operator.health.ladder.Step;
+import dev.fusebox.operator.health.recovery.Attempt;
+import dev.fusebox.operator.health.recovery.Attempts;
+import dev.fusebox.operator.health.recovery.Rung;
 import dev.fusebox.operator.rules.Reason;
 import java.time.Instant;
 import java.util.List;
@@ -14,25 +14,25 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Converts between a {@link History} and {@code status.recovery}. Pure. */
+/** Converts between a job's {@link Attempts} and {@code status.recovery}. Pure. */
 public final class StoredAttempts {
     private StoredAttempts() {}
 
-    static Optional<RecoveryStatus> compose(History history) {
-        if (history.equals(History.EMPTY)) {
+    static Optional<RecoveryStatus> compose(Attempts attempts) {
+        if (attempts.equals(Attempts.EMPTY)) {
             return Optional.empty();
         }
         RecoveryStatus status = new RecoveryStatus();
-        status.owners = String.join(" ", history.owners());
+        status.owners = String.join(" ", attempts.owners());
         status.attempts =
-                history.entries().stream().map(StoredAttempts::compose).toList();
-        status.waitedMinutes = history.standstill().waitedMinutes();
-        status.handOvers = history.standstill().handOvers();
-        status.renewed = history.standstill().renewed();
+                attempts.entries().stream().map(StoredAttempts::compose).toList();
+        status.waitedMinutes = attempts.tries().waitedMinutes();
+        status.handOvers = attempts.tries().handOvers();
+        status.renewed = attempts.tries().renewed();
         return Optional.of(status);
     }
 
-    private static RecoveryStatus.Attempt compose(History.Entry entry) {
+    private static RecoveryStatus.Attempt compose(Attempts.Entry entry) {
         Attempt attempt = entry.attempt();
         RecoveryStatus.Attempt status = new RecoveryStatus.Attempt();
         status.epoch = attempt.epoch();
@@ -43,7 +43,7 @@ public final class StoredAttempts {
         status.newStage = attempt.run().newStage() ? true : null;
         status.highestStep = entry.highestStep().orElse(null);
         status.streak = entry.streak();
-        status.next = entry.next().map(step -> Reason.camelCase(step.name())).orElse(null);
+        status.next = entry.next().map(rung -> Reason.camelCase(rung.name())).orElse(null);
         if (attempt.end() == Attempt.End.FAILED) {
             status.error = Integer.toUnsignedLong(attempt.failure().fingerprint());
             status.exitCode = attempt.failure().exitCode();
@@ -57,9 +57,9 @@ public final class StoredAttempts {
         return status;
     }
 
-    /** Reads the field. An end that this release does not know counts as an interruption, which calls for no step. */
-    public static History read(RecoveryStatus status, Function<String, Instant> times) {
-        return new History(
+    /** Reads the field. An end that this release does not know counts as an interruption, which calls for no remedy. */
+    public static Attempts read(RecoveryStatus status, Function<String, Instant> times) {
+        return new Attempts(
                 Stream.of(requireNonNullElse(status.owners, "").split(" "))
                         .filter(uid -> !uid.isEmpty())
                         .toList(),
@@ -67,13 +67,13 @@ public final class StoredAttempts {
                         .flatMap(List::stream)
                         .map(attempt -> read(attempt, times))
                         .toList(),
-                new History.Standstill(
+                new Attempts.Tries(
                         requireNonNullElse(status.waitedMinutes, 0),
                         requireNonNullElse(status.handOvers, 0),
                         Boolean.TRUE.equals(status.renewed)));
     }
 
-    private static History.Entry read(RecoveryStatus.Attempt status, Function<String, Instant> times) {
+    private static Attempts.Entry read(RecoveryStatus.Attempt status, Function<String, Instant> times) {
         Attempt attempt = new Attempt(
                 requireNonNullElse(status.epoch, 0L),
                 times.apply(requireNonNullElse(status.at, "")),
@@ -89,11 +89,11 @@ public final class StoredAttempts {
                 Optional.ofNullable(status.pod)
                         .map(pod -> new Attempt.Suspect(
                                 pod, requireNonNullElse(status.rank, ""), requireNonNullElse(status.node, ""))));
-        return new History.Entry(
+        return new Attempts.Entry(
                 attempt,
                 requireNonNullElse(status.streak, 0),
                 Optional.ofNullable(status.highestStep),
-                named(Step.class, status.next));
+                named(Rung.class, status.next));
     }
 
     private static <E extends Enum<E>> Optional<E> named(Class<E> type, @Nullable String name) {

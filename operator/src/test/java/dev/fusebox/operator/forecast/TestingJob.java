@@ -6,7 +6,6 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
-import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Protection;
@@ -15,6 +14,7 @@ import dev.fusebox.operator.health.model.Protection.Forecast;
 import dev.fusebox.operator.health.model.Protection.Outcome;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.Stalls;
+import dev.fusebox.operator.health.recovery.Attempts;
 import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.DisruptionBudget;
@@ -203,7 +203,7 @@ final class TestingJob {
                 ProgressReport.getDefaultInstance(),
                 Protection.UNKNOWN,
                 Optional.empty(),
-                History.EMPTY,
+                Attempts.EMPTY,
                 Availability.FULL);
         return tracker.update(
                 group, state, new ProtectionTracker.Surroundings(facts, agents, grants, forbidden, gaps, budgets));

@@ -4,8 +4,8 @@ import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.incident.TimeLost;
-import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.RemediationView.Stall;
+import dev.fusebox.operator.health.recovery.Attempts;
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.ContainerStart;
 import dev.fusebox.operator.roster.ContainerStart.Stage;
@@ -234,7 +234,7 @@ class AvailabilityTest {
                 TimeLost.NONE,
                 false,
                 Optional.empty(),
-                History.EMPTY,
+                Attempts.EMPTY,
                 true);
         cluster.controller = new GroupController(VirtualCluster.SPEC, stored, cluster.agentStates, cluster.nowNanos);
         cluster.run(MINUTE);

@@ -3,10 +3,10 @@ package dev.fusebox.operator.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.incident.TimeLost;
-import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.Stalls;
+import dev.fusebox.operator.health.recovery.Attempts;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.RemediationPolicy;
@@ -214,7 +214,7 @@ class PodReplacementsTest {
                 TimeLost.NONE,
                 false,
                 Optional.empty(),
-                History.EMPTY);
+                Attempts.EMPTY);
         cluster.controller = new GroupController(restartsPods(), stored, cluster.agentStates, cluster.nowNanos);
         cluster.run(100);
         assertThat(toReplace()).hasSize(MEMBERS);

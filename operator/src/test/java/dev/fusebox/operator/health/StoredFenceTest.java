@@ -6,10 +6,10 @@ import static dev.fusebox.proto.v1.SupervisorReport.State.WAITING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.incident.TimeLost;
-import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.StoredFence;
+import dev.fusebox.operator.health.recovery.Attempts;
 import dev.fusebox.proto.v1.FuseState;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ class StoredFenceTest extends SupervisedGroupFixture {
         EpochState life = new EpochState(1, Fuse.BURNT);
         cluster = new VirtualCluster(life);
         RestoredStatus stored =
-                new RestoredStatus(life, List.of(), List.of(), TimeLost.NONE, false, fence, History.EMPTY);
+                new RestoredStatus(life, List.of(), List.of(), TimeLost.NONE, false, fence, Attempts.EMPTY);
         cluster.controller = new GroupController(VirtualCluster.SPEC, stored, cluster.agentStates, cluster.nowNanos);
         attached(3);
         IntStream.range(0, 3).forEach(number -> attach(number, groupReport(1, 1, FuseState.BURNT)));

@@ -5,10 +5,10 @@ import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.incident.TimeLost;
-import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.recovery.Attempts;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.operator.roster.TestingSpec;
@@ -248,7 +248,7 @@ class TakeoverTest {
                 TimeLost.NONE,
                 false,
                 Optional.empty(),
-                History.EMPTY);
+                Attempts.EMPTY);
         VirtualCluster cluster = runningPods(Fuse.INTACT);
         cluster.controller = new GroupController(VirtualCluster.SPEC, stored, cluster.agentStates, cluster.nowNanos);
         cluster.attach(0, groupReport(7, 4, FuseState.INTACT));

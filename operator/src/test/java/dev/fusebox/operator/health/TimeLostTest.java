@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.incident.Hangs;
 import dev.fusebox.operator.health.incident.TimeLost;
-import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.recovery.Attempts;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupEpoch;
@@ -210,7 +210,7 @@ class TimeLostTest {
     private void changeLeader(TimeLost lost, boolean hasStep) {
         GroupState state = cluster.state();
         RestoredStatus stored = new RestoredStatus(
-                state.life(), state.incidents(), List.of(), lost, hasStep, Optional.empty(), History.EMPTY);
+                state.life(), state.incidents(), List.of(), lost, hasStep, Optional.empty(), Attempts.EMPTY);
         cluster.controller = new GroupController(VirtualCluster.SPEC, stored, cluster.agentStates, cluster.nowNanos);
     }
 

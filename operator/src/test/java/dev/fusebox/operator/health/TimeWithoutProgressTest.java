@@ -4,8 +4,8 @@ import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
-import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.recovery.Attempts;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.operator.roster.WorkloadState;
 import dev.fusebox.operator.status.StatusComposer;
@@ -301,7 +301,7 @@ class TimeWithoutProgressTest {
     private void changeLeader() {
         GroupState state = cluster.state();
         RestoredStatus stored = new RestoredStatus(
-                state.life(), state.incidents(), List.of(), state.timeLost(), false, Optional.empty(), History.EMPTY);
+                state.life(), state.incidents(), List.of(), state.timeLost(), false, Optional.empty(), Attempts.EMPTY);
         cluster.controller = new GroupController(VirtualCluster.SPEC, stored, cluster.agentStates, cluster.nowNanos);
     }
 }

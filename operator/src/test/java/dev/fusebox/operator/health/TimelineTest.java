@@ -6,9 +6,9 @@ import static dev.fusebox.proto.v1.SupervisorReport.State.WAITING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.incident.IncidentDetails;
-import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.recovery.Attempts;
 import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.CommandFailure;
 import dev.fusebox.proto.v1.FirstStep;
@@ -222,7 +222,7 @@ class TimelineTest extends SupervisedGroupFixture {
     private void changeLeader(long burnAgeMillis) {
         GroupState state = cluster.state();
         RestoredStatus stored = new RestoredStatus(
-                state.life(), state.incidents(), List.of(), state.timeLost(), false, Optional.empty(), History.EMPTY);
+                state.life(), state.incidents(), List.of(), state.timeLost(), false, Optional.empty(), Attempts.EMPTY);
         cluster = new VirtualCluster().pods(3);
         cluster.controller = new GroupController(VirtualCluster.SPEC, stored, cluster.agentStates, cluster.nowNanos);
         List.of(0, 1, 2).forEach(number -> {

@@ -5,7 +5,7 @@ import static dev.fusebox.proto.v1.SupervisorReport.State.WAITING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.input.NodeState;
-import dev.fusebox.operator.health.ladder.History;
+import dev.fusebox.operator.health.recovery.Attempts;
 import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.NewPodRules;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
@@ -203,14 +203,14 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
     @ParameterizedTest
     @CsvSource({"CUDA out of memory, false", "CUDA error, true"})
     void withheldErrorLinesGiveTheSameHistory(String line, boolean accuses) {
-        List<History> histories = new ArrayList<>();
+        List<Attempts> histories = new ArrayList<>();
         for (CommandFailure.Builder failure : List.of(
                 CommandFailure.newBuilder().setError(CommandError.newBuilder().addLines(line)),
                 CommandFailure.newBuilder().setTraits(ErrorLines.traits(List.of(line))))) {
             cluster = new VirtualCluster();
             labelledTraining();
             fail(1, failure.setSymptom(Symptom.RAISED));
-            histories.add(cluster.run(100).history());
+            histories.add(cluster.run(100).attempts());
         }
 
         assertThat(histories.getLast()).isEqualTo(histories.getFirst());
@@ -239,7 +239,7 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
         fail(1, 42, Symptom.RAISED);
         supervisors(WAITING, 0, 1, 2);
         epochAfter(1_000);
-        cluster.controller.ladder().handOverStored(stored ? 1 : 0);
+        cluster.controller.recovery().handOverStored(stored ? 1 : 0);
         epochAfter(30_000);
 
         assertThat(advice(0).getAction()).isEqualTo(action);
@@ -266,11 +266,11 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
         fail(1, 42, Symptom.RAISED);
         supervisors(WAITING, 0, 1, 2);
         epochAfter(100);
-        History before = cluster.state().history();
+        Attempts before = cluster.state().attempts();
         cluster.accuse(1, 0, 1);
         cluster.accuse(2, 0, 1);
 
-        assertThat(cluster.run(100).history()).isEqualTo(before);
+        assertThat(cluster.run(100).attempts()).isEqualTo(before);
         assertThat(cluster.state().incidents().getFirst().subjects()).containsExactly(uid(1));
     }
 }

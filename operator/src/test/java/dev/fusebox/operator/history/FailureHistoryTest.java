@@ -6,12 +6,12 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.TimeLost;
-import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.health.recovery.Attempts;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.TestingPod;
@@ -225,7 +225,7 @@ class FailureHistoryTest {
     }
 
     private RestoredStatus status() {
-        return new RestoredStatus(state().life(), incidents, List.of(), lost, false, Optional.empty(), History.EMPTY);
+        return new RestoredStatus(state().life(), incidents, List.of(), lost, false, Optional.empty(), Attempts.EMPTY);
     }
 
     private GroupState state() {
@@ -254,7 +254,7 @@ class FailureHistoryTest {
                 ProgressReport.getDefaultInstance(),
                 Protection.UNKNOWN,
                 Optional.empty(),
-                History.EMPTY,
+                Attempts.EMPTY,
                 Availability.FULL);
     }
 }

@@ -7,10 +7,10 @@ import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
-import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.recovery.Attempts;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.TestingPod;
@@ -42,7 +42,7 @@ class ManagedGroupTest {
                         TimeLost.NONE,
                         false,
                         Optional.empty(),
-                        History.EMPTY),
+                        Attempts.EMPTY),
                 facts.podsIn(CART.namespace()),
                 new AgentStates(),
                 0);
@@ -128,7 +128,7 @@ class ManagedGroupTest {
         TimeLost.Interruption ongoing = new TimeLost.Interruption(Instant.EPOCH, 1, 4, TimeLost.End.STEP);
         TimeLost lost = TimeLost.NONE.with(Optional.of(ongoing));
         RestoredStatus stored = new RestoredStatus(
-                new EpochState(2, Fuse.INTACT), List.of(), List.of(), lost, false, Optional.empty(), History.EMPTY);
+                new EpochState(2, Fuse.INTACT), List.of(), List.of(), lost, false, Optional.empty(), Attempts.EMPTY);
         ManagedGroup group = new ManagedGroup(CART, stored, facts.podsIn(CART.namespace()), new AgentStates(), 0);
         ProgressReport step = ProgressReport.newBuilder()
                 .setGroupEpoch(GroupEpoch.newBuilder().setEpoch(2))

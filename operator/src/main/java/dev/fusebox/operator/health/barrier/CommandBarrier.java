@@ -28,9 +28,6 @@ import java.util.stream.Stream;
  * can continue it. Not thread-safe; time is an argument.
  */
 public final class CommandBarrier {
-    /** How long a command that a label wraps waits for its agent to start before it fails: its {@code --agent-wait}. */
-    public static final int START_SECONDS = 300;
-
     /**
      * How long the barrier waits for a supervisor that does not ask for an epoch. After this time the other pods go on
      * if they are enough, because the pod's image may never arrive, or its script may never call {@code fusebox-run}.

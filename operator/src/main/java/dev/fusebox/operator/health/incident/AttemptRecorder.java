@@ -2,9 +2,9 @@ package dev.fusebox.operator.health.incident;
 
 import dev.fusebox.operator.health.epoch.CurrentEpoch;
 import dev.fusebox.operator.health.input.Evaluation;
-import dev.fusebox.operator.health.ladder.Attempt;
-import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.recovery.Attempt;
+import dev.fusebox.operator.health.recovery.Attempts;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.CommandError;
@@ -16,16 +16,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Turns a group's incidents into the attempts of its {@link History}. Not thread-safe; time is an argument. */
+/**
+ * Turns a group's incidents into the {@link Attempts} by which the recovery table judges a job: how long each run took,
+ * how far it got, which error ended it, and whether a single pod was the cause. Not thread-safe; time is an argument.
+ */
 public final class AttemptRecorder {
     private static final int MAX_OWNERS = 8;
 
     private final CurrentEpoch epoch;
     private final IncidentTracker incidents;
-    private History history;
 
     /** When the commands of the current epoch started; empty if another leader saw that. */
     private Optional<Long> startedNanos = Optional.empty();
@@ -33,18 +34,9 @@ public final class AttemptRecorder {
     /** The pod of the newest attempt's suspect, which its controller may have deleted. */
     private Optional<PodFact> suspect = Optional.empty();
 
-    public AttemptRecorder(CurrentEpoch epoch, IncidentTracker incidents, History stored) {
+    public AttemptRecorder(CurrentEpoch epoch, IncidentTracker incidents) {
         this.epoch = epoch;
         this.incidents = incidents;
-        this.history = stored;
-    }
-
-    public History history() {
-        return history;
-    }
-
-    public void change(UnaryOperator<History> change) {
-        history = change.apply(history);
     }
 
     public Optional<PodFact> suspect() {
@@ -55,20 +47,24 @@ public final class AttemptRecorder {
         startedNanos = Optional.of(nowNanos);
     }
 
-    /** Records the newest incident, as far as it is known now. Another run of the workload begins a new history. */
-    public void update(Evaluation now) {
+    /**
+     * Returns the attempts with the newest incident, as far as it is known now. When the pods belong to another job of the
+     * same name, the record begins anew. A group without supervisors has no attempts.
+     */
+    public Attempts update(Attempts known, Evaluation now) {
         List<PodFact> selected = now.pods().selected();
-        if (!history.owners().isEmpty() && new IncidentRun(Set.copyOf(history.owners())).isSucceededBy(selected)) {
-            history = History.EMPTY;
-        }
+        boolean anotherJob =
+                !known.owners().isEmpty() && new WorkloadRun(Set.copyOf(known.owners())).isSucceededBy(selected);
+        Attempts attempts = anotherJob ? Attempts.EMPTY : known;
         if (epoch.isInherited() || epoch.fuse() == Fuse.FORMING) {
             startedNanos = Optional.of(now.nowNanos()).filter(any -> !epoch.isInherited());
         }
-        incidents
+        return incidents
                 .ofThisRun()
                 .filter(incident ->
                         incident.countedError.isPresent() || selected.stream().anyMatch(this::isSupervised))
-                .ifPresent(incident -> record(incident, now));
+                .map(incident -> record(attempts, incident, now))
+                .orElse(attempts);
     }
 
     private boolean isSupervised(PodFact pod) {
@@ -81,34 +77,30 @@ public final class AttemptRecorder {
                         .isPresent();
     }
 
-    private void record(OpenIncident incident, Evaluation now) {
-        Optional<Attempt> known = history.of(incident.epoch).map(History.Entry::attempt);
+    private Attempts record(Attempts attempts, OpenIncident incident, Evaluation now) {
+        Optional<Attempt> known = attempts.of(incident.epoch).map(Attempts.Entry::attempt);
+        // When an earlier leader has recorded the incident, its entry stays, because that leader had more reports.
         if (incident.isRestored() && (known.isPresent() || incidents.errorMayBeInherited())) {
             suspect = known.flatMap(Attempt::suspect).flatMap(stored -> now.pods().selected().stream()
                     .filter(pod -> pod.node().equals(stored.node())
                             && Attempt.Suspect.of(pod).equals(stored))
                     .findFirst());
-            return;
+            return attempts;
         }
         Optional<ProgramFailure> failure = ProgramFailure.of(incident);
+        // When the program ran out of memory or asked for a restart, no pod is a suspect, because a new one would not
+        // help.
         suspect = failure.filter(
                         its -> !its.traits().getOutOfMemory() && incident.burn.getTrigger() != Cause.Trigger.REQUESTED)
                 .flatMap(its -> soleCause(causes(incident), now));
         Optional<CommandError> error = incident.countedError.map(FirstError::getError);
         Attempt.Run run = new Attempt.Run(
-                known.map(first -> first.run().seconds()).orElseGet(() -> ranSeconds(epoch.burntNanos(), incident.at)),
+                known.map(first -> first.run().seconds())
+                        .orElseGet(() -> ranSeconds(attempts, epoch.burntNanos(), incident.at)),
                 error.filter(CommandError::hasStep).map(CommandError::getStep).or(incident.explanation::lastStep),
                 incident.evidence.newStage);
-        if (known.isEmpty()) {
-            history = new History(
-                    IncidentRun.of(now.pods().all()).ids().stream()
-                            .sorted()
-                            .limit(MAX_OWNERS)
-                            .toList(),
-                    history.entries(),
-                    new History.Standstill(0, 0, history.standstill().renewed()));
-        }
-        history = history.with(new Attempt(
+        Attempts earlier = known.isPresent() ? attempts : beforeNewAttempt(attempts, now);
+        return earlier.with(new Attempt(
                 incident.epoch,
                 incident.at.truncatedTo(ChronoUnit.SECONDS),
                 failure.isPresent() ? Attempt.End.FAILED : Attempt.End.INTERRUPTED,
@@ -120,29 +112,34 @@ public final class AttemptRecorder {
                 suspect.map(Attempt.Suspect::of)));
     }
 
-    /** Returns whether the commands that run now would have got further if they were interrupted. */
-    public boolean getsFurther(Evaluation now) {
-        return epoch.fuse() == Fuse.INTACT
-                && history.gotFurther(new Attempt(
-                        epoch.number(),
-                        now.wall(),
-                        Attempt.End.INTERRUPTED,
-                        new Attempt.Run(ranSeconds(now.nowNanos(), now.wall()), Optional.empty(), false),
-                        Attempt.Failure.NONE,
-                        Optional.empty()));
+    /** A new attempt shows that the commands have run, so their wait is over. Its pods may have new owners. */
+    private static Attempts beforeNewAttempt(Attempts attempts, Evaluation now) {
+        List<String> owners = WorkloadRun.of(now.pods().all()).ids().stream()
+                .sorted()
+                .limit(MAX_OWNERS)
+                .toList();
+        return new Attempts(
+                owners,
+                attempts.entries(),
+                new Attempts.Tries(0, 0, attempts.tries().renewed()));
     }
 
-    /** A new leader counts from the end of the last attempt. Without one, it assumes a long run. */
-    private long ranSeconds(long untilNanos, Instant until) {
+    /** Returns for how long the commands of the current epoch have run. */
+    public long runSeconds(Attempts attempts, Evaluation now) {
+        return ranSeconds(attempts, now.nowNanos(), now.wall());
+    }
+
+    /** When another leader saw the start, the run counts from the end of the last attempt, or else as a long one. */
+    private long ranSeconds(Attempts attempts, long untilNanos, Instant until) {
         return Math.max(
                 0,
                 startedNanos
                         .map(since -> Duration.ofNanos(untilNanos - since))
-                        .or(() -> history.runs()
+                        .or(() -> attempts.runs()
                                 .findFirst()
                                 .map(last -> Duration.between(last.attempt().at(), until)))
                         .map(Duration::toSeconds)
-                        .orElse(History.LONG_RUN_SECONDS));
+                        .orElse(Attempts.LONG_RUN_SECONDS));
     }
 
     private static List<String> causes(OpenIncident incident) {

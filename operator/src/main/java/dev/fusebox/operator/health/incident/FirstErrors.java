@@ -1,6 +1,6 @@
 package dev.fusebox.operator.health.incident;
 
-import dev.fusebox.operator.health.ladder.History;
+import dev.fusebox.operator.health.recovery.Attempts;
 import dev.fusebox.proto.v1.CommandError;
 import dev.fusebox.proto.v1.FirstError;
 import java.util.Optional;
@@ -9,11 +9,11 @@ import java.util.Optional;
 final class FirstErrors {
     private FirstErrors() {}
 
-    static FirstError count(long epoch, CommandReport report, History history) {
+    static FirstError count(long epoch, CommandReport report, Attempts attempts) {
         CommandError error = report.failure().getError();
         int repeats = 1
-                + history.runs()
-                        .map(History.Entry::attempt)
+                + attempts.runs()
+                        .map(Attempts.Entry::attempt)
                         .filter(before -> before.epoch() < epoch
                                 && before.failure().repeats().isPresent())
                         .findFirst()

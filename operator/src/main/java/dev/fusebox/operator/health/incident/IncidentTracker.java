@@ -6,11 +6,11 @@ import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.health.input.ReceivedBurn;
 import dev.fusebox.operator.health.input.ReportedValues;
-import dev.fusebox.operator.health.ladder.History;
-import dev.fusebox.operator.health.ladder.Step;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.health.recovery.Attempts;
+import dev.fusebox.operator.health.recovery.Rung;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.WorkloadState;
 import dev.fusebox.proto.v1.Blame;
@@ -44,7 +44,7 @@ public final class IncidentTracker {
     private final Map<Long, EpochEvidence> evidence = new TreeMap<>();
 
     /** The run of the newest incident; empty for a stored one, until the first evaluation. */
-    private Optional<IncidentRun> run = Optional.empty();
+    private Optional<WorkloadRun> run = Optional.empty();
 
     /** Whether another run has begun since the newest incident. Its commands are told nothing of that incident. */
     private boolean runIsOver;
@@ -114,7 +114,7 @@ public final class IncidentTracker {
         OpenIncident incident = OpenIncident.of(number, burns, evidenceOf(number), now);
         newest = Optional.of(incident);
 
-        run = Optional.of(IncidentRun.of(now.pods().all()));
+        run = Optional.of(WorkloadRun.of(now.pods().all()));
         runIsOver = false;
         errorMayBeInherited = false;
         weighedNanos = Optional.empty();
@@ -144,7 +144,7 @@ public final class IncidentTracker {
     }
 
     /** Collects evidence, and explains the newest incident again, also after the next epoch has begun. */
-    public void weigh(Evaluation now, WorkloadState workload, History history) {
+    public void weigh(Evaluation now, WorkloadState workload, Attempts attempts) {
         evidence.keySet().removeIf(known -> known != epoch.number() && of(known).isEmpty());
         EpochEvidence current = evidenceOf(epoch.number());
         current.firstToLeave = current.firstToLeave.or(epoch.ended()::firstToLeave);
@@ -160,18 +160,18 @@ public final class IncidentTracker {
                     .forEach(vote -> current.votes.add(uid, vote)));
         }
         newest.ifPresent(incident -> addBurns(incident, now));
-        // The exits and evictions that a step of the ladder brings about are no cause.
+        // Once a pod has been replaced or the job handed over, the cause stays, because the exits that follow are none.
         newest.filter(incident -> incident.evidence.changed
-                        && history.of(incident.epoch)
-                                        .flatMap(History.Entry::next)
-                                        .orElse(Step.RESTART)
-                                == Step.RESTART)
+                        && attempts.of(incident.epoch)
+                                        .flatMap(Attempts.Entry::next)
+                                        .orElse(Rung.RESTART)
+                                == Rung.RESTART)
                 .ifPresent(incident -> {
                     incident.explain();
                     Optional.ofNullable(incident.explanation.times().get(TimelineEvent.COMMAND_FAILED))
                             .filter(nanos -> !incident.isRestored() && timeLost.hasStoodStillSince(nanos))
                             .ifPresent(nanos -> timeLost.beganBy(incident.epoch, nanos, now));
-                    incident.countError(history);
+                    incident.countError(attempts);
                 });
         newest.ifPresent(incident -> addContainerEnds(incident, now.nowNanos()));
         if (runIsOver || workload == WorkloadState.SUSPENDED) {
@@ -206,13 +206,13 @@ public final class IncidentTracker {
     public void observeRun(GroupPods pods) {
         if (run.isEmpty()) {
             // A group loses its fuse with its last pod, so the present pods may be those of any run.
-            run = Optional.of(IncidentRun.of(epoch.fuse() == Fuse.NONE ? List.of() : pods.all()));
+            run = Optional.of(WorkloadRun.of(epoch.fuse() == Fuse.NONE ? List.of() : pods.all()));
             // The job may have been created again since the incident. Only the pods that it names prove its run.
             List<PodFact> named = newest.stream()
                     .flatMap(incident -> incident.burn.getSubjectsList().stream())
                     .flatMap(uid -> Stream.ofNullable(pods.byUid().get(uid)))
                     .toList();
-            errorMayBeInherited = IncidentRun.of(named).isSucceededBy(pods.selected());
+            errorMayBeInherited = WorkloadRun.of(named).isSucceededBy(pods.selected());
         }
         runIsOver = runIsOver || run.orElseThrow().isSucceededBy(pods.selected());
     }
@@ -235,6 +235,29 @@ public final class IncidentTracker {
 
     private Optional<FirstError> errorOfThisRun() {
         return ofThisRun().filter(incident -> !errorMayBeInherited).flatMap(incident -> incident.firstError);
+    }
+
+    /** Returns whether the agents have ended the current epoch because no process showed a sign of life. */
+    public boolean burntAsLifeless() {
+        return ofThisRun()
+                .filter(last -> last.epoch == epoch.number() && last.burn.getLifelessLimitSeconds() > 0)
+                .isPresent();
+    }
+
+    /** Returns whether the job is known to have made progress before its last incident. */
+    public boolean showsProgress() {
+        return timeLost.awaitsProgressSince().isPresent()
+                || ofThisRun()
+                        .filter(last -> last.timeline.has(TimelineEvent.LAST_PROGRESS))
+                        .isPresent();
+    }
+
+    /** Returns the epoch of the newest incident, if its cause names the pod with that UID. */
+    public Optional<GroupEpoch> burnAbout(String uid) {
+        return newest.filter(incident ->
+                        incident.explanation.cause().getSubjectsList().contains(uid))
+                .map(incident ->
+                        epoch.groupEpoch().toBuilder().setEpoch(incident.epoch).build());
     }
 
     /** Returns how the program has ended the current epoch, if it has. */

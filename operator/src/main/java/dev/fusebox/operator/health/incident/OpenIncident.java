@@ -2,7 +2,7 @@ package dev.fusebox.operator.health.incident;
 
 import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.ReceivedBurn;
-import dev.fusebox.operator.health.ladder.History;
+import dev.fusebox.operator.health.recovery.Attempts;
 import dev.fusebox.operator.roster.WorkloadState;
 import dev.fusebox.proto.ReleasedPhrases;
 import dev.fusebox.proto.v1.Cause;
@@ -110,12 +110,12 @@ final class OpenIncident {
     }
 
     /** Takes the first error from the finding. A stored one stays, because the last leader had more reports. */
-    void countError(History history) {
+    void countError(Attempts attempts) {
         explanation
                 .finding()
                 .filter(any -> stored.flatMap(Incident::firstError).isEmpty())
                 .ifPresent(found -> {
-                    countedError = found.error().map(report -> FirstErrors.count(epoch, report, history));
+                    countedError = found.error().map(report -> FirstErrors.count(epoch, report, attempts));
                     // The roster's first error is what ends a job that is given up, so it is needed also if it is a
                     // victim's.
                     firstError = countedError.filter(first -> found.namesError() || first.getGivenUp());

@@ -23,7 +23,7 @@ public record ProgramFailure(String podName, int exitCode, boolean killed, Error
         FailureKind how = incident.explanation.how();
         int limit = incident.burn.getLifelessLimitSeconds();
         if (incident.countedError.isEmpty()
-                && (!WITHOUT_EXIT.contains(how) || (limit > 0 && limit < LimitMemory.MAX_SECONDS))) {
+                && (!WITHOUT_EXIT.contains(how) || (limit > 0 && limit < LearntLimits.MAX_SECONDS))) {
             return Optional.empty();
         }
         Optional<CommandReport> report = incident.explanation.finding().flatMap(Finding::error);

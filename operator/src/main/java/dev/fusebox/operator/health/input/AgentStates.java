@@ -158,7 +158,15 @@ public final class AgentStates {
      * @param lastMessageNanos when the last message arrived
      * @param applicationFailed whether the agent last reported its application as failed
      */
-    public record Connection(boolean attached, long sinceNanos, long lastMessageNanos, boolean applicationFailed) {}
+    public record Connection(boolean attached, long sinceNanos, long lastMessageNanos, boolean applicationFailed) {
+        /** An agent sends a summary every 10 s, so one that is silent for this long has missed its turn. */
+        private static final long FRESH_REPORT_NANOS = 15_000_000_000L;
+
+        /** Returns whether the agent has a stream, and has reported lately. */
+        public boolean isHeardAt(long nowNanos) {
+            return attached && nowNanos - lastMessageNanos < FRESH_REPORT_NANOS;
+        }
+    }
 
     /**
      * The result of an agent's peer probes, its attempts to connect to a member that was declared failed.

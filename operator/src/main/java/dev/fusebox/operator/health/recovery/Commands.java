@@ -1,51 +1,74 @@
 package dev.fusebox.operator.health.recovery;
 
-import dev.fusebox.operator.health.epoch.CurrentEpoch;
-import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.Supervisor;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.SupervisorReport;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What the pods and supervisors of a group show of its commands. Pure. */
-record Commands(CurrentEpoch epoch, AgentStates agentStates) {
-    /** A hand-written command, or one of an earlier release, would keep waiting for the members that have exited. */
-    boolean takeAdvice(List<PodFact> pods) {
-        return pods.stream().anyMatch(this::takesAdvice)
-                && pods.stream()
+/**
+ * Answers questions about the commands in a group's pods. A command runs under a supervisor, {@code fusebox-run}. If
+ * the label {@code fusebox.dev/run} has put the supervisor there, the command is <em>wrapped</em>, and the operator
+ * can tell it to exit.
+ */
+public record Commands(Observation seen) {
+
+    /**
+     * Returns whether the job can be handed over. If one supervisor is hand-written or of an early release, it cannot,
+     * because that supervisor would keep waiting for the members that have exited.
+     */
+    public boolean allTakeAdvice() {
+        return seen.livePods().stream().anyMatch(this::takesAdvice)
+                && seen.livePods().stream()
                         .filter(pod -> pod.command().supervised())
                         .allMatch(pod -> pod.command().wrapped().isPresent()
-                                && (takesAdvice(pod) || !agentStates.isAttached(pod.uid())));
+                                && (takesAdvice(pod) || !seen.agents().isAttached(pod)));
     }
 
-    /** Returns whether the pod's present supervisor has run a command. */
-    boolean hasRun(PodFact pod) {
-        return takesAdvice(pod)
-                && reports(pod)
-                        .anyMatch(report -> report.getEpoch() > 0
-                                && report.getEpoch() <= epoch.number()
-                                && report.getState() != SupervisorReport.State.ENDED);
-    }
-
-    boolean waits(PodFact pod) {
-        return takesAdvice(pod)
-                && agentStates.supervisors(pod.uid()).state(pod, epoch.spec().key()) == Supervisor.WAITING;
-    }
-
-    int userLimit(List<PodFact> pods) {
-        return pods.stream()
+    /** Returns the number of failures that the user's own options allow; 0 if the user has set none. */
+    public int userLimit() {
+        return seen.livePods().stream()
                 .flatMap(this::reports)
                 .mapToInt(SupervisorReport::getFailureLimit)
                 .max()
                 .orElse(0);
     }
 
-    private boolean takesAdvice(PodFact pod) {
-        return pod.command().wrapped().isPresent() && agentStates.takesAdvice(pod.uid());
+    /** Returns the live pods with a wrapped command. */
+    public List<PodFact> wrappedPods() {
+        return seen.livePods().stream()
+                .filter(pod -> pod.command().wrapped().isPresent())
+                .toList();
     }
 
-    private Stream<SupervisorReport> reports(PodFact pod) {
-        return agentStates.supervisors(pod.uid()).of(epoch.spec().key());
+    /** Returns whether the pod's present supervisor has run a wrapped command, and has not exited. */
+    boolean hasRun(PodFact pod) {
+        return takesAdvice(pod)
+                && reports(pod)
+                        .anyMatch(report -> report.getEpoch() > 0
+                                && report.getEpoch() <= seen.epoch().number()
+                                && report.getState() != SupervisorReport.State.ENDED);
+    }
+
+    /** Returns whether the pod's wrapped command waits for an epoch. */
+    boolean waits(PodFact pod) {
+        return takesAdvice(pod) && state(pod) == Supervisor.WAITING;
+    }
+
+    /** Returns whether the pod has a supervisor, wrapped or hand-written. */
+    boolean isSupervised(PodFact pod) {
+        return seen.agents().supervisors(pod).supervise(pod, seen.spec().key());
+    }
+
+    Supervisor state(PodFact pod) {
+        return seen.agents().supervisors(pod).state(pod, seen.spec().key());
+    }
+
+    Stream<SupervisorReport> reports(PodFact pod) {
+        return seen.agents().supervisors(pod).of(seen.spec().key());
+    }
+
+    private boolean takesAdvice(PodFact pod) {
+        return pod.command().wrapped().isPresent() && seen.agents().takesAdvice(pod);
     }
 }

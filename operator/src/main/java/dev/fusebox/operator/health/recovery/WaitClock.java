@@ -1,53 +1,116 @@
 package dev.fusebox.operator.health.recovery;
 
-import dev.fusebox.operator.health.ladder.HandOver;
-import dev.fusebox.operator.health.model.Since;
+import dev.fusebox.operator.health.epoch.GroupPhase;
+import dev.fusebox.operator.health.input.NodeState;
+import dev.fusebox.operator.health.model.PodUids;
+import dev.fusebox.operator.roster.PodFact;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.Optional;
+import java.util.List;
 import java.util.Set;
 
-/** Measures for how long a job's commands have waited for an epoch that nothing brings closer. Not thread-safe. */
-final class WaitClock {
-    private final Since starting = new Since();
-    private Set<String> startingPods = Set.of();
-    private Optional<Long> runsSinceNanos = Optional.empty();
-    private Duration waited;
-    private Set<String> knownPods = Set.of();
+/**
+ * Measures for how long the commands of a job that has run before have waited for an epoch that nothing brings closer.
+ * The clock stands while something is under way that may end the wait: a save, the fence time, a repair, or a pod's
+ * start. It also stands while the group is paused, or the operator has no leader.
+ *
+ * @param afterEpoch the epoch of the job's last run, after which this wait began
+ * @param wasIntact whether a created group has had an intact epoch; its pods may all be deleted without an attempt
+ * @param pods the UIDs of the job's live pods
+ * @param waited the time counted before {@code counting} began
+ * @param startingPods the UIDs of the pods that are starting on ready nodes
+ * @param starting runs while the same pods are starting
+ */
+record WaitClock(
+        long afterEpoch,
+        boolean wasIntact,
+        Set<String> pods,
+        Duration waited,
+        Stopwatch counting,
+        Set<String> startingPods,
+        Stopwatch starting) {
 
-    WaitClock(int storedMinutes) {
-        waited = Duration.ofMinutes(storedMinutes);
+    /** A pod's start, with the pull of a large image and its init containers, may take this long before it counts. */
+    private static final long START_SECONDS = 2_700;
+
+    /** Continues the wait that the status has stored. */
+    static WaitClock restored(Attempts attempts) {
+        Duration waited = Duration.ofMinutes(attempts.tries().waitedMinutes());
+        return new WaitClock(
+                lastRunEpoch(attempts), false, Set.of(), waited, Stopwatch.STOPPED, Set.of(), Stopwatch.STOPPED);
     }
 
-    /** Begins the wait anew if none of the group's pods is left: new pods for all are what a hand-over would bring. */
-    void follow(Set<String> pods) {
-        if (!knownPods.isEmpty() && Collections.disjoint(knownPods, pods)) {
-            waited = Duration.ZERO;
-            runsSinceNanos = Optional.empty();
-        }
-        knownPods = pods;
+    /** Returns whether the commands have run since this wait began. */
+    boolean isOver(Observation seen, Attempts attempts) {
+        return seen.isIntact() || afterEpoch != lastRunEpoch(attempts);
+    }
+
+    WaitClock reset(Attempts attempts) {
+        return new WaitClock(
+                lastRunEpoch(attempts),
+                wasIntact,
+                Set.of(),
+                Duration.ZERO,
+                Stopwatch.STOPPED,
+                Set.of(),
+                Stopwatch.STOPPED);
     }
 
     /**
-     * Returns the seconds that count now. A start is taken to progress until it has outlasted the longest wait.
+     * Moves the clock on. When none of the earlier pods is left, the wait begins anew, because new pods for all are what
+     * a hand-over would bring.
      *
-     * @param runs false while the clock stands for another reason
-     * @param pods the UIDs of the pods that are starting on live nodes
+     * @param awaitsRoom whether a moved pod looks for a node, which a {@link TaintRule} limits
      */
-    long update(boolean runs, Set<String> pods, long nowNanos) {
-        waited = waited.plusNanos(nowNanos - runsSinceNanos.orElse(nowNanos));
-        runsSinceNanos = runs && pods.isEmpty() ? Optional.of(nowNanos) : Optional.empty();
-        starting.update(runs && !pods.isEmpty() && pods.equals(startingPods), nowNanos);
-        startingPods = pods;
-        if (runsSinceNanos.isPresent()) {
+    WaitClock follow(Observation seen, Attempts attempts, boolean awaitsRoom) {
+        long now = seen.nowNanos();
+        List<PodFact> live = seen.livePods();
+        boolean hasBeenIntact = wasIntact
+                || (seen.isIntact()
+                        && live.stream().anyMatch(pod -> pod.command().rules().size() > 0));
+        boolean waits = (hasBeenIntact || !attempts.equals(Attempts.EMPTY)) && !awaitsRoom && nothingIsUnderWay(seen);
+        Set<String> uids = PodUids.uids(live);
+        Set<String> startingNow = PodUids.uids(live.stream()
+                .filter(pod -> waits
+                        && seen.nodes().state(pod.node()) == NodeState.READY
+                        && !pod.command().running())
+                .toList());
+        boolean allAreNew = !pods.isEmpty() && Collections.disjoint(pods, uids);
+        return new WaitClock(
+                afterEpoch,
+                hasBeenIntact,
+                uids,
+                allAreNew ? Duration.ZERO : waited.plus(counting.elapsed(now)),
+                Stopwatch.STOPPED.runningIf(waits && startingNow.isEmpty(), now),
+                startingNow,
+                starting.runningIf(!startingNow.isEmpty() && startingNow.equals(startingPods), now));
+    }
+
+    private static boolean nothingIsUnderWay(Observation seen) {
+        return seen.leading()
+                && !seen.barrier().commandsMayRun()
+                && (seen.isGathering() || seen.epoch().phase() == GroupPhase.FORMING)
+                && !seen.repairs().underWay()
+                && seen.spec().remediation().pauseRequests().isEmpty()
+                && seen.livePods().stream().anyMatch(seen.commands()::waits)
+                && seen.commands().allTakeAdvice();
+    }
+
+    /** Returns the seconds that count towards a hand-over now; 0 while the clock stands. */
+    long seconds(long nowNanos) {
+        if (counting.isRunning()) {
             return waited.toSeconds();
         }
-        return starting.hasLasted(HandOver.LONGEST_WAIT_SECONDS, nowNanos)
-                ? starting.length(nowNanos).toSeconds()
+        return starting.hasReached(START_SECONDS, nowNanos)
+                ? starting.elapsed(nowNanos).toSeconds()
                 : 0;
     }
 
     int minutes() {
         return (int) waited.toMinutes();
+    }
+
+    private static long lastRunEpoch(Attempts attempts) {
+        return attempts.runs().findFirst().map(entry -> entry.attempt().epoch()).orElse(0L);
     }
 }

@@ -9,12 +9,12 @@ import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.IncidentDetails;
 import dev.fusebox.operator.health.incident.TimeLost;
-import dev.fusebox.operator.health.ladder.History;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.StoredFence;
 import dev.fusebox.operator.health.model.Vote;
+import dev.fusebox.operator.health.recovery.Attempts;
 import dev.fusebox.operator.status.StatusComposer;
 import dev.fusebox.operator.status.StoredAttempts;
 import dev.fusebox.proto.ReleasedPhrases;
@@ -50,7 +50,7 @@ public final class StatusReader {
                 status.map(s -> s.fence).filter(fence -> fence.pods != null).map(StatusReader::fence),
                 status.map(s -> s.recovery)
                         .map(stored -> StoredAttempts.read(stored, StatusReader::instant))
-                        .orElse(History.EMPTY),
+                        .orElse(Attempts.EMPTY),
                 StatusComposer.isDegraded(status));
     }
 

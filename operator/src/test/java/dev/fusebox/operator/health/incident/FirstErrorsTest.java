@@ -2,8 +2,8 @@ package dev.fusebox.operator.health.incident;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.ladder.Attempt;
-import dev.fusebox.operator.health.ladder.History;
+import dev.fusebox.operator.health.recovery.Attempt;
+import dev.fusebox.operator.health.recovery.Attempts;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.proto.v1.CommandError;
 import dev.fusebox.proto.v1.CommandFailure;
@@ -16,7 +16,7 @@ class FirstErrorsTest {
     @ParameterizedTest
     @CsvSource({"7, 1, 3", "7, 0, 3", "6, 1, 1", "7, 2, 1"})
     void countGoesOnFromTheHistoryOnlyAtTheSameStepAndExitCode(long step, int exitCode, int repeats) {
-        History history = History.EMPTY.with(new Attempt(
+        Attempts history = Attempts.EMPTY.with(new Attempt(
                 1,
                 Instant.EPOCH,
                 Attempt.End.FAILED,

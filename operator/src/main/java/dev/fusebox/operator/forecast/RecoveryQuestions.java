@@ -1,0 +1,55 @@
+package dev.fusebox.operator.forecast;
+
+import dev.fusebox.operator.health.recovery.Attempt;
+import dev.fusebox.operator.health.recovery.Attempts;
+import dev.fusebox.operator.health.recovery.JobFailure;
+import dev.fusebox.operator.health.recovery.RecoveryTable;
+import dev.fusebox.operator.health.recovery.Remedy;
+import dev.fusebox.operator.health.recovery.Rung;
+import dev.fusebox.operator.health.recovery.WorkloadLimits;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.rules.RemovalId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Tells the forecast how a job would recover from faults that have not happened to one of its pods. It asks the code
+ * that would decide, so that forecast and recovery cannot drift apart. Pure.
+ */
+record RecoveryQuestions(PodFact pod) {
+
+    /** Returns whether the pod would stay if it were lost, because an eviction would end its workload. */
+    boolean keepsLostPod() {
+        return !WorkloadLimits.survivesEvictions(pod, 1);
+    }
+
+    /** Returns whether the pod would leave a node on which its predecessor had failed in the same way. */
+    boolean leavesBadNode(Evictions evictions) {
+        Attempt last = crash(2, Attempt.Suspect.of(pod));
+        Attempts attempts = Attempts.EMPTY
+                .with(crash(1, new Attempt.Suspect("", RemovalId.rankOf(pod), pod.node())))
+                .with(last);
+        JobFailure failure = new JobFailure(
+                attempts,
+                last,
+                List.of(pod),
+                Optional.empty(),
+                Optional.of(new JobFailure.Suspect(pod, false, false)),
+                0,
+                Set.of());
+        return evictions.refusal().isEmpty()
+                && RecoveryTable.COMPLETE.remedyFor(failure).map(Remedy::rung).equals(Optional.of(Rung.ANOTHER_NODE));
+    }
+
+    /** Returns whether the new pod, which comes before another node, would use up the workload's last eviction. */
+    boolean hasOneEvictionLeft() {
+        return pod.command().rules().newPod().evictionsLeft() == 1;
+    }
+
+    private static Attempt crash(long epoch, Attempt.Suspect suspect) {
+        return new Attempt(
+                epoch, Instant.EPOCH, Attempt.End.FAILED, Attempt.Run.NONE, Attempt.Failure.NONE, Optional.of(suspect));
+    }
+}

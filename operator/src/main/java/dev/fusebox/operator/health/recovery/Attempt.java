@@ -1,0 +1,112 @@
+package dev.fusebox.operator.health.recovery;
+
+import dev.fusebox.operator.health.model.StoredFence;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.rules.RemovalId;
+import dev.fusebox.operator.rules.RepairHistory;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * One entry in a job's record: a run of its commands from the start of an epoch to its end, or a pod that was replaced
+ * because it did not answer.
+ *
+ * @param at when it ended
+ * @param suspect the pod that alone has caused the end, in a way that may come from the pod or from its node
+ */
+public record Attempt(long epoch, Instant at, End end, Run run, Failure failure, Optional<Suspect> suspect) {
+
+    /** What has ended an attempt. The status stores the names. */
+    public enum End {
+        /** The program has exited, hung, failed its check, or asked for a restart. */
+        FAILED,
+        /** Something outside of the program has, such as a drain, a lost node, or a pause that may have been healthy. */
+        INTERRUPTED,
+        /** The pod did not answer on a live node, and was replaced. */
+        UNANSWERED
+    }
+
+    /**
+     * How far the program got.
+     *
+     * @param step the last training step that it reported
+     * @param newStage whether its count of steps began anew during the run
+     */
+    public record Run(long seconds, Optional<Long> step, boolean newStage) {
+        public static final Run NONE = new Run(0, Optional.empty(), false);
+
+        /** Two runs take about the same time if they differ by at most this, or by a fifth. */
+        private static final long JITTER_SECONDS = 5;
+
+        boolean outlasts(Run other) {
+            return seconds - other.seconds > other.toleranceSeconds();
+        }
+
+        boolean takesAsLongAs(Run other) {
+            return Math.abs(seconds - other.seconds) <= other.toleranceSeconds();
+        }
+
+        private long toleranceSeconds() {
+            return Math.max(JITTER_SECONDS, seconds / 5);
+        }
+    }
+
+    /**
+     * The error, without its text.
+     *
+     * @param fingerprint a hash that is equal for exceptions that differ only in numbers
+     * @param exitCode 0 if it is unknown
+     * @param repeats the count of {@code --give-up-after}; empty unless a command has reported the error
+     */
+    public record Failure(int fingerprint, int exitCode, Optional<Integer> repeats) {
+        public static final Failure NONE = new Failure(0, 0, Optional.empty());
+
+        /** Returns whether the codes are equal. An unknown exit code matches any. */
+        public boolean hasExitCode(int code) {
+            return exitCode == code || exitCode == 0 || code == 0;
+        }
+    }
+
+    /**
+     * A pod, in the short form that the status stores.
+     *
+     * @param pod a hash of its UID
+     * @param rank a hash of its place in the workload, which its successor shares
+     */
+    public record Suspect(String pod, String rank, String node) {
+        public static Suspect of(PodFact pod) {
+            return new Suspect(StoredFence.hash(pod.uid()), RemovalId.rankOf(pod), pod.node());
+        }
+    }
+
+    /** Returns the attempt of a pod that does not answer. */
+    static Attempt unanswered(long epoch, Instant at, PodFact pod) {
+        return new Attempt(epoch, at, End.UNANSWERED, Run.NONE, Failure.NONE, Optional.of(Suspect.of(pod)));
+    }
+
+    boolean hasSameErrorAs(Attempt other) {
+        return end == other.end
+                && failure.fingerprint == other.failure.fingerprint
+                && failure.hasExitCode(other.failure.exitCode);
+    }
+
+    /** Returns whether this attempt had the error of the later one, within the six hours for which errors count. */
+    boolean isRepeatedBy(Attempt later) {
+        return hasSameErrorAs(later) && later.at.isBefore(at.plusSeconds(RepairHistory.MEMORY_SECONDS));
+    }
+
+    boolean isOn(String node) {
+        return suspect.filter(pod -> pod.node.equals(node)).isPresent();
+    }
+
+    boolean isOfRank(String rank) {
+        return suspect.filter(pod -> pod.rank.equals(rank)).isPresent();
+    }
+
+    /** Returns whether both describe one event, of which late reports may have changed the details. */
+    boolean isVersionOf(Attempt other) {
+        return end == End.UNANSWERED || other.end == End.UNANSWERED
+                ? end == other.end && suspect.equals(other.suspect)
+                : epoch == other.epoch;
+    }
+}

@@ -1,0 +1,158 @@
+package dev.fusebox.operator.health.recovery;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The record of a job's latest attempts, oldest first, which answers whether the job still gets anywhere. {@code
+ * status.recovery} stores it, so it outlives the job's pods and the operator's leader.
+ *
+ * @param owners the UIDs of the pods' owners, by which this job is told from a later one of the same name
+ */
+public record Attempts(List<String> owners, List<Entry> entries, Tries tries) {
+    public static final Attempts EMPTY = new Attempts(List.of(), List.of(), Tries.NONE);
+    public static final int MAX_ENTRIES = 16;
+
+    /** A program that has run this long has probably saved some work. */
+    public static final long LONG_RUN_SECONDS = 3_600;
+
+    /**
+     * An attempt with the counts up to it, so that older entries can be dropped.
+     *
+     * @param streak the failures in a row that got no further, with the first of them
+     * @param highestStep the training step that a later attempt has to pass
+     * @param next the rung that has followed; empty while commands still end, whose reports can change the attempt
+     */
+    public record Entry(Attempt attempt, int streak, Optional<Long> highestStep, Optional<Rung> next) {
+        boolean ledTo(Rung rung) {
+            return next.equals(Optional.of(rung));
+        }
+    }
+
+    /**
+     * What has been tried for a job that does not start again.
+     *
+     * @param waitedMinutes how long the commands have waited for an epoch since the last hand-over
+     * @param handOvers since the commands last ran
+     * @param renewed whether a lifeless job has got new pods since its last progress
+     */
+    public record Tries(int waitedMinutes, int handOvers, boolean renewed) {
+        public static final Tries NONE = new Tries(0, 0, false);
+    }
+
+    /** Adds the attempt, in the place of an earlier version of it. */
+    public Attempts with(Attempt attempt) {
+        Attempts earlier = before(attempt);
+        int index = earlier.entries.size();
+        List<Entry> all = new ArrayList<>(entries);
+        Optional<Rung> next = index < all.size() ? all.remove(index).next : Optional.empty();
+        all.add(index, earlier.count(attempt, next));
+        return with(all.subList(Math.max(0, all.size() - MAX_ENTRIES), all.size()));
+    }
+
+    /** Records that the rung has followed the attempt, unless a higher one has. */
+    Attempts with(Attempt attempt, Rung next) {
+        return with(entries.stream()
+                .map(entry -> entry.attempt.isVersionOf(attempt)
+                        ? new Entry(
+                                entry.attempt,
+                                entry.streak,
+                                entry.highestStep,
+                                Stream.concat(entry.next.stream(), Stream.of(next))
+                                        .max(Comparator.naturalOrder()))
+                        : entry)
+                .toList());
+    }
+
+    /** Records that the rung has followed the run of that epoch, if there was one. */
+    Attempts withRung(long epoch, Rung next) {
+        return of(epoch).map(entry -> with(entry.attempt, next)).orElse(this);
+    }
+
+    Attempts withWait(int waitedMinutes, int handOvers) {
+        return new Attempts(owners, entries, new Tries(waitedMinutes, handOvers, tries.renewed));
+    }
+
+    Attempts withRenewed(boolean renewed) {
+        return new Attempts(owners, entries, new Tries(tries.waitedMinutes, tries.handOvers, renewed));
+    }
+
+    private Attempts with(List<Entry> all) {
+        return new Attempts(owners, List.copyOf(all), tries);
+    }
+
+    private Entry count(Attempt attempt, Optional<Rung> next) {
+        boolean further = gotFurther(attempt);
+        int streak = further ? 0 : streak();
+        Optional<Long> highest = attempt.run()
+                .step()
+                .filter(step -> further || attempt.run().newStage())
+                .or(this::highestStep);
+        return new Entry(attempt, attempt.end() == Attempt.End.FAILED ? streak + 1 : streak, highest, next);
+    }
+
+    /**
+     * Returns whether an attempt that follows these may have got the job further. With steps, it must pass the highest
+     * one. Without steps, it has got further unless it looks like a repetition of the last failure.
+     */
+    boolean gotFurther(Attempt attempt) {
+        Attempt.Run run = attempt.run();
+        boolean ranLong = run.seconds() >= LONG_RUN_SECONDS;
+        Optional<Attempt> last = failures().map(Entry::attempt).findFirst();
+        boolean alike = last.filter(failed -> attempt.hasSameErrorAs(failed) && run.takesAsLongAs(failed.run()))
+                .isPresent();
+        if (run.step().isPresent() && !run.newStage()) {
+            int order = highestStep().map(run.step().get()::compareTo).orElse(1);
+            // When a long run ends at a lower step, it counts as further, because it may be in a later stage whose
+            // beginning no leader has seen.
+            return order > 0 || (order < 0 && ranLong && !alike);
+        }
+        boolean beforeFirstStep = run.step().isEmpty() && highestStep().isPresent();
+        return ranLong
+                || last.map(failed -> run.outlasts(failed.run())).orElse(true)
+                || (attempt.end() == Attempt.End.FAILED && !beforeFirstStep && !alike);
+    }
+
+    /** Returns the run of that epoch. */
+    public Optional<Entry> of(long epoch) {
+        return runs().filter(entry -> entry.attempt.epoch() == epoch).findFirst();
+    }
+
+    /** Returns the runs, newest first. Pods that did not answer are left out. */
+    public Stream<Entry> runs() {
+        return entries.reversed().stream().filter(entry -> entry.attempt.end() != Attempt.End.UNANSWERED);
+    }
+
+    /** Returns the record as it was before the attempt. */
+    Attempts before(Attempt attempt) {
+        return with(entries.stream()
+                .takeWhile(entry -> !entry.attempt.isVersionOf(attempt))
+                .toList());
+    }
+
+    /** Returns the number of failures in a row that got no further, with the first of them. */
+    int streak() {
+        return runs().findFirst().map(Entry::streak).orElse(0);
+    }
+
+    /** Returns the failures that no remedy has cured so far, newest first. */
+    List<Entry> uncured() {
+        return failures().limit(streak()).toList();
+    }
+
+    /** Returns how often the rung has been tried against the {@linkplain #uncured uncured failures}. */
+    long timesTried(Rung rung) {
+        return uncured().stream().filter(entry -> entry.ledTo(rung)).count();
+    }
+
+    Optional<Long> highestStep() {
+        return runs().findFirst().flatMap(Entry::highestStep);
+    }
+
+    private Stream<Entry> failures() {
+        return runs().filter(entry -> entry.attempt.end() == Attempt.End.FAILED);
+    }
+}

@@ -1,0 +1,120 @@
+package dev.fusebox.operator.health.recovery;
+
+import dev.fusebox.operator.health.input.NodeState;
+import dev.fusebox.operator.health.input.Supervisor;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.rules.RemovalId;
+import dev.fusebox.operator.rules.RepairHistory;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Which pods of a job are in contact with the operator and with each other, at one search for lost pods. The {@link
+ * LostPodRule rows} and their {@link LostPodGuards guards} ask it.
+ *
+ * @param heard the live pods whose agents report to the operator
+ * @param hearsTooFew whether those are fewer than half of the started pods
+ * @param mostAreSilent whether most pods fail each other's probes; two that do may have a single fault between them
+ * @param repairs the group's recent repairs
+ */
+record JobContact(
+        Observation seen,
+        Attempts attempts,
+        Agents.Verdicts verdicts,
+        Silences silences,
+        List<PodFact> heard,
+        boolean hearsTooFew,
+        boolean mostAreSilent,
+        RepairHistory repairs) {
+
+    /** A pod must fail its peers' probes for this long, so that a short fault of the network replaces nothing. */
+    private static final long SILENCE_SECONDS = 30;
+
+    /** Takes the pods whose agents have started. */
+    static JobContact of(
+            Observation seen, Attempts attempts, Agents.Verdicts verdicts, Silences silences, List<PodFact> started) {
+        List<PodFact> live = started.stream().filter(PodFact::live).toList();
+        List<PodFact> heard = live.stream().filter(seen.agents()::isHeard).toList();
+        return new JobContact(
+                seen,
+                attempts,
+                verdicts,
+                silences,
+                heard,
+                2 * heard.size() < live.size(),
+                live.stream().filter(silences::isSilent).count() > Math.max(2, live.size() / 2),
+                seen.repairs()
+                        .made()
+                        .orElseGet(() -> RepairHistory.empty(seen.spec()))
+                        .current(seen.spec(), seen.wall()));
+    }
+
+    /**
+     * Returns whether the job cannot go on with the pod as it is, or has gone on without it. A pod that has only lost its
+     * kubelet can still work, and so can one that has only lost the operator in an intact epoch.
+     */
+    boolean waitsFor(PodFact pod) {
+        boolean heardNow = seen.agents().isHeard(pod);
+        if (!pod.live() || (isPoweredOff(pod) && !heardNow)) {
+            return true;
+        }
+        if (heardNow && !silences.isSilent(pod)) {
+            Supervisor supervisor = seen.commands().state(pod);
+            boolean needsKubelet = supervisor == Supervisor.EXPECTED || supervisor == Supervisor.ENDED;
+            return !seen.isIntact() && (needsKubelet || hasLostItsNodeObject(pod));
+        }
+        boolean leftOut =
+                verdicts.accused().contains(pod.uid()) || !seen.agents().isInEpoch(pod);
+        return !seen.isIntact() || (leftOut && (!pod.running() || hasStayedSilent(pod)));
+    }
+
+    boolean hasStayedSilent(PodFact pod) {
+        return silences.silentSeconds(pod, seen.nowNanos()) >= SILENCE_SECONDS;
+    }
+
+    long disconnectedSeconds(PodFact pod) {
+        return silences.disconnectedSeconds(pod, seen.nowNanos());
+    }
+
+    boolean isPoweredOff(PodFact pod) {
+        return seen.nodes().state(pod.node()) == NodeState.OFF;
+    }
+
+    /** When the operator knows no Node at all, it does not watch them, so none counts as deleted. */
+    boolean hasLostItsNodeObject(PodFact pod) {
+        return seen.nodes().named(pod.node()).isEmpty() && !seen.nodes().all().isEmpty();
+    }
+
+    /** Returns the id under which a leader has already evicted the pod as lost. */
+    Optional<RemovalId> recordedRemoval(PodFact pod) {
+        return repairs.actions().stream()
+                .filter(entry -> entry.uid().equals(pod.uid()))
+                .flatMap(entry -> entry.removal().stream())
+                .filter(id -> id.kind() == RemovalId.Kind.REPLACE)
+                .findFirst();
+    }
+
+    RemovalId removalId(PodFact pod) {
+        return recordedRemoval(pod)
+                .orElseGet(() -> new RemovalId(
+                        RemovalId.Kind.REPLACE, seen.epoch().number(), RemovalId.rankOf(pod), nextRound(pod)));
+    }
+
+    /** Returns 1 plus the number of replacements in a row that the pod's rank has had without running a command. */
+    int nextRound(PodFact pod) {
+        return 1
+                + repairs.latest(RemovalId.Kind.REPLACE, RemovalId.rankOf(pod), seen.wall())
+                        .filter(last -> !hasRunSince(pod, last.at()))
+                        .flatMap(RepairHistory.Entry::removal)
+                        .map(RemovalId::round)
+                        .orElse(0);
+    }
+
+    /** When this leader has never heard the pod, a burn after the replacement shows that the pod had an epoch. */
+    private boolean hasRunSince(PodFact pod, Instant replaced) {
+        return seen.agents().hasConnected(pod)
+                ? seen.commands().reports(pod).anyMatch(report -> report.getEpoch() > 0)
+                : verdicts.lastBurn().filter(burn -> burn.isAfter(replaced)).isPresent();
+    }
+}

@@ -1,0 +1,100 @@
+package dev.fusebox.operator.health.recovery;
+
+import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.PodFact;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * A failure of the job's program, once all its commands have ended: the input of each {@link FailureRule}.
+ *
+ * @param attempts the job's record, which ends with {@code attempt}
+ * @param pods the job's live pods
+ * @param userLimit the number of failures that the user's own options allow; 0 if the user has set none
+ * @param barred the rungs that the group's settings exclude, or that were refused for this failure
+ */
+public record JobFailure(
+        Attempts attempts,
+        Attempt attempt,
+        List<PodFact> pods,
+        Optional<Culprit> culprit,
+        Optional<Suspect> suspect,
+        int userLimit,
+        Set<Rung> barred) {
+
+    /**
+     * The live pod whose command failed first.
+     *
+     * @param exitCode the command's own; 0 if it did not exit by itself
+     * @param mayHaveLeftovers whether this was the first restart in the pod's container, and no signal killed it
+     */
+    public record Culprit(PodFact pod, int exitCode, boolean mayHaveLeftovers) {}
+
+    /**
+     * The pod that alone has caused the failure, in a way that a new pod or another node might cure. A failure has none
+     * if all ranks failed, if it ran out of memory, or once the pod has been replaced for it.
+     *
+     * @param nodeHasCondition whether its node has one of the group's {@code nodeConditions}
+     * @param nodeIsClosed whether its node takes no new pods, while a node without a pod of the job does
+     */
+    public record Suspect(PodFact pod, boolean nodeHasCondition, boolean nodeIsClosed) {}
+
+    /** Returns the failure that has ended the current epoch; empty if none has, or a command may still run. */
+    static Optional<JobFailure> find(
+            Observation seen, Attempts attempts, Map<String, Integer> starts, Set<Rung> barred) {
+        return attempts.of(seen.epoch().number())
+                .filter(entry ->
+                        !seen.barrier().commandsMayRun() && entry.attempt().end() == Attempt.End.FAILED)
+                .map(entry -> new JobFailure(
+                        attempts,
+                        entry.attempt(),
+                        seen.livePods(),
+                        culprit(seen, starts),
+                        seen.failure()
+                                .suspect()
+                                .filter(pod -> entry.attempt().suspect().isPresent() && entry.ledTo(Rung.RESTART))
+                                .filter(seen.commands()::isSupervised)
+                                .map(pod -> suspect(seen, pod)),
+                        seen.commands().userLimit(),
+                        barred));
+    }
+
+    private static Optional<Culprit> culprit(Observation seen, Map<String, Integer> starts) {
+        Observation.FailureReport report = seen.failure();
+        // When a signal has killed the process, leftovers are not the cause, because files and ports send no signals.
+        return seen.livePods().stream()
+                .filter(pod -> pod.name().equals(report.podName()))
+                .findFirst()
+                .map(pod -> new Culprit(
+                        pod, report.exitCode(), starts.getOrDefault(pod.uid(), 0) == 2 && !report.killed()));
+    }
+
+    private static Suspect suspect(Observation seen, PodFact pod) {
+        Optional<NodeFact> node = seen.nodes().named(pod.node());
+        return new Suspect(
+                pod,
+                node.filter(seen.spec().remediation()::namesFaultOf).isPresent(),
+                node.filter(own -> !own.takesPods() && hasOtherNode(seen)).isPresent());
+    }
+
+    private static boolean hasOtherNode(Observation seen) {
+        Set<String> used = seen.livePods().stream().map(PodFact::node).collect(Collectors.toSet());
+        return seen.nodes().all().stream()
+                .anyMatch(node -> node.takesPods() && !node.controlPlane() && !used.contains(node.name()));
+    }
+
+    /** Compares the failure with earlier ones. It must have a suspect. */
+    Recurrence recurrence() {
+        return new Recurrence(attempts, attempt, pods);
+    }
+
+    /** Returns whether the suspect has left its node for this failure, so that the job has yet to try the new one. */
+    boolean hasJustMoved() {
+        return attempts.of(attempt.epoch())
+                .filter(entry -> entry.ledTo(Rung.ANOTHER_NODE))
+                .isPresent();
+    }
+}

@@ -1,0 +1,155 @@
+package dev.fusebox.operator.health.recovery;
+
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.rules.Lease;
+import dev.fusebox.operator.rules.Removal.Ground;
+import dev.fusebox.proto.v1.Fate;
+import java.util.Optional;
+
+/**
+ * The rows for a pod that the job waits for, and that will not come back by itself. Each replaces the pod: it is
+ * evicted, and then deleted by force if it does not terminate. For each pod, the first row that matches wins. {@link
+ * LostPodGuards} delay the replacement while the evidence is incomplete.
+ */
+enum LostPodRule implements Rule<LostPodRule.Candidate, LostPodRule.Loss> {
+    /**
+     * When the pod's Node object is deleted, the pod is replaced. Otherwise the job would wait until Kubernetes collects
+     * the pod, although no kubelet is left to restart or end it.
+     */
+    DELETED_NODE {
+        @Override
+        public Optional<Loss> match(Candidate it) {
+            return lostIf(it.holdsUpJob() && it.job.hasLostItsNodeObject(it.pod), Ground.DELETED_NODE);
+        }
+    },
+
+    /**
+     * When the pod's command has survived SIGKILL on a node that answers, as it does in a hung driver, the pod is
+     * replaced. Otherwise the next epoch would wait for that command for ever.
+     */
+    UNKILLABLE_COMMAND {
+        @Override
+        public Optional<Loss> match(Candidate it) {
+            boolean nodeAnswers = it.job.seen().agents().isHeard(it.pod) || it.nodeLease() == Lease.FRESH;
+            return lostIf(it.isUnkillable() && nodeAnswers, Ground.UNKILLABLE);
+        }
+    },
+
+    /**
+     * When the pod's node does not renew its Lease, the pod is replaced. Otherwise it would terminate for ever, because
+     * only its kubelet can confirm its end, and most controllers create no successor before that.
+     */
+    SILENT_NODE {
+        @Override
+        public Optional<Loss> match(Candidate it) {
+            return lostIf(it.holdsUpJob() && it.nodeLease().isStale(), Ground.SILENT_NODE);
+        }
+    },
+
+    /**
+     * When a pod terminates after it was evicted as lost, it stays lost for the same reason. Otherwise it would never be
+     * deleted by force, because the eviction ends its verdict, and its controller may delete the peers that probed it.
+     */
+    EVICTED_POD_STAYS {
+        @Override
+        public Optional<Loss> match(Candidate it) {
+            return it.evictedFor.map(ground -> new Loss(this, ground));
+        }
+    },
+
+    /**
+     * When the pod does not answer its peers' probes, although its node is alive, it is replaced after 30 s. Otherwise
+     * the job would wait for a frozen or cut-off pod that looks healthy to Kubernetes.
+     */
+    NO_ANSWER {
+        @Override
+        public Optional<Loss> match(Candidate it) {
+            return lostIf(
+                    it.holdsUpJob() && !it.mayBeStarting() && it.job.silences().isSilent(it.pod), Ground.NO_ANSWER);
+        }
+    },
+
+    /**
+     * When the pod has not reached the operator for 30 s while the job is down, it is replaced. Otherwise the job would
+     * wait for a pod that answers its peers, but can get no roster for the next epoch.
+     */
+    NO_OPERATOR {
+        @Override
+        public Optional<Loss> match(Candidate it) {
+            boolean disconnected = it.pod.live() && it.job.disconnectedSeconds(it.pod) >= DISCONNECTED_SECONDS;
+            return lostIf(disconnected && !it.mayBeStarting(), Ground.NO_OPERATOR);
+        }
+    };
+
+    /** Agents reach a new leader of the operator within this time. */
+    private static final long DISCONNECTED_SECONDS = 30;
+
+    /** A kubelet that kills a container at the end of its grace period reports that within this time. */
+    private static final long KILL_SECONDS = 30;
+
+    /** A wrapped command waits this long for its agent to start, so a slower agent is of no use to it. */
+    private static final long START_SECONDS = 300;
+
+    /** When the previous pod was lost on the same node, its successor gets only this long to start its agent. */
+    private static final long SHORT_START_SECONDS = 120;
+
+    /** The finding that a pod is lost. */
+    record Loss(Rule<?, ?> rule, Ground ground) {}
+
+    /**
+     * A pod that may be lost.
+     *
+     * @param evictedFor why it was lost, if it has been evicted for that and now terminates
+     */
+    record Candidate(PodFact pod, JobContact job, Optional<Ground> evictedFor) {
+
+        /**
+         * When a pod already terminates, only a deletion by force is left. That is safe only if its command has never
+         * started, or if a supervisor will end the command, which it does not under fate None.
+         */
+        boolean canBeRemoved() {
+            boolean neverStarted =
+                    !pod.running() && !pod.command().running() && !pod.command().terminated();
+            return !pod.ending()
+                    || neverStarted
+                    || (job.seen().commands().isSupervised(pod)
+                            && job.seen().spec().fate() != Fate.NONE);
+        }
+
+        boolean holdsUpJob() {
+            return isUnkillable() || job.waitsFor(pod);
+        }
+
+        boolean isUnkillable() {
+            boolean outlivesItsDeletion = pod.command().running()
+                    && pod.command().deletion().stream().anyMatch(deletion -> job.seen()
+                            .wall()
+                            .isAfter(deletion.deadline().plusSeconds(KILL_SECONDS)));
+            return outlivesItsDeletion || job.seen().barrier().unkillable().contains(pod.name());
+        }
+
+        /** A pod runs before its agent answers, so only a stream to this leader or a verdict shows that it has started. */
+        boolean mayBeStarting() {
+            Observation seen = job.seen();
+            boolean followsLostPod = job.attempts().entries().stream()
+                    .map(Attempts.Entry::attempt)
+                    .anyMatch(last -> last.end() == Attempt.End.UNANSWERED
+                            && last.epoch() == seen.epoch().number()
+                            && last.isOn(pod.node()));
+            long absentSeconds =
+                    Math.max(job.silences().silentSeconds(pod, seen.nowNanos()), job.disconnectedSeconds(pod));
+            return !seen.agents().hasConnected(pod)
+                    && job.verdicts().cases().stream()
+                            .noneMatch(open -> open.uid().equals(pod.uid()))
+                    && absentSeconds < (followsLostPod ? SHORT_START_SECONDS : START_SECONDS);
+        }
+
+        Lease nodeLease() {
+            return job.seen().nodes().lease(pod.node());
+        }
+    }
+
+    Optional<Loss> lostIf(boolean matches, Ground ground) {
+        return matches ? Optional.of(new Loss(this, ground)) : Optional.empty();
+    }
+}

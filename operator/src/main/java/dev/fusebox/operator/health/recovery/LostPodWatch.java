@@ -1,0 +1,103 @@
+package dev.fusebox.operator.health.recovery;
+
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.rules.Removal;
+import dev.fusebox.operator.rules.Removal.Ground;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * What the table remembers between two searches for lost pods. A pod is lost if the job cannot go on with it, and it
+ * will not come back or go away by itself.
+ *
+ * @param confirmed by UID, why each pod was lost for which the evidence was complete
+ * @param agentsUnreachable runs while so many agents are silent that no single pod can be called lost
+ */
+record LostPodWatch(Silences silences, Map<String, Ground> confirmed, Stopwatch agentsUnreachable) {
+    static final LostPodWatch IDLE = new LostPodWatch(Silences.NONE, Map.of(), Stopwatch.STOPPED);
+
+    /** The result of a search: the watch for the next one, and a replacement for each pod that is lost, or may be. */
+    record Result(LostPodWatch next, List<Replacement> lost) {}
+
+    /** Asks the rows about each pod that is on a node and has not ended, also if it terminates. */
+    Result search(
+            Observation seen, Attempts attempts, Function<LostPodRule.Candidate, Optional<LostPodRule.Loss>> rows) {
+        boolean waitsForPerson =
+                seen.epoch().fuse() == Fuse.BURNT && !seen.spec().reformsAutomatically();
+        if (!seen.mayReplacePods()
+                || waitsForPerson
+                || seen.pods().all().stream().noneMatch(seen.commands()::isSupervised)) {
+            return new Result(IDLE, List.of());
+        }
+        List<PodFact> pods = seen.pods().all().stream()
+                .filter(pod -> seen.spec().selects(pod) && !pod.node().isEmpty() && pod.needsKubeletToEnd())
+                .toList();
+        Agents.Verdicts verdicts = seen.agents().verdicts();
+        // When all is well, no pod is probed, because agents whose reports are only late would all get probes at once.
+        if (verdicts.allWell()
+                && pods.stream()
+                        .allMatch(pod ->
+                                pod.live() && !seen.nodes().lease(pod.node()).isStale())) {
+            return new Result(IDLE, List.of());
+        }
+        List<PodFact> started = pods.stream()
+                .filter(pod -> pod.injected() && (pod.running() || seen.agents().hasConnected(pod)))
+                .toList();
+        JobContact job = JobContact.of(seen, attempts, verdicts, silences.follow(seen, verdicts, started), started);
+        List<Replacement> lost = new ArrayList<>();
+        Map<String, Ground> certain = new HashMap<>();
+        for (PodFact pod : pods) {
+            LostPodRule.Candidate candidate = new LostPodRule.Candidate(pod, job, evictedFor(pod, job));
+            Optional.of(candidate)
+                    .filter(LostPodRule.Candidate::canBeRemoved)
+                    .flatMap(rows)
+                    .ifPresent(loss -> {
+                        Removal removal = new Removal(
+                                loss.ground(), job.removalId(pod), LostPodGuards.against(candidate, loss.ground()));
+                        lost.add(new Replacement(loss.rule(), Rung.NEW_POD, pod, removal));
+                        if (removal.isConfirmed()) {
+                            certain.put(pod.uid(), loss.ground());
+                        }
+                    });
+        }
+        boolean agentsCrash = started.isEmpty()
+                && pods.stream().anyMatch(pod -> pod.containers().comingBack().isPresent());
+        Stopwatch unreachable =
+                agentsUnreachable.runningIf(job.hearsTooFew() || job.mostAreSilent() || agentsCrash, seen.nowNanos());
+        return new Result(new LostPodWatch(job.silences(), certain, unreachable), lost);
+    }
+
+    /** When another leader has evicted the pod, only the repair is stored, so the most common reason is assumed. */
+    private Optional<Ground> evictedFor(PodFact pod, JobContact job) {
+        return Optional.ofNullable(confirmed.get(pod.uid()))
+                .or(() -> job.recordedRemoval(pod).map(id -> Ground.NO_ANSWER))
+                .filter(ground -> pod.ending());
+    }
+
+    /**
+     * Adds the lost pods that have been evicted from live nodes to the job's record, so that a second one can point to
+     * the node. Only a few are added, because many pods that are lost together would push all runs out of the record.
+     */
+    static Attempts withEvicted(Attempts attempts, List<Replacement> lost) {
+        List<Attempt> evicted = lost.stream()
+                .filter(one ->
+                        one.removal().isConfirmed() && one.removal().ground().isOnLiveNode())
+                .flatMap(one -> one.pod().command().deletion().stream()
+                        .map(deletion -> Attempt.unanswered(
+                                one.removal().id().epoch(),
+                                deletion.deadline().minusSeconds(deletion.graceSeconds()),
+                                one.pod())))
+                .limit(Attempts.MAX_ENTRIES / 4)
+                .toList();
+        Attempts all = attempts;
+        for (Attempt attempt : evicted) {
+            all = all.with(attempt).with(attempt, Rung.NEW_POD);
+        }
+        return all;
+    }
+}

@@ -1,0 +1,83 @@
+package dev.fusebox.operator.health.recovery;
+
+import dev.fusebox.operator.health.barrier.Fence;
+import dev.fusebox.operator.health.epoch.GroupPhase;
+import dev.fusebox.operator.health.input.GroupPods;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.PodFact;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Everything outside of its own state that the {@link RecoveryTable} may look at, for one group at one moment. Nothing
+ * in it changes during a decision.
+ *
+ * @param nowNanos monotonic time, for all waits
+ * @param wall wall-clock time, for comparisons with stored times
+ * @param leading whether this replica of the operator holds the leader's Lease
+ */
+public record Observation(
+        long nowNanos,
+        Instant wall,
+        boolean leading,
+        GroupSpec spec,
+        Epoch epoch,
+        GroupPods pods,
+        Agents agents,
+        Nodes nodes,
+        Barrier barrier,
+        FailureReport failure,
+        RepairResults repairs) {
+
+    /**
+     * The group's current epoch, which is one attempt of its commands to run together.
+     *
+     * @param members the UIDs of the pods in its roster
+     * @param burntAsLifeless whether the agents have ended it because no process showed a sign of life
+     */
+    public record Epoch(long number, Fuse fuse, GroupPhase phase, Set<String> members, boolean burntAsLifeless) {}
+
+    /**
+     * What is known of the commands of the last epoch, which must all have ended before the next one begins.
+     *
+     * @param commandsMayRun whether the group still waits for a command to end, or for a pod to start
+     * @param unkillable the names of the pods whose commands have survived SIGKILL
+     */
+    public record Barrier(boolean commandsMayRun, List<String> unkillable, Fence fence) {}
+
+    /**
+     * The details of the failure that has ended the current epoch, beyond those that its {@link Attempt} stores.
+     *
+     * @param podName the pod whose command caused it; empty if none is known
+     * @param exitCode that command's own; 0 if it did not exit by itself
+     * @param killed whether a signal has killed one of its processes
+     * @param suspect the pod that {@link Attempt#suspect} stands for, even if its controller has deleted it
+     */
+    public record FailureReport(String podName, int exitCode, boolean killed, Optional<PodFact> suspect) {}
+
+    /** Returns the job's pods that are neither terminating nor finished, sorted by name. */
+    List<PodFact> livePods() {
+        return pods.selected();
+    }
+
+    boolean isIntact() {
+        return epoch.fuse() == Fuse.INTACT;
+    }
+
+    /** Returns whether the group waits for enough members to begin its next epoch. */
+    boolean isGathering() {
+        return epoch.phase() == GroupPhase.GATHERING;
+    }
+
+    /** Returns whether the group's settings allow Fusebox to replace pods, and it does not wait for a person. */
+    boolean mayReplacePods() {
+        return spec.remediation().replacesPods() && epoch.phase() != GroupPhase.AWAITING_RESUME;
+    }
+
+    public Commands commands() {
+        return new Commands(this);
+    }
+}

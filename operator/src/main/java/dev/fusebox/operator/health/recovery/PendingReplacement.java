@@ -1,0 +1,59 @@
+package dev.fusebox.operator.health.recovery;
+
+import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.PodFact;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Follows the replacement that a failure of the program has called for, while the next epoch waits for it. When the
+ * replacement is refused or takes too long, its rung is skipped, so that the table finds a milder remedy instead of
+ * keeping the job down.
+ *
+ * @param order the replacement of the last decision
+ * @param waited runs while any replacement is due for this failure
+ * @param skipped the rungs that are not tried again for this failure
+ */
+record PendingReplacement(Optional<Replacement> order, Stopwatch waited, Set<Rung> skipped) {
+    static final PendingReplacement NONE = new PendingReplacement(Optional.empty(), Stopwatch.STOPPED, Set.of());
+
+    /** The job waits this long for a taint and an eviction, which covers the minute in which a new leader makes no repair. */
+    private static final long PATIENCE_SECONDS = 90;
+
+    PendingReplacement follow(Observation seen) {
+        Stopwatch watch = waited.runningIf(order.isPresent(), seen.nowNanos());
+        Stream<Rung> failed = order
+                .filter(due -> seen.repairs().refused().equals(Optional.of(due.removal()))
+                        || watch.hasReached(PATIENCE_SECONDS, seen.nowNanos()))
+                .map(Replacement::rung)
+                .stream();
+        return new PendingReplacement(
+                order, watch, Stream.concat(skipped.stream(), failed).collect(Collectors.toSet()));
+    }
+
+    /** Returns the order's rung once its pod is going, and after a move its node is tainted too. */
+    Optional<Rung> carriedOut(Observation seen) {
+        return order.filter(due -> {
+                    PodFact pod = seen.pods().byUid().get(due.pod().uid());
+                    return pod == null || !pod.live();
+                })
+                .filter(due -> due.rung() != Rung.ANOTHER_NODE
+                        || seen.nodes()
+                                .named(due.pod().node())
+                                .filter(NodeFact::tainted)
+                                .isPresent())
+                .map(Replacement::rung);
+    }
+
+    PendingReplacement with(Optional<Replacement> newest) {
+        return new PendingReplacement(newest, waited, skipped);
+    }
+
+    /** Returns what the next epoch waits for, as a clause for the status. */
+    Optional<String> awaited() {
+        return order.map(due ->
+                due.rung() == Rung.ANOTHER_NODE ? "the failed pod to leave its node" : "the failed pod to be replaced");
+    }
+}

@@ -1,0 +1,17 @@
+package dev.fusebox.operator.health.recovery;
+
+/** What a row of the {@link RecoveryTable} prescribes for a job that has stopped working. */
+public sealed interface Remedy permits Remedy.Restart, Replacement, HandOver {
+    /** Returns the row that has matched. */
+    Rule<?, ?> rule();
+
+    Rung rung();
+
+    /** The commands start again in the next epoch. That needs no action, because it is what a group does by itself. */
+    record Restart(Rule<?, ?> rule) implements Remedy {
+        @Override
+        public Rung rung() {
+            return Rung.RESTART;
+        }
+    }
+}

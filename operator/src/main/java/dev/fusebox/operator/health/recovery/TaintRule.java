@@ -1,0 +1,71 @@
+package dev.fusebox.operator.health.recovery;
+
+import dev.fusebox.operator.roster.PodDiagnosis;
+import dev.fusebox.operator.rules.BadNodeMark;
+import dev.fusebox.operator.rules.RemovalId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** The rows that reopen a node early which Fusebox has tainted to move a pod away. The first row that matches wins. */
+enum TaintRule implements Rule<TaintRule.TaintedNode, Actions.NodeRelease> {
+    /**
+     * When the new pod has fitted no other node for a minute, and only the job's failures speak against the old one, it
+     * is reopened. Otherwise the job would stand still for an hour beside a node that may work. The minute doubles with
+     * each move that has not helped, so that an autoscaler gets time to add a node.
+     */
+    NO_OTHER_ROOM {
+        @Override
+        public Optional<Actions.NodeRelease> match(TaintedNode node) {
+            long minutes = 1L << Math.max(0, node.attempts.timesTried(Rung.ANOTHER_NODE) - 1);
+            return releaseIf(
+                    !node.mark.hasOutsideEvidence() && node.withoutRoom.toMinutes() >= minutes,
+                    node,
+                    "the job finds no other room");
+        }
+    },
+
+    /**
+     * When the error returns without the node, in the moved rank or without the job getting further, the node is
+     * reopened. Otherwise a bug would close one sound node after another: if all ranks have it, the fastest one ends the
+     * others, and seems to fail alone.
+     */
+    FAILURE_FOLLOWS_JOB {
+        @Override
+        public Optional<Actions.NodeRelease> match(TaintedNode node) {
+            List<Attempts.Entry> entries = node.attempts.entries();
+            RemovalId move = node.mark.move();
+            // When a leader was lost during the move, its last attempt is not stored, so an earlier one stands for it.
+            Optional<Attempts.Entry> lastOnNode = entries.reversed().stream()
+                    .filter(entry -> entry.attempt().epoch() <= move.epoch()
+                            && entry.attempt().isOn(node.name))
+                    .findFirst();
+            boolean follows = lastOnNode.stream().anyMatch(last -> entries.stream()
+                    .dropWhile(Predicate.not(last::equals))
+                    .filter(later ->
+                            later.next().isPresent() && !later.attempt().isOn(node.name))
+                    .filter(later -> later.attempt().hasSameErrorAs(last.attempt()))
+                    .anyMatch(later -> later.attempt().isOfRank(move.rank()) || later.streak() > last.streak()));
+            return releaseIf(follows, node, "the job fails in the same way without it");
+        }
+    };
+
+    /**
+     * A node that the job has left.
+     *
+     * @param withoutRoom for how long a pod of the job has fitted no node
+     */
+    record TaintedNode(String name, BadNodeMark mark, Attempts attempts, Duration withoutRoom) {}
+
+    /** Returns whether a pod fits no node while the job keeps one closed that {@link #NO_OTHER_ROOM} would reopen. */
+    static boolean awaitsRoom(Observation seen) {
+        return seen.repairs().taintedNodes().values().stream().anyMatch(mark -> !mark.hasOutsideEvidence())
+                && seen.livePods().stream().anyMatch(pod -> pod.diagnosis(PodDiagnosis.Kind.UNSCHEDULABLE)
+                        .isPresent());
+    }
+
+    Optional<Actions.NodeRelease> releaseIf(boolean matches, TaintedNode node, String why) {
+        return matches ? Optional.of(new Actions.NodeRelease(this, node.name, node.mark, why)) : Optional.empty();
+    }
+}

@@ -1,0 +1,101 @@
+package dev.fusebox.operator.health.recovery;
+
+import dev.fusebox.operator.health.input.NodeState;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.rules.Removal.Ground;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The rows for a job that has run before, and whose commands now wait for an epoch that does not begin. Each hands the
+ * job over after some time on the {@link WaitClock}. When a hand-over has not helped, the next one waits twice as long,
+ * up to 45 minutes, so that a lasting cause does not use up the workload's retries.
+ */
+enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
+    /**
+     * When a pod of the last run is still there, and the workload can afford new pods for all ranks, the job is handed
+     * over after two minutes. Otherwise it would wait long for what its controller can mend at once: the old pods may
+     * hold the room that the missing one needs, or be the ones that are cut off.
+     */
+    NEW_PODS_MAY_HELP {
+        @Override
+        public Optional<HandOver> match(Wait wait) {
+            List<PodFact> pods = wait.seen.livePods();
+            boolean controllerHasSpareRestart =
+                    WorkloadLimits.holdsForAll(pods, rules -> rules.newPod().hasSpareRestart());
+            boolean twoNewPodsWereNotReached = wait.lost.stream()
+                    .map(Replacement::removal)
+                    .anyMatch(lost ->
+                            lost.ground() == Ground.NO_ANSWER && lost.id().round() > 2);
+            boolean hasRetryForEachPod =
+                    WorkloadLimits.holdsForAll(pods, rules -> rules.newPod().evictionsLeft() >= pods.size());
+            return after(EARLY_SECONDS, wait)
+                    .filter(due -> pods.stream().anyMatch(wait.seen.commands()::hasRun)
+                            && (controllerHasSpareRestart || (twoNewPodsWereNotReached && hasRetryForEachPod)));
+        }
+    },
+
+    /**
+     * When a member on a ready node is unreachable, or its command survives SIGKILL, the job is handed over after ten
+     * minutes. Otherwise it would hold its nodes longer than without Fusebox, where the program would have timed out.
+     */
+    BLOCKED_BY_MEMBER {
+        @Override
+        public Optional<HandOver> match(Wait wait) {
+            return after(PROGRAM_TIMEOUT_SECONDS, wait)
+                    .filter(due -> wait.blocker().isPresent());
+        }
+    },
+
+    /**
+     * When anything else keeps the job waiting, such as a pod that fits no node, it is handed over after 45 minutes.
+     * Otherwise the other pods would hold their nodes for ever.
+     */
+    LONG_WAIT {
+        @Override
+        public Optional<HandOver> match(Wait wait) {
+            return after(LONGEST_SECONDS, wait);
+        }
+    };
+
+    /** A single new pod normally joins within this time, so it gets its chance first. */
+    private static final long EARLY_SECONDS = 120;
+
+    /** NCCL's default timeout, after which the job would have failed without Fusebox. */
+    private static final long PROGRAM_TIMEOUT_SECONDS = 600;
+
+    /** No wait is longer. It leaves time for an autoscaler to add a node. */
+    private static final long LONGEST_SECONDS = 2_700;
+
+    /**
+     * The commands' wait for an epoch.
+     *
+     * @param handOvers since the commands last ran
+     * @param lost the replacements of the job's lost pods
+     */
+    record Wait(Observation seen, long seconds, int handOvers, List<Replacement> lost) {
+        /** Returns the member that would have made the program time out, as a clause. */
+        Optional<String> blocker() {
+            return seen.livePods().stream()
+                    .filter(pod -> seen.nodes().state(pod.node()) == NodeState.READY
+                            && seen.agents().isOutOfReach(pod))
+                    .map(pod -> pod.name() + " is unreachable on a live node")
+                    .findFirst()
+                    .or(() -> seen.barrier().unkillable().stream()
+                            .map(pod -> "the command of " + pod + " cannot be killed")
+                            .findFirst())
+                    .or(() -> Optional.of("the members do not reach each other")
+                            .filter(why -> seen.epoch().fuse() == Fuse.FORMING));
+        }
+    }
+
+    Optional<HandOver> after(long firstSeconds, Wait wait) {
+        if (wait.seconds < Math.min(LONGEST_SECONDS, Math.scalb((double) firstSeconds, wait.handOvers))) {
+            return Optional.empty();
+        }
+        String why = "No epoch could begin for " + wait.seconds / 60 + " minutes"
+                + wait.blocker().map(clause -> ", because " + clause).orElse("") + ".";
+        return Optional.of(new HandOver(this, HandOver.Manner.WAITERS_EXIT, why));
+    }
+}

@@ -1,0 +1,35 @@
+package dev.fusebox.operator.health.recovery;
+
+import dev.fusebox.operator.roster.CommandFact;
+import dev.fusebox.operator.roster.NewPodRules.Placement;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RunRules;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** What a workload's own spec, such as a Job's failure policy or its volumes, allows Fusebox to do to its pods. */
+public final class WorkloadLimits {
+    private WorkloadLimits() {}
+
+    /**
+     * Returns whether the workload survives the eviction of this many pods. When its controller recreates all pods after
+     * one eviction, they count as one. A pod that already terminates costs nothing more.
+     */
+    public static boolean survivesEvictions(PodFact pod, int evictions) {
+        RunRules rules = pod.command().rules();
+        return !pod.live() || rules.newPod().evictionsLeft() >= (rules.recreatesAllPods() ? 1 : evictions);
+    }
+
+    static Placement placement(PodFact pod) {
+        return pod.command().rules().newPod().placement();
+    }
+
+    /** Returns whether the condition holds for the workload of each supervised pod. */
+    static boolean holdsForAll(List<PodFact> pods, Predicate<RunRules> condition) {
+        return pods.stream()
+                .map(PodFact::command)
+                .filter(CommandFact::supervised)
+                .map(CommandFact::rules)
+                .allMatch(condition);
+    }
+}

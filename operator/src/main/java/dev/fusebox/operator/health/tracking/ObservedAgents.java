@@ -1,0 +1,85 @@
+package dev.fusebox.operator.health.tracking;
+
+import dev.fusebox.operator.health.epoch.CurrentEpoch;
+import dev.fusebox.operator.health.incident.IncidentTracker;
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.input.ProbeJudge;
+import dev.fusebox.operator.health.input.ReportedSupervisors;
+import dev.fusebox.operator.health.input.ReportedValues;
+import dev.fusebox.operator.health.recovery.Agents;
+import dev.fusebox.operator.roster.PodFact;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Answers the recovery table's questions about a group's agents from their latest reports, at one monotonic time. */
+record ObservedAgents(CurrentEpoch epoch, IncidentTracker incidents, Supplier<Verdicts> lastVerdicts, long nowNanos)
+        implements Agents {
+
+    @Override
+    public ReportedSupervisors supervisors(PodFact pod) {
+        return states().supervisors(pod.uid());
+    }
+
+    @Override
+    public boolean takesAdvice(PodFact pod) {
+        return states().takesAdvice(pod.uid());
+    }
+
+    @Override
+    public boolean hasConnected(PodFact pod) {
+        return states().connection(pod.uid()).isPresent();
+    }
+
+    @Override
+    public boolean isAttached(PodFact pod) {
+        return states().isAttached(pod.uid());
+    }
+
+    @Override
+    public boolean isHeard(PodFact pod) {
+        return states().connection(pod.uid())
+                .filter(stream -> stream.isHeardAt(nowNanos))
+                .isPresent();
+    }
+
+    @Override
+    public boolean isInEpoch(PodFact pod) {
+        return states().epochOf(pod.uid(), epoch.spec().key()) == epoch.number();
+    }
+
+    @Override
+    public boolean isOutOfReach(PodFact pod) {
+        return epoch.isOutOfReach(pod, nowNanos);
+    }
+
+    @Override
+    public Optional<Boolean> isReachedBy(List<String> peers, PodFact pod) {
+        return new ProbeJudge(states(), nowNanos).reaches(peers, pod.uid());
+    }
+
+    @Override
+    public Optional<Long> lastHeardNanos(List<String> peers, PodFact pod) {
+        ProbeJudge judge = new ProbeJudge(states(), nowNanos);
+        return incidents.burnAbout(pod.uid()).stream()
+                .flatMap(burnt -> peers.stream().flatMap(peer -> states().burn(peer, burnt).stream()))
+                .filter(burn -> burn.report().hasLostContact()
+                        && burn.report().getCause().getSubjectsList().contains(pod.uid()))
+                .flatMap(burn -> burn
+                        .notifiedNanos()
+                        .filter(judge::isFresh)
+                        .flatMap(at -> ReportedValues.before(
+                                at, burn.report().getLostContact().getSilentMilliseconds()))
+                        .stream())
+                .max(Long::compare);
+    }
+
+    @Override
+    public Verdicts verdicts() {
+        return lastVerdicts.get();
+    }
+
+    private AgentStates states() {
+        return epoch.reports().agentStates();
+    }
+}

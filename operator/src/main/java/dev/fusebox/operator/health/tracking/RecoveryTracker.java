@@ -1,0 +1,195 @@
+package dev.fusebox.operator.health.tracking;
+
+import dev.fusebox.operator.health.barrier.AwaitedPod;
+import dev.fusebox.operator.health.barrier.CommandBarrier;
+import dev.fusebox.operator.health.barrier.Fence;
+import dev.fusebox.operator.health.epoch.CurrentEpoch;
+import dev.fusebox.operator.health.incident.AttemptRecorder;
+import dev.fusebox.operator.health.incident.IncidentTracker;
+import dev.fusebox.operator.health.incident.LearntLimits;
+import dev.fusebox.operator.health.incident.ProgramFailure;
+import dev.fusebox.operator.health.input.ClusterFacts;
+import dev.fusebox.operator.health.input.Evaluation;
+import dev.fusebox.operator.health.input.NodeState;
+import dev.fusebox.operator.health.model.Stalls;
+import dev.fusebox.operator.health.recovery.Actions;
+import dev.fusebox.operator.health.recovery.Agents;
+import dev.fusebox.operator.health.recovery.Attempts;
+import dev.fusebox.operator.health.recovery.Commands;
+import dev.fusebox.operator.health.recovery.Nodes;
+import dev.fusebox.operator.health.recovery.Observation;
+import dev.fusebox.operator.health.recovery.RecoveryStalls;
+import dev.fusebox.operator.health.recovery.RecoveryState;
+import dev.fusebox.operator.health.recovery.RecoveryTable;
+import dev.fusebox.operator.health.recovery.RepairResults;
+import dev.fusebox.proto.v1.ProgressReport;
+import dev.fusebox.proto.v1.RunAdvice;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Asks the {@link RecoveryTable} at each evaluation of a group how its job recovers, and keeps the table's state and
+ * latest actions. The group's controller, the repair planner and the status read them here. Not thread-safe.
+ */
+public final class RecoveryTracker {
+    private final CurrentEpoch epoch;
+    private final IncidentTracker incidents;
+    private final CommandBarrier barrier;
+    private final Fence fence;
+    private final Supplier<Agents.Verdicts> verdicts;
+    private final AttemptRecorder recorder;
+    private final LearntLimits limits;
+
+    private Nodes nodes = new ObservedNodes(new ClusterFacts(), node -> NodeState.NOT_READY, 0);
+    private ClusterFacts cluster = new ClusterFacts();
+    private RepairResults repairs = RepairResults.NONE;
+    private boolean leading = true;
+
+    private RecoveryState state;
+    private Actions actions = Actions.NONE;
+
+    /**
+     * Creates a tracker that continues from the stored attempts.
+     *
+     * @param verdicts what the members had concluded about each other at the last evaluation
+     */
+    public RecoveryTracker(
+            CurrentEpoch epoch,
+            IncidentTracker incidents,
+            CommandBarrier barrier,
+            Fence fence,
+            Supplier<Agents.Verdicts> verdicts,
+            Attempts stored) {
+        this.epoch = epoch;
+        this.incidents = incidents;
+        this.barrier = barrier;
+        this.fence = fence;
+        this.verdicts = verdicts;
+        this.recorder = new AttemptRecorder(epoch, incidents);
+        this.limits = new LearntLimits(epoch, incidents);
+        this.state = RecoveryState.restored(stored, incidents.showsProgress(), epoch.isInherited());
+    }
+
+    /** Sets the source of the nodes and their Leases. */
+    public void cluster(ClusterFacts facts) {
+        cluster = facts;
+    }
+
+    /** Takes what has become of the table's actions. Returns whether that has changed. */
+    public boolean repairs(RepairResults newest) {
+        boolean changed = !newest.equals(repairs);
+        repairs = newest;
+        return changed;
+    }
+
+    /** Records that the status has a hand-over in that epoch. */
+    public void handOverStored(long number) {
+        if (number == epoch.number()) {
+            state = state.afterHandOverStored();
+        }
+    }
+
+    /** Records a member's report about the job's progress in the current epoch. */
+    public void progressReported(ProgressReport report, long nowNanos) {
+        limits.progressReported(report);
+        state = state.afterReport(report, nowNanos);
+    }
+
+    /** Adds the newest incident to the job's attempts, as far as it is known now. */
+    public void recordIncident(Evaluation now) {
+        state = state.with(recorder.update(state.attempts(), now));
+    }
+
+    /**
+     * Asks the table, and returns what the next epoch has to wait for.
+     *
+     * @param nodeStates the state of each node, by name
+     * @param holdsLease whether this replica holds the leader's Lease
+     */
+    public Optional<String> decide(Evaluation now, Function<String, NodeState> nodeStates, boolean holdsLease) {
+        nodes = new ObservedNodes(cluster, nodeStates, now.nowNanos());
+        leading = holdsLease;
+        if (limits.update(now)) {
+            state = state.forAnotherJob();
+        }
+        RecoveryTable.Outcome outcome = RecoveryTable.COMPLETE.decide(
+                state, observe(now, epoch.phase().hasEpoch() ? List.of() : barrier.unended(now.pods())));
+        state = outcome.state();
+        actions = outcome.actions();
+        now.events().addAll(actions.events());
+        return actions.epochWaitsFor();
+    }
+
+    /** Tells the epoch that has just begun how the one before it ended, and what agents have learnt about pauses. */
+    public void epochBegins(long previous, Evaluation now) {
+        Observation seen = observe(now, List.of());
+        epoch.members().announce(incidents.firstError(previous), incidents.blame(!lastRunHadSteps(seen.commands())));
+        recorder.epochBegins(now.nowNanos());
+        limits.epochBegins();
+        state = state.afterEpochBegan(seen);
+    }
+
+    /**
+     * A supervisor before 0.6.0 counts each failure that the roster blames on it, and cannot tell that the job got
+     * further. When the program reports steps, the roster therefore blames no pod.
+     */
+    private boolean lastRunHadSteps(Commands commands) {
+        return state.attempts()
+                        .runs()
+                        .limit(1)
+                        .anyMatch(last -> last.attempt().run().step().isPresent())
+                && commands.allTakeAdvice()
+                && commands.userLimit() == 0;
+    }
+
+    /** Returns the message for each command that a label wraps, by pod UID. */
+    public Map<String, RunAdvice> advice(Evaluation now) {
+        return AdviceComposer.compose(
+                observe(now, List.of()), actions, epoch.reports().agentStates());
+    }
+
+    /** Returns why the recovery needs a person. {@code awaited} is what the group waits for, as a clause. */
+    public Stalls stalls(Evaluation now, String awaited) {
+        return RecoveryStalls.of(state, observe(now, List.of()), recorder.runSeconds(state.attempts(), now), awaited);
+    }
+
+    public Actions actions() {
+        return actions;
+    }
+
+    public Attempts attempts() {
+        return state.attempts();
+    }
+
+    private Observation observe(Evaluation now, List<AwaitedPod> unended) {
+        List<String> unkillable = unended.stream()
+                .filter(AwaitedPod::outlivesItsKill)
+                .map(AwaitedPod::name)
+                .toList();
+        Optional<ProgramFailure> failure = incidents.programFailure();
+        return new Observation(
+                now.nowNanos(),
+                now.wall(),
+                leading,
+                epoch.spec(),
+                new Observation.Epoch(
+                        epoch.number(),
+                        epoch.fuse(),
+                        epoch.phase(),
+                        epoch.members().uids(),
+                        incidents.burntAsLifeless()),
+                now.pods(),
+                new ObservedAgents(epoch, incidents, verdicts, now.nowNanos()),
+                nodes,
+                new Observation.Barrier(unkillable.size() < unended.size(), unkillable, fence),
+                new Observation.FailureReport(
+                        failure.map(ProgramFailure::podName).orElse(""),
+                        failure.map(ProgramFailure::exitCode).orElse(0),
+                        failure.filter(ProgramFailure::killed).isPresent(),
+                        recorder.suspect()),
+                repairs);
+    }
+}

@@ -1,0 +1,99 @@
+package dev.fusebox.operator.health.recovery;
+
+import dev.fusebox.operator.health.input.ReportedSupervisors;
+import dev.fusebox.operator.roster.CommandFact;
+import dev.fusebox.operator.roster.Owner;
+import dev.fusebox.operator.roster.PodDiagnosis;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.TestingPod;
+import dev.fusebox.operator.roster.WrappedCommand;
+import dev.fusebox.proto.v1.SupervisorReport;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+
+/** A pod of a story, with its agent and supervisor. The pod {@code a2} is the second one of the rank {@code a}. */
+final class StoryPod {
+    final String name;
+    String node;
+    boolean running;
+    boolean succeeded;
+    boolean injected = true;
+    boolean supervised = true;
+    boolean wrapped = true;
+    boolean aside;
+    boolean excluded;
+    boolean unhealthyDevice;
+    boolean agentCrashes;
+    int restarts;
+    OptionalLong probeSeconds = OptionalLong.empty();
+    Optional<CommandFact.Deletion> deletion = Optional.empty();
+
+    boolean connected;
+    boolean attached;
+    boolean oldAgent;
+    boolean answersPeers = true;
+    long agentEpoch;
+    Optional<Long> lastHeardNanos = Optional.empty();
+
+    /** Empty until the supervisor has reported. */
+    Optional<SupervisorReport.State> supervisor = Optional.empty();
+
+    long ranInEpoch;
+    boolean unkillable;
+    long mayRunUntilNanos;
+
+    StoryPod(String name, String node) {
+        this.name = name;
+        this.node = node;
+    }
+
+    /** Starts the containers. The agent connects, and the supervisor waits for an epoch. */
+    void start() {
+        running = true;
+        connected = true;
+        attached = true;
+        supervisor = Optional.of(SupervisorReport.State.WAITING);
+    }
+
+    void restartContainer() {
+        restarts++;
+        ranInEpoch = 0;
+    }
+
+    PodFact fact(StoryWorkload workload) {
+        Optional<WrappedCommand> command = Optional.of(
+                        new WrappedCommand("app", workload.needsRanks, true, probeSeconds, Optional.empty()))
+                .filter(any -> wrapped && supervised && !aside);
+        OptionalInt comingBack = agentCrashes ? OptionalInt.of(1) : OptionalInt.empty();
+        return new TestingPod(name)
+                .named(name)
+                .on(node)
+                .labels(Map.of("app", "cart", "batch.kubernetes.io/job-completion-index", name.substring(0, 1)))
+                .owner(new Owner("v1", workload.kind, "job", "job"))
+                .injected(injected)
+                .excluded(excluded)
+                .running(running)
+                .finished(succeeded)
+                .ending(deletion.isPresent())
+                .containers(new PodFact.Containers(false, comingBack, restarts, "", true, unhealthyDevice))
+                .command(new CommandFact(
+                        supervised && !aside, running, false, 0, deletion, command, workload.rules(), aside))
+                .fact()
+                .withDiagnosis(
+                        PodDiagnosis.Kind.UNSCHEDULABLE, Optional.of("no room").filter(any -> node.isEmpty()));
+    }
+
+    ReportedSupervisors reports(int userLimit) {
+        List<SupervisorReport> reports = supervisor.filter(any -> supervised && !aside).stream()
+                .map(state -> SupervisorReport.newBuilder()
+                        .setState(state)
+                        .setEpoch(ranInEpoch)
+                        .setFailureLimit(userLimit)
+                        .build())
+                .toList();
+        return new ReportedSupervisors(true, true, reports, false, false, false, Optional.empty());
+    }
+}

@@ -1,0 +1,40 @@
+package dev.fusebox.operator.health.recovery;
+
+import dev.fusebox.operator.roster.NewPodRules;
+import dev.fusebox.operator.roster.NewPodRules.Placement;
+import dev.fusebox.operator.roster.RunRules;
+import dev.fusebox.operator.roster.WorkloadState;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/** The workload of a story. By default it is a Job that replaces single pods, and survives any number of evictions. */
+final class StoryWorkload {
+    String kind = "Job";
+    int size = 3;
+    WorkloadState state = WorkloadState.RUNNING;
+    Optional<RunRules.NoGroup> noGroup = Optional.empty();
+    boolean needsRanks;
+    boolean watchedOnly;
+    boolean holdsUpPeers;
+    boolean failsAlone;
+    boolean recreatesAllPods;
+    boolean hasSpareRestart;
+    long evictionsLeft = Long.MAX_VALUE;
+    Placement placement = Placement.FREE;
+    final Set<Integer> fatalCodes = new HashSet<>();
+
+    RunRules rules() {
+        return new RunRules(
+                noGroup,
+                size,
+                state,
+                watchedOnly,
+                holdsUpPeers,
+                false,
+                failsAlone,
+                Set.copyOf(fatalCodes),
+                recreatesAllPods,
+                new NewPodRules(evictionsLeft, hasSpareRestart, placement));
+    }
+}
