@@ -22,8 +22,6 @@ public enum KnownFault {
     EVICTS_WITHOUT_A_SPARE,
     /** One crash on a cordoned node brings an eviction, because a node that the job does not fit counts as room. */
     UNFIT_NODE_COUNTS_AS_ROOM,
-    /** Runs without steps count as getting further if their lengths differ, so a job with a bug restarts for ever. */
-    LENGTH_COUNTS_AS_PROGRESS,
     /** Without an operator, agents still burn and end the commands, but nothing starts them again. */
     NO_RESTART_WITHOUT_OPERATOR,
     /** A new pod that cannot reach the operator waits for it, and so its controller never replaces it. */

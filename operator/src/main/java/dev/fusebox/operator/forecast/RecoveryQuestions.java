@@ -37,6 +37,7 @@ record RecoveryQuestions(PodFact pod) {
                 List.of(pod),
                 Optional.empty(),
                 Optional.of(new JobFailure.Suspect(pod, false, false)),
+                false,
                 0,
                 Set.of());
         return evictions.refusal().isEmpty()

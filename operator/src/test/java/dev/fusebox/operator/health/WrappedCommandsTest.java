@@ -120,6 +120,18 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
     }
 
     @Test
+    void operatorCountsFailuresOnlyWhileItCanHandTheJobOver() {
+        training(3);
+        wrap(true, 0, 1);
+        cluster.run(100);
+        assertThat(advice(0).getOperatorCounts()).isFalse();
+
+        wrap(true, 2);
+        cluster.run(100);
+        assertThat(advice(0).getOperatorCounts()).isTrue();
+    }
+
+    @Test
     void commandServesOnlyInAGroupThatDecidesAboutReadiness() {
         labelledTraining();
         cluster.run(100);

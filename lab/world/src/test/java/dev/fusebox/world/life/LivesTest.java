@@ -5,7 +5,6 @@ import static dev.fusebox.world.KnownFault.EVICTS_WITHOUT_A_SPARE;
 import static dev.fusebox.world.KnownFault.HANG_HAS_NO_SUSPECT;
 import static dev.fusebox.world.KnownFault.HANG_LIMIT_GROWS;
 import static dev.fusebox.world.KnownFault.JOB_BACKOFF;
-import static dev.fusebox.world.KnownFault.LENGTH_COUNTS_AS_PROGRESS;
 import static dev.fusebox.world.KnownFault.LINK_HAS_NO_SUSPECT;
 import static dev.fusebox.world.KnownFault.NODE_STARTS_NO_POD;
 import static dev.fusebox.world.KnownFault.NO_PAUSE_IN_AN_OUTAGE;
@@ -79,7 +78,6 @@ class LivesTest {
                         entry("cost of GPU hangs", HANG_HAS_NO_SUSPECT),
                         entry("no call after out of memory", THREE_RESTARTS),
                         entry("no call after storage outage", NO_PAUSE_IN_AN_OUTAGE),
-                        entry("a bug ends the job", LENGTH_COUNTS_AS_PROGRESS),
                         entry("cost of slow node", SLOW_NODE),
                         entry(BESIDE_NOTHING, SLOW_NODE),
                         entry(BESIDE_CHECKER, SLOW_NODE)));

@@ -27,12 +27,14 @@ class TwinSeedsTest {
             5278, KnownFault.NO_RESTART_WITHOUT_OPERATOR,
             12179, KnownFault.LINK_HAS_NO_SUSPECT,
             17230, KnownFault.UNFIT_NODE_COUNTS_AS_ROOM,
-            49671, KnownFault.LENGTH_COUNTS_AS_PROGRESS,
             90858, KnownFault.NO_RESTART_WITHOUT_OPERATOR,
             177263, KnownFault.EVICTS_WITHOUT_A_SPARE);
 
     private static final Map<Integer, KnownFault> UNDER_TRAINING =
             Map.of(27, KnownFault.POD_WAITS_FOR_OPERATOR, 33, KnownFault.HANG_HAS_NO_SUSPECT);
+
+    /** A job without steps whose bug strikes at another time in each run. CI runs it too. */
+    private static final int RUNS_OF_CHANGING_LENGTH = 49671;
 
     static Stream<String> profiles() {
         return Stream.of(System.getProperty("fusebox.world.profile", "unattended,training")
@@ -47,7 +49,8 @@ class TwinSeedsTest {
                 .map(chosen -> chosen.split("-", -1))
                 .map(ends -> IntStream.rangeClosed(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1])))
                 .orElseGet(() -> IntStream.concat(
-                        IntStream.range(0, TwinFault.values().length),
+                        IntStream.concat(
+                                IntStream.range(0, TwinFault.values().length), IntStream.of(RUNS_OF_CHANGING_LENGTH)),
                         marks.keySet().stream().mapToInt(Integer::intValue)))
                 .distinct()
                 .sorted()

@@ -6,7 +6,6 @@ import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.recovery.Attempt;
 import dev.fusebox.operator.health.recovery.Attempts;
 import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.CommandError;
 import dev.fusebox.proto.v1.FirstError;
 import java.time.Duration;
@@ -90,8 +89,7 @@ public final class AttemptRecorder {
         Optional<ProgramFailure> failure = ProgramFailure.of(incident);
         // When the program ran out of memory or asked for a restart, no pod is a suspect, because a new one would not
         // help.
-        suspect = failure.filter(
-                        its -> !its.traits().getOutOfMemory() && incident.burn.getTrigger() != Cause.Trigger.REQUESTED)
+        suspect = failure.filter(its -> !its.traits().getOutOfMemory() && !its.requested())
                 .flatMap(its -> soleCause(causes(incident), now));
         Optional<CommandError> error = incident.countedError.map(FirstError::getError);
         Attempt.Run run = new Attempt.Run(

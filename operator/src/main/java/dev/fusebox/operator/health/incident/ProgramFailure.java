@@ -1,6 +1,7 @@
 package dev.fusebox.operator.health.incident;
 
 import dev.fusebox.proto.ErrorLines;
+import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.ErrorTraits;
 import dev.fusebox.proto.v1.FirstError;
 import java.util.List;
@@ -13,8 +14,9 @@ import java.util.Set;
  * @param podName the pod whose command caused it; empty if none is known
  * @param exitCode that command's own; 0 if it did not exit by itself
  * @param killed whether a signal has killed one of its processes
+ * @param requested whether the program has asked for the restart
  */
-public record ProgramFailure(String podName, int exitCode, boolean killed, ErrorTraits traits) {
+public record ProgramFailure(String podName, int exitCode, boolean killed, boolean requested, ErrorTraits traits) {
     private static final Set<FailureKind> WITHOUT_EXIT =
             Set.of(FailureKind.HUNG, FailureKind.REQUESTED, FailureKind.UNHEALTHY);
 
@@ -37,6 +39,7 @@ public record ProgramFailure(String podName, int exitCode, boolean killed, Error
                 cause.map(FirstError::getPodName).orElse(""),
                 cause.map(first -> first.getError().getExitCode()).orElse(0),
                 how == FailureKind.KILLED,
+                incident.burn.getTrigger() == Cause.Trigger.REQUESTED,
                 report.map(CommandReport::traits).orElseGet(() -> ErrorLines.traits(lines))));
     }
 }

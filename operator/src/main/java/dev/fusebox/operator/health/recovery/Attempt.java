@@ -61,6 +61,11 @@ public record Attempt(long epoch, Instant at, End end, Run run, Failure failure,
     public record Failure(int fingerprint, int exitCode, Optional<Integer> repeats) {
         public static final Failure NONE = new Failure(0, 0, Optional.empty());
 
+        /** Returns false for a hang, a failed check, or a restart that the program has asked for. */
+        boolean isReportedByCommand() {
+            return repeats.isPresent();
+        }
+
         /** Returns whether the codes are equal. An unknown exit code matches any. */
         public boolean hasExitCode(int code) {
             return exitCode == code || exitCode == 0 || code == 0;

@@ -138,9 +138,40 @@ public record Attempts(List<String> owners, List<Entry> entries, Tries tries) {
         return runs().findFirst().map(Entry::streak).orElse(0);
     }
 
-    /** Returns the failures that no remedy has cured so far, newest first. */
+    /**
+     * Returns the failures that no remedy has cured so far, newest first: those of the streak, or those with the same
+     * error if they are more. Without the latter, runs of changing length would earn a new pod at each failure.
+     */
     List<Entry> uncured() {
-        return failures().limit(streak()).toList();
+        List<Entry> sameError = withSameError();
+        return sameError.size() > streak()
+                ? sameError
+                : failures().limit(streak()).toList();
+    }
+
+    /**
+     * Returns the failures of the last six hours that have the error of the newest run, and between which the steps show
+     * no progress. The newest comes first, and the result is empty if the newest run has not failed.
+     */
+    List<Entry> withSameError() {
+        return runs().limit(1)
+                .map(Entry::attempt)
+                .filter(last -> last.end() == Attempt.End.FAILED)
+                .flatMap(last -> sinceStepsRose().stream().filter(entry -> entry.attempt.isRepeatedBy(last)))
+                .toList();
+    }
+
+    /** Returns the runs, newest first, back to and with the last one that has passed the highest step before it. */
+    List<Entry> sinceStepsRose() {
+        List<Entry> runs = runs().toList();
+        for (int index = 0; index < runs.size() - 1; index++) {
+            Attempt.Run run = runs.get(index).attempt.run();
+            long before = runs.get(index + 1).highestStep.orElse(-1L);
+            if (!run.newStage() && run.step().filter(step -> step > before).isPresent()) {
+                return runs.subList(0, index + 1);
+            }
+        }
+        return runs;
     }
 
     /** Returns how often the rung has been tried against the {@linkplain #uncured uncured failures}. */

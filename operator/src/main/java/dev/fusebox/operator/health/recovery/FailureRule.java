@@ -8,6 +8,7 @@ import dev.fusebox.operator.rules.Removal.Ground;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The rows for a failure of the job's program, such as a crash or a hang. The first row that matches wins. A row is
@@ -106,7 +107,8 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
         public Optional<Remedy> match(JobFailure failure) {
             Attempts attempts = failure.attempts();
             boolean matches = failure.userLimit() == 0
-                    && NO_PROGRESS.match(failure).isPresent()
+                    && Stream.of(NO_PROGRESS, SAME_ERROR, SHORT_RUNS)
+                            .anyMatch(row -> row.match(failure).isPresent())
                     && attempts.before(failure.attempt()).timesTried(Rung.HAND_OVER) > 0
                     && attempts.highestStep().isEmpty()
                     && attempts.runs().allMatch(entry -> entry.attempt().run().seconds() < SHORT_RUN_SECONDS)
@@ -137,6 +139,43 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
                     limit == 1
                             ? "The program has failed, and its options allow no restart."
                             : "The program has failed " + limit + " times in a row without getting further.");
+        }
+    },
+
+    /**
+     * When the program has had the same error five times within six hours, and its steps show no progress in between, the
+     * job is handed over. Otherwise a program without steps would restart for ever if its runs differ in length, because
+     * such runs may have got further. A restart that the program asks for is no error.
+     */
+    SAME_ERROR {
+        @Override
+        public Optional<Remedy> match(JobFailure failure) {
+            int count = failure.attempts().withSameError().size();
+            return giveUpIf(
+                    count >= Math.max(FAILURE_LIMIT, failure.userLimit()),
+                    failure,
+                    "The program has failed " + count
+                            + " times with the same error, and reports no step that shows progress.");
+        }
+    },
+
+    /**
+     * When commands have failed ten times without a run of ten minutes or a higher step in between, the job is handed
+     * over. Otherwise a program without steps would restart for ever if its error reads differently each time, as with
+     * the name of a temporary file.
+     */
+    SHORT_RUNS {
+        @Override
+        public Optional<Remedy> match(JobFailure failure) {
+            long count = failure.attempts().sinceStepsRose().stream()
+                    .map(Attempts.Entry::attempt)
+                    .takeWhile(attempt -> attempt.run().seconds() < SHORT_RUN_SECONDS)
+                    .filter(attempt -> attempt.failure().isReportedByCommand())
+                    .count();
+            return giveUpIf(
+                    count >= Math.max(SHORT_RUN_LIMIT, failure.userLimit()),
+                    failure,
+                    "The program has failed " + count + " times without ten minutes of work in between.");
         }
     },
 
@@ -199,6 +238,9 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     /** This many failures leave room for a restart, a new pod and another node before the job is given up. */
     private static final int FAILURE_LIMIT = 5;
 
+    /** Different errors may be different faults, so they get twice as many tries. */
+    private static final int SHORT_RUN_LIMIT = 10;
+
     /** A program that fails within this time may still be setting itself up. */
     private static final long SHORT_RUN_SECONDS = 600;
 
@@ -221,6 +263,12 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
                 .filter(condition)
                 .map(JobFailure.Suspect::pod)
                 .filter(pod -> WorkloadLimits.survivesEvictions(pod, 1));
+    }
+
+    /** A pod that has just moved gets one try on its new node. */
+    Optional<Remedy> giveUpIf(boolean matches, JobFailure failure, String why) {
+        return handOverIf(
+                matches && !failure.requested() && !failure.hasJustMoved(), HandOver.Manner.CAUSE_MAY_EXIT_ALONE, why);
     }
 
     Optional<Remedy> newPodsForAll(JobFailure failure, String why) {

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
  *
  * @param attempts the job's record, which ends with {@code attempt}
  * @param pods the job's live pods
+ * @param requested whether the program has asked for the restart
  * @param userLimit the number of failures that the user's own options allow; 0 if the user has set none
  * @param barred the rungs that the group's settings exclude, or that were refused for this failure
  */
@@ -22,6 +23,7 @@ public record JobFailure(
         List<PodFact> pods,
         Optional<Culprit> culprit,
         Optional<Suspect> suspect,
+        boolean requested,
         int userLimit,
         Set<Rung> barred) {
 
@@ -58,6 +60,7 @@ public record JobFailure(
                                 .filter(pod -> entry.attempt().suspect().isPresent() && entry.ledTo(Rung.RESTART))
                                 .filter(seen.commands()::isSupervised)
                                 .map(pod -> suspect(seen, pod)),
+                        seen.failure().requested(),
                         seen.commands().userLimit(),
                         barred));
     }

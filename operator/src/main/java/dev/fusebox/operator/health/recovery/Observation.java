@@ -54,9 +54,11 @@ public record Observation(
      * @param podName the pod whose command caused it; empty if none is known
      * @param exitCode that command's own; 0 if it did not exit by itself
      * @param killed whether a signal has killed one of its processes
+     * @param requested whether the program has asked for the restart
      * @param suspect the pod that {@link Attempt#suspect} stands for, even if its controller has deleted it
      */
-    public record FailureReport(String podName, int exitCode, boolean killed, Optional<PodFact> suspect) {}
+    public record FailureReport(
+            String podName, int exitCode, boolean killed, boolean requested, Optional<PodFact> suspect) {}
 
     /** Returns the job's pods that are neither terminating nor finished, sorted by name. */
     List<PodFact> livePods() {

@@ -40,6 +40,9 @@ final class AdviceComposer {
                                 .filter(pod -> pod.command().supervised())
                                 .count()
                         == wrapped.size();
+        // When the table can hand the job over, it alone counts failures, because a supervisor sees neither whether the
+        // job has got further, nor the failures of earlier pods.
+        boolean operatorCounts = seen.commands().allTakeAdvice();
         boolean noRankWorks = seen.epoch().fuse() == Fuse.INTACT
                 && wrapped.stream().noneMatch(pod -> mayRunWatchedRank(pod, spec.key(), agents));
         return wrapped.stream()
@@ -48,6 +51,7 @@ final class AdviceComposer {
                         pod -> actions.commands().getOrDefault(pod.uid(), RunAdvice.getDefaultInstance()).toBuilder()
                                 .setEndsAlone(pod.command().rules().endsAlone())
                                 .setFailWithRank(spec.remediation().unattended() == Unattended.ACTIVE)
+                                .setOperatorCounts(operatorCounts)
                                 .setServes(spec.groupReadiness())
                                 .setMayShrink(spec.minMembers()
                                         < pod.command().rules().size())

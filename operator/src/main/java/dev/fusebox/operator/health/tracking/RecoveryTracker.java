@@ -189,6 +189,7 @@ public final class RecoveryTracker {
                         failure.map(ProgramFailure::podName).orElse(""),
                         failure.map(ProgramFailure::exitCode).orElse(0),
                         failure.filter(ProgramFailure::killed).isPresent(),
+                        failure.filter(ProgramFailure::requested).isPresent(),
                         recorder.suspect()),
                 repairs);
     }

@@ -122,6 +122,10 @@ final class Sentences {
                         false,
                         new Attempt.Failure(1, 0, Optional.empty()),
                         false));
+        on(run + "the program asks for a restart", words -> {
+            run(words);
+            job.request();
+        });
         on("the commands will take long to save", words -> job.commandsMayRun = true);
         on("the commands have saved", words -> job.commandsMayRun = false);
     }

@@ -173,8 +173,14 @@ final class StoryJob {
                 culprit,
                 error.exitCode(),
                 killed,
+                false,
                 Optional.of(culprit).filter(any -> alone).map(this::fact));
         end(Attempt.End.FAILED, step, newStage, error);
+    }
+
+    void request() {
+        failure = new Observation.FailureReport("", 0, false, true, Optional.empty());
+        end(Attempt.End.FAILED, Optional.empty(), false, new Attempt.Failure(2, 0, Optional.empty()));
     }
 
     private void end(Attempt.End end, Optional<Long> step, boolean newStage, Attempt.Failure error) {
@@ -238,7 +244,8 @@ final class StoryJob {
                 agents,
                 nodes,
                 new Observation.Barrier(commandsMayRun, unkillable, agents),
-                new Observation.FailureReport(failure.podName(), failure.exitCode(), failure.killed(), suspect),
+                new Observation.FailureReport(
+                        failure.podName(), failure.exitCode(), failure.killed(), failure.requested(), suspect),
                 new RepairResults(
                         refused, repairUnderWay, Optional.of(made).filter(any -> !repairs.isEmpty()), nodes.tainted));
     }
@@ -256,6 +263,6 @@ final class StoryJob {
     }
 
     private static Observation.FailureReport noFailure() {
-        return new Observation.FailureReport("", 0, false, Optional.empty());
+        return new Observation.FailureReport("", 0, false, false, Optional.empty());
     }
 }
