@@ -65,7 +65,7 @@ func listed(words []string) string {
 	return strings.Join(words, "")
 }
 
-// response says which step of the ladder followed, or is empty. The incident's message has the ground of a repair.
+// response says which rung of the ladder followed, or is empty. The incident's message names the rule behind it.
 func (i incident) response(attempts []attempt) string {
 	var own attempt
 	for _, each := range attempts {

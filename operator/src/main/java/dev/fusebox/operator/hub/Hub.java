@@ -8,6 +8,7 @@ import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.health.model.Stalls;
+import dev.fusebox.operator.health.recovery.Actions;
 import dev.fusebox.operator.health.suspicion.ProbeAssignments;
 import dev.fusebox.operator.history.FailureHistory;
 import dev.fusebox.operator.repair.Job;
@@ -426,7 +427,9 @@ public final class Hub {
         controller.recovery().cluster(facts);
         group.passResults(planner.badNodes());
         group.evaluatedAt(now.nanos());
+        Actions before = controller.recovery().actions();
         List<AgentPush> pushes = controller.evaluate(pods, facts.nodesGone(), now.nanos(), now.wall());
+        RecoveryLog.newMatches(controller, before);
         // The advice comes before the roster with which the commands start.
         controller.advice().forEach(advisor::send);
         send(pushes);

@@ -49,7 +49,7 @@ final class IncidentComposer {
                 new IncidentRepairs(incidents, state.remediation().done());
         for (IncidentStatus incident : incidents) {
             if (incident.id.equals(id)) {
-                addOutcome(incident, repairs.of(incident), forbidden(burn, state), existing);
+                addOutcome(incident, repairs.of(incident), forbidden(burn, state), burn.rule(), existing);
             } else if (NO_ACTION.equals(incident.action)) {
                 repairs.of(incident).ifPresent(done -> addLateRepair(incident, done));
             }
@@ -78,6 +78,7 @@ final class IncidentComposer {
             IncidentStatus incident,
             Optional<RemediationView.Done> done,
             Optional<String> forbidden,
+            String rule,
             Optional<IncidentStatus> existing) {
         incident.action = done.map(RemediationView.Done::action)
                 .or(() -> existing.map(s -> s.action))
@@ -87,11 +88,13 @@ final class IncidentComposer {
                 .or(() -> existing.map(s -> s.result))
                 .orElse(null);
         String sentences = sentence(incident);
-        // A new leader does not know the note, and keeps a stored message that goes on after the same sentences.
-        incident.message = done.filter(repair -> !repair.note().isEmpty())
-                .map(repair -> withNote(sentences, repair.note()))
-                .or(() -> existing.map(stored -> stored.message).filter(stored -> stored.startsWith(sentences)))
-                .orElseGet(() -> withNote(sentences, ""));
+        List<String> notes = Stream.concat(Stream.of(rule), done.map(RemediationView.Done::note).stream())
+                .filter(note -> !note.isEmpty())
+                .toList();
+        // A new leader may not know the notes, and keeps a stored message that says all that it knows.
+        incident.message = existing.map(stored -> stored.message)
+                .filter(stored -> stored.startsWith(sentences) && notes.stream().allMatch(stored::contains))
+                .orElseGet(() -> withNote(sentences, String.join(" ", notes)));
     }
 
     /** An older incident has its figures only in its message, so only the last sentence is replaced. */

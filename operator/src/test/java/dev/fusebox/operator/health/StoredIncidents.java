@@ -27,6 +27,7 @@ public final class StoredIncidents {
                 false,
                 Optional.empty(),
                 false,
-                Optional.empty());
+                Optional.empty(),
+                "");
     }
 }

@@ -4,6 +4,7 @@ import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static dev.fusebox.proto.v1.SupervisorReport.State.WAITING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.health.recovery.Attempts;
 import dev.fusebox.operator.roster.CommandFact;
@@ -15,6 +16,7 @@ import dev.fusebox.operator.roster.TestingSpec;
 import dev.fusebox.operator.roster.Unattended;
 import dev.fusebox.operator.roster.WorkloadState;
 import dev.fusebox.operator.roster.WrappedCommand;
+import dev.fusebox.operator.status.StatusComposer;
 import dev.fusebox.proto.ErrorLines;
 import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.CommandError;
@@ -27,6 +29,7 @@ import dev.fusebox.proto.v1.RunAdvice;
 import dev.fusebox.proto.v1.RunAdvice.Action;
 import dev.fusebox.proto.v1.SupervisorReport;
 import dev.fusebox.proto.v1.SupervisorReports;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -155,6 +158,18 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
         assertThat(advice(0).getAction()).isEqualTo(Action.WAIT);
         assertThat(epochAfter(30_000)).isEqualTo(1);
         assertThat(advice(0).getExitCode()).isEqualTo(125);
+    }
+
+    @Test
+    void incidentNamesTheRuleOfAHandOver() {
+        labelledTraining();
+        fail(1, 42, Symptom.RAISED);
+        supervisors(WAITING, 0, 1, 2);
+        epochAfter(100);
+
+        FailureGroupStatus status = StatusComposer.compose(cluster.state(), Optional.empty(), Instant.EPOCH);
+        assertThat(status.incidents.getFirst().message)
+                .endsWith("The recovery rule \"fatal exit code\" matched: hand the job over to its controller.");
     }
 
     @Test

@@ -204,7 +204,8 @@ class FailureHistoryTest {
                 false,
                 Optional.empty(),
                 withdrawn,
-                Optional.empty()));
+                Optional.empty(),
+                ""));
         run(0);
     }
 

@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param firstError the error that caused the others; present if the failure of a command ended the epoch
  * @param withdrawn whether the burn turned out to be part of a stop of the whole job, so that the status omits it
  * @param details the failed pods, votes and timeline; absent if the incident was stored without them
+ * @param rule the sentence that names the recovery rule behind a new pod, a move or a hand-over; empty if none is known
  */
 public record Incident(
         long epoch,
@@ -33,7 +34,8 @@ public record Incident(
         boolean replacingPods,
         Optional<FirstError> firstError,
         boolean withdrawn,
-        Optional<IncidentDetails> details) {
+        Optional<IncidentDetails> details,
+        String rule) {
 
     /** Returns the UIDs of the pods that the cause is about. */
     public List<String> subjects() {

@@ -10,6 +10,7 @@ import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.recovery.Attempts;
+import dev.fusebox.operator.health.recovery.Remedy;
 import dev.fusebox.operator.health.recovery.Rung;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.WorkloadState;
@@ -235,6 +236,14 @@ public final class IncidentTracker {
 
     private Optional<FirstError> errorOfThisRun() {
         return ofThisRun().filter(incident -> !errorMayBeInherited).flatMap(incident -> incident.firstError);
+    }
+
+    /** Lets the incident of the current epoch name the recovery table's row, unless it names one on as high a rung. */
+    public void remedyChosen(Remedy remedy) {
+        of(epoch.number())
+                .filter(incident ->
+                        incident.remedy.stream().allMatch(known -> known.rung().compareTo(remedy.rung()) < 0))
+                .ifPresent(incident -> incident.remedy = Optional.of(remedy));
     }
 
     /** Returns whether the agents have ended the current epoch because no process showed a sign of life. */

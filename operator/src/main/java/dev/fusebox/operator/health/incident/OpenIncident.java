@@ -3,6 +3,7 @@ package dev.fusebox.operator.health.incident;
 import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.ReceivedBurn;
 import dev.fusebox.operator.health.recovery.Attempts;
+import dev.fusebox.operator.health.recovery.Remedy;
 import dev.fusebox.operator.roster.WorkloadState;
 import dev.fusebox.proto.ReleasedPhrases;
 import dev.fusebox.proto.v1.Cause;
@@ -37,6 +38,9 @@ final class OpenIncident {
 
     Optional<Long> resumedStep;
     boolean withdrawn;
+
+    /** The replacement or hand-over that the recovery table has chosen after this incident. */
+    Optional<Remedy> remedy = Optional.empty();
 
     /** The latest state of the workload that was read since the burn. */
     private WorkloadState workload = WorkloadState.UNKNOWN;
@@ -170,7 +174,17 @@ final class OpenIncident {
                 : stored.get().details().map(this::continued);
         Cause cause = explanation.cause();
         return new Incident(
-                epoch, text(), cause, notified, detectionMillis, at, replacing, firstError, withdrawn, details);
+                epoch,
+                text(),
+                cause,
+                notified,
+                detectionMillis,
+                at,
+                replacing,
+                firstError,
+                withdrawn,
+                details,
+                remedy.map(Remedy::sentence).orElse(""));
     }
 
     private IncidentDetails details(Optional<Long> lastStep) {

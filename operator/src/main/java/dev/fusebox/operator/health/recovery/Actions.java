@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param epochWaitsFor what has to happen before the next epoch begins, as a clause for the status
  * @param probers by the UID of each pod that may be lost, the members that are to send it peer probes
  * @param releases the tainted nodes that are to be reopened before their time
+ * @param strongest of the replacements and hand-overs that are due now, the first on the highest rung
  * @param matches the rows that have matched, for the operator's log
  */
 public record Actions(
@@ -28,10 +29,19 @@ public record Actions(
         Map<String, List<String>> probers,
         List<NodeRelease> releases,
         List<HealthEvent> events,
+        Optional<Remedy> strongest,
         List<Match> matches) {
 
     public static final Actions NONE = new Actions(
-            Optional.empty(), List.of(), Map.of(), Optional.empty(), Map.of(), List.of(), List.of(), List.of());
+            Optional.empty(),
+            List.of(),
+            Map.of(),
+            Optional.empty(),
+            Map.of(),
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            List.of());
 
     /** The order to lift the taint with this mark. {@code why} is a clause for the event. */
     public record NodeRelease(Rule<?, ?> rule, String node, BadNodeMark mark, String why) {}
@@ -48,6 +58,11 @@ public record Actions(
                     ? replacement.pod().name()
                     : "";
             return new Match(remedy.rule(), remedy.rung().words, pod);
+        }
+
+        /** Returns the action with its object, such as {@code replace the pod train-0}. */
+        public String text() {
+            return (action + " " + object).strip();
         }
     }
 

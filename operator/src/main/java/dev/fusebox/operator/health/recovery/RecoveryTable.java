@@ -6,6 +6,7 @@ import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.proto.v1.RunAdvice;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -201,12 +202,12 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
                 .map(node -> new TaintRule.TaintedNode(node.getKey(), node.getValue(), next.attempts(), withoutRoom))
                 .flatMap(node -> first(TaintRule.values(), node).stream())
                 .toList();
+        List<Remedy> due = Stream.concat(
+                        forStuckJob.stream().filter(order -> order.removal().isConfirmed()), remedy.stream())
+                .toList();
         List<Actions.Match> matches = Stream.of(
                         obstacle.map(Obstacle::match).stream(),
-                        forStuckJob.stream()
-                                .filter(order -> order.removal().isConfirmed())
-                                .map(Actions.Match::of),
-                        remedy.map(Actions.Match::of).stream(),
+                        due.stream().map(Actions.Match::of),
                         releases.stream()
                                 .map(release -> new Actions.Match(release.rule(), "reopen the node", release.node())))
                 .flatMap(Function.identity())
@@ -221,6 +222,7 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
                 next.lostPods().silences().probers(),
                 releases,
                 events,
+                due.stream().filter(one -> one.rung() != Rung.RESTART).max(Comparator.comparing(Remedy::rung)),
                 matches);
     }
 

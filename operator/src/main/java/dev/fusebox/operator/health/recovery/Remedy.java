@@ -7,6 +7,11 @@ public sealed interface Remedy permits Remedy.Restart, Replacement, HandOver {
 
     Rung rung();
 
+    /** Returns the sentence that names the row in an incident's message, and so in {@code kubectl fusebox why}. */
+    default String sentence() {
+        return "The recovery rule \"" + rule().words() + "\" matched: " + rung().words + ".";
+    }
+
     /** The commands start again in the next epoch. That needs no action, because it is what a group does by itself. */
     record Restart(Rule<?, ?> rule) implements Remedy {
         @Override

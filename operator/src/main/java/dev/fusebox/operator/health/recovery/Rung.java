@@ -10,7 +10,7 @@ public enum Rung {
     /** A pod is evicted, and its controller creates another. */
     NEW_POD("replace the pod"),
     /** The pod's node is tainted before the eviction, so that the new pod lands elsewhere. */
-    ANOTHER_NODE("move the pod to another node"),
+    ANOTHER_NODE("move the pod"),
     /** The commands exit, and the workload's controller does what it would have done without Fusebox. */
     HAND_OVER("hand the job over to its controller");
 

@@ -120,6 +120,7 @@ public final class RecoveryTracker {
         state = outcome.state();
         actions = outcome.actions();
         now.events().addAll(actions.events());
+        actions.strongest().ifPresent(incidents::remedyChosen);
         return actions.epochWaitsFor();
     }
 

@@ -120,7 +120,8 @@ public final class StatusReader {
                         Boolean.TRUE.equals(i.replacingPods),
                         Optional.ofNullable(i.firstError).map(first -> firstError(i.epoch, first)),
                         false,
-                        details(i)))
+                        details(i),
+                        ""))
                 .toList();
     }
 

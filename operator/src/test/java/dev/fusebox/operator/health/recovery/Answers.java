@@ -17,8 +17,7 @@ record Answers(StoryJob job) {
                 switch (topic) {
                     case "" ->
                         actions.matches().stream()
-                                .map(match -> (match.action() + " " + match.object()).strip() + " ("
-                                        + match.rule().words() + ")");
+                                .map(match -> match.text() + " (" + match.rule().words() + ")");
                     case "commands" ->
                         new TreeMap<>(actions.commands())
                                 .entrySet().stream().map(order -> order.getKey() + " " + words(order.getValue()));
@@ -48,6 +47,7 @@ record Answers(StoryJob job) {
                                         + (probed.getValue().isEmpty()
                                                 ? "no peer"
                                                 : String.join(" ", probed.getValue())));
+                    case "the incident says" -> actions.strongest().map(Remedy::sentence).stream();
                     case "the epoch waits for" -> actions.epochWaitsFor().stream();
                     case "events" -> takeEvents();
                     case "stalled" ->
