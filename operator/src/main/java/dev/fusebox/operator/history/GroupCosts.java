@@ -106,8 +106,8 @@ final class GroupCosts {
         // A pod that completes after the group has recovered did fail before.
         boolean interrupted = isNew || lost.ongoing().isPresent();
         newest.noFailure |= incident.withdrawn() || (interrupted && isCompletion(incident, pods));
-        if (!incident.blamedPods().equals(newest.blamed)) {
-            newest.blamed = incident.blamedPods();
+        if (!incident.failedPods().equals(newest.blamed)) {
+            newest.blamed = incident.failedPods();
             newest.nodes = newest.blamed.stream()
                     .map(uid -> nodeOfPod.getOrDefault(uid, ""))
                     .filter(node -> !node.isEmpty())

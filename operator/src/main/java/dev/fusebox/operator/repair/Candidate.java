@@ -79,7 +79,7 @@ final class Candidate {
         situation = now;
         wanted.update(now.isWanted() && !is(Result.DONE), nowNanos);
         removes = now instanceof ReplacementSituation replacement
-                && replacement.removal().doubts().isEmpty();
+                && replacement.removal().obstacles().isEmpty();
         Decision decision = new Decision(
                 now.pod().uid(), now.pod().name(), now.action(), byRules.or(() -> byWorker.flatMap(Result::blockedBy)));
         changedNanos = latest.equals(Optional.of(decision)) ? changedNanos : nowNanos;

@@ -64,7 +64,7 @@ final class HeldNodes {
             ClusterView cluster,
             Grants grants,
             Function<String, RemediationPolicy> policies,
-            BiFunction<String, BadNodeMark, Optional<String>> acquittals) {
+            BiFunction<String, BadNodeMark, Optional<String>> earlyReasons) {
         Moment now = cluster.now();
         nodes.keySet().removeIf(name -> cluster.facts().node(name).isEmpty());
         List<Job> due = new ArrayList<>();
@@ -92,7 +92,7 @@ final class HeldNodes {
                     node,
                     rule,
                     drained,
-                    BadNodeMark.of(node).flatMap(bad -> acquittals.apply(node.name(), bad)),
+                    BadNodeMark.of(node).flatMap(bad -> earlyReasons.apply(node.name(), bad)),
                     held.aliveNanos
                             .filter(since -> TaintLimit.isReached(node, grants, now.secondsSince(since), now.wall()))
                             .isPresent());

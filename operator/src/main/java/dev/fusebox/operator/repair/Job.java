@@ -26,16 +26,21 @@ public sealed interface Job {
     /**
      * Undo what was done to a node for the group {@code namespace/name}. A drained node keeps its cordon.
      *
-     * @param acquittal why a node that was taken for bad is given back early
+     * @param earlyReason why a node that was taken for bad is given back early
      * @param expired whether its taint has reached the limit, which ends it whatever the group's spec says
      */
     record Release(
-            String group, NodeFact node, ReleaseRule rule, boolean drained, Optional<String> acquittal, boolean expired)
+            String group,
+            NodeFact node,
+            ReleaseRule rule,
+            boolean drained,
+            Optional<String> earlyReason,
+            boolean expired)
             implements Job {
         /** Returns whether the rules allow it, for the node as it was planned. */
         public boolean isDue(RemediationPolicy policy, Instant now) {
             Optional<BadNodeMark> bad = BadNodeMark.of(node);
-            if (bad.isPresent() && (acquittal.isPresent() || !node.tainted())) {
+            if (bad.isPresent() && (earlyReason.isPresent() || !node.tainted())) {
                 return !node.excluded();
             }
             return drained

@@ -238,7 +238,7 @@ public final class RepairPlanner {
                     ? "it has been ready for an hour, and unattended.namespaces allows no longer taint"
                     : "it has been healthy for long enough";
         }
-        return release.acquittal()
+        return release.earlyReason()
                 .orElse(release.node().tainted() ? "its time as a bad node is over" : "its taint was removed");
     }
 

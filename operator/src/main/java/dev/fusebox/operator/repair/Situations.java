@@ -71,7 +71,7 @@ final class Situations {
         Situation next = new ReplacementSituation(
                 open.isPresent(),
                 group.state().epoch(),
-                new Removal(removal.ground(), id, removal.doubts()),
+                new Removal(removal.ground(), id, removal.obstacles()),
                 cluster.figures(),
                 group.spec(),
                 history,

@@ -5,9 +5,9 @@ import java.util.List;
 /**
  * Why remediation.replace calls for a new pod.
  *
- * @param doubts what the evidence still lacks
+ * @param obstacles why the pod has to stay for now, such as evidence that is still missing
  */
-public record Removal(Ground ground, RemovalId id, List<Reason> doubts) {
+public record Removal(Ground ground, RemovalId id, List<Reason> obstacles) {
     /** The names are public: a metric shows those of a move, and a node's mark stores them. */
     public enum Ground {
         SILENT_NODE("the job waits for %s, whose node does not renew its Lease"),
@@ -47,7 +47,7 @@ public record Removal(Ground ground, RemovalId id, List<Reason> doubts) {
 
     /** Returns whether the evidence is complete. The pod's command may still need time to end. */
     public boolean isConfirmed() {
-        return doubts.stream().allMatch(Reason.WITHIN_FENCE_TIME::equals);
+        return obstacles.stream().allMatch(Reason.WITHIN_FENCE_TIME::equals);
     }
 
     /** Returns whether the pod leaves a bad node. */

@@ -28,7 +28,7 @@ public final class ReplaceRule {
         found.add(Reason.NOBODY_REPLACES_IT, pod.owner().uid().isEmpty() && !pod.ending());
         found.add(Reason.NODE_UNKNOWN, now.node().isEmpty() != (removal.ground() == Removal.Ground.DELETED_NODE));
         found.add(Reason.NODE_EXCLUDED, now.node().filter(NodeFact::excluded).isPresent());
-        removal.doubts().forEach(reason -> found.add(reason, true));
+        removal.obstacles().forEach(reason -> found.add(reason, true));
         if (removal.isMove()) {
             now.node().ifPresent(node -> checkMove(now, node, found));
         } else if (!now.replacesLostPod()) {

@@ -24,8 +24,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReplaceRuleTest {
     private static final RemovalId MOVE = new RemovalId(RemovalId.Kind.MOVE, 2, "r", 1);
 
-    private static Optional<Removal> lost(Ground ground, int round, Reason... doubts) {
-        return Optional.of(new Removal(ground, new RemovalId(RemovalId.Kind.REPLACE, 2, "r", round), List.of(doubts)));
+    private static Optional<Removal> lost(Ground ground, int round, Reason... obstacles) {
+        return Optional.of(
+                new Removal(ground, new RemovalId(RemovalId.Kind.REPLACE, 2, "r", round), List.of(obstacles)));
     }
 
     /** A lost pod on a tainted node, in a namespace that has only the rights for unattended jobs. */

@@ -237,7 +237,7 @@ public final class EpochMembers {
     }
 
     /** Adds detection settings that the agents have learnt in earlier epochs. Call before a roster is sent. */
-    public void remind(Detection learnt) {
+    public void addLearntDetection(Detection learnt) {
         detection = detection.toBuilder().mergeFrom(learnt).build();
     }
 

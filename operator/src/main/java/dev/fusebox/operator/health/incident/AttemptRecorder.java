@@ -158,7 +158,7 @@ public final class AttemptRecorder {
                 .map(CommandReport::uid)
                 .toList();
         boolean rivals = found.kind() == Finding.Kind.UNCLEAR && failed.containsAll(found.subjects());
-        return rivals ? failed : found.charged();
+        return rivals ? failed : found.atFault();
     }
 
     /** Pods that share a node count as one cause, unless the job has no other node to compare it with. */

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param error the report that is compared with those of earlier epochs for {@code --give-up-after}
  * @param namesError whether users see {@code error} as the first error; false if it is only the error of a victim,
  *     which is a command that failed because of another pod
- * @param charged the UIDs of the pods at fault, each of which uses up one restart
+ * @param atFault the UIDs of the pods at fault, each of which uses up one restart
  * @param settled whether the cause is a lost pod, or a command whose supervisor gives up if it keeps failing.
  *     Supervisors count all other failures against a separate limit, so that those cannot repeat for ever
  */
@@ -25,7 +25,7 @@ record Finding(
         Optional<PodLoss> loss,
         Optional<CommandReport> error,
         boolean namesError,
-        List<String> charged,
+        List<String> atFault,
         boolean settled) {
     enum Kind {
         /** A process was killed, or ended with an error of its own. */

@@ -51,7 +51,7 @@ public record Incident(
      * Returns the UIDs of the pods that failed. There are none when a pod was deleted or the members changed, because
      * those changes are planned, and none when the cause is unclear.
      */
-    public List<String> blamedPods() {
+    public List<String> failedPods() {
         boolean planned = isByDeletion()
                 || typedCause.getTrigger() == Cause.Trigger.JOINED
                 || typedCause.getTrigger() == Cause.Trigger.MEMBERS_CHANGED;

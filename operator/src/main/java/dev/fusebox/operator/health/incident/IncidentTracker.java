@@ -170,7 +170,7 @@ public final class IncidentTracker {
                 .ifPresent(incident -> {
                     incident.explain();
                     Optional.ofNullable(incident.explanation.times().get(TimelineEvent.COMMAND_FAILED))
-                            .filter(nanos -> !incident.isRestored() && timeLost.hasStoodStillSince(nanos))
+                            .filter(nanos -> !incident.isRestored() && timeLost.hasMadeNoProgressSince(nanos))
                             .ifPresent(nanos -> timeLost.beganBy(incident.epoch, nanos, now));
                     incident.countError(attempts);
                 });
@@ -283,7 +283,7 @@ public final class IncidentTracker {
         return ofThisRun().flatMap(incident -> incident.explanation.finding().map(found -> Blame.newBuilder()
                 .setEpoch(incident.epoch)
                 .setCause(incident.text())
-                .addAllCharged(charges ? found.charged() : List.of())
+                .addAllCharged(charges ? found.atFault() : List.of())
                 .setUnsettled(charges && !found.settled())
                 .setUnclear(found.kind() == Finding.Kind.UNCLEAR)
                 .build()));

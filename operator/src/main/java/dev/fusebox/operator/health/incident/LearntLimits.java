@@ -71,7 +71,7 @@ public final class LearntLimits {
     public void epochBegins() {
         incidents.ofThisRun().ifPresent(last -> add(last.burn));
         epoch.members()
-                .remind(Detection.newBuilder()
+                .addLearntDetection(Detection.newBuilder()
                         .setHangLearntLifelessSeconds(seconds)
                         .addAllHangLifelessPlaces(places)
                         .build());

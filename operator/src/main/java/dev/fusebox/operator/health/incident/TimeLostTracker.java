@@ -106,7 +106,7 @@ public final class TimeLostTracker {
     }
 
     /** Returns whether the job's ranks or traffic are watched, and have shown no progress after the given time. */
-    boolean hasStoodStillSince(long nanos) {
+    boolean hasMadeNoProgressSince(long nanos) {
         return work.lastProgressNanos()
                 .filter(last -> last - nanos < EpochWork.SAMPLE_LAG_NANOS + UNREPORTED_PAUSE_NANOS)
                 .isPresent();

@@ -259,7 +259,7 @@ public final class AgentStates {
     }
 
     /** Returns whether the agent is attached, and understands the message {@code RunAdvice}. */
-    public boolean takesAdvice(String uid) {
+    public boolean acceptsRunAdvice(String uid) {
         return agent(uid).filter(agent -> agent.attached && agent.runAdvice).isPresent();
     }
 

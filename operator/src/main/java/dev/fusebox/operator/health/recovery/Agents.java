@@ -14,7 +14,7 @@ public interface Agents {
     ReportedSupervisors supervisors(PodFact pod);
 
     /** Returns whether the agent's release passes orders such as "exit" on to its supervisor. */
-    boolean takesAdvice(PodFact pod);
+    boolean acceptsRunAdvice(PodFact pod);
 
     /** Returns whether the agent has ever had a stream to this leader. */
     boolean hasConnected(PodFact pod);

@@ -17,12 +17,12 @@ public record Commands(Observation seen) {
      * Returns whether the job can be handed over. If one supervisor is hand-written or of an early release, it cannot,
      * because that supervisor would keep waiting for the members that have exited.
      */
-    public boolean allTakeAdvice() {
-        return seen.livePods().stream().anyMatch(this::takesAdvice)
+    public boolean canBeHandedOver() {
+        return seen.livePods().stream().anyMatch(this::acceptsRunAdvice)
                 && seen.livePods().stream()
                         .filter(pod -> pod.command().supervised())
                         .allMatch(pod -> pod.command().wrapped().isPresent()
-                                && (takesAdvice(pod) || !seen.agents().isAttached(pod)));
+                                && (acceptsRunAdvice(pod) || !seen.agents().isAttached(pod)));
     }
 
     /** Returns the number of failures that the user's own options allow; 0 if the user has set none. */
@@ -43,7 +43,7 @@ public record Commands(Observation seen) {
 
     /** Returns whether the pod's present supervisor has run a wrapped command, and has not exited. */
     boolean hasRun(PodFact pod) {
-        return takesAdvice(pod)
+        return acceptsRunAdvice(pod)
                 && reports(pod)
                         .anyMatch(report -> report.getEpoch() > 0
                                 && report.getEpoch() <= seen.epoch().number()
@@ -52,7 +52,7 @@ public record Commands(Observation seen) {
 
     /** Returns whether the pod's wrapped command waits for an epoch. */
     boolean waits(PodFact pod) {
-        return takesAdvice(pod) && state(pod) == Supervisor.WAITING;
+        return acceptsRunAdvice(pod) && state(pod) == Supervisor.WAITING;
     }
 
     /** Returns whether the pod has a supervisor, wrapped or hand-written. */
@@ -68,7 +68,7 @@ public record Commands(Observation seen) {
         return seen.agents().supervisors(pod).of(seen.spec().key());
     }
 
-    private boolean takesAdvice(PodFact pod) {
-        return pod.command().wrapped().isPresent() && seen.agents().takesAdvice(pod);
+    private boolean acceptsRunAdvice(PodFact pod) {
+        return pod.command().wrapped().isPresent() && seen.agents().acceptsRunAdvice(pod);
     }
 }

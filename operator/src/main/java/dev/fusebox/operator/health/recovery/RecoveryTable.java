@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  *
  * <p>If no row matches, the commands restart as soon as enough members are ready. The table never shortens the wait for
  * the last epoch's commands to end, so no row can make a rank run twice. Pods are replaced only under {@code
- * remediation.replace}, and a job is handed over only if a label has wrapped {@linkplain Commands#allTakeAdvice all its
+ * remediation.replace}, and a job is handed over only if a label has wrapped {@linkplain Commands#canBeHandedOver all its
  * supervised commands}.
  *
  * @param rows the rows that are in force
@@ -130,7 +130,7 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
             return lost;
         }
         Removal removal = lost.removal();
-        List<Reason> obstacles = Stream.concat(Stream.of(Reason.WOULD_END_WORKLOAD), removal.doubts().stream())
+        List<Reason> obstacles = Stream.concat(Stream.of(Reason.WOULD_END_WORKLOAD), removal.obstacles().stream())
                 .toList();
         return new Replacement(
                 lost.rule(), lost.rung(), lost.pod(), new Removal(removal.ground(), removal.id(), obstacles));
@@ -178,7 +178,7 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
         if (!seen.mayReplacePods()) {
             barred.addAll(List.of(Rung.NEW_POD, Rung.ANOTHER_NODE));
         }
-        if (!seen.isGathering() || !seen.commands().allTakeAdvice()) {
+        if (!seen.isGathering() || !seen.commands().canBeHandedOver()) {
             barred.add(Rung.HAND_OVER);
         }
         return barred;

@@ -56,7 +56,7 @@ enum StuckJobRule implements Rule<StuckJobRule.Job, List<Replacement>> {
                             lost.pod(),
                             Ground.REPEATED_FAILURE,
                             epoch,
-                            lost.removal().doubts()))
+                            lost.removal().obstacles()))
                     .toList());
         }
     };

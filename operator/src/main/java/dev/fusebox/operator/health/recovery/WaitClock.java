@@ -93,7 +93,7 @@ record WaitClock(
                 && !seen.repairs().underWay()
                 && seen.spec().remediation().pauseRequests().isEmpty()
                 && seen.livePods().stream().anyMatch(seen.commands()::waits)
-                && seen.commands().allTakeAdvice();
+                && seen.commands().canBeHandedOver();
     }
 
     /** Returns the seconds that count towards a hand-over now; 0 while the clock stands. */

@@ -182,7 +182,7 @@ public final class AvailabilityTracker {
      */
     private static List<PodFact> failedPodsLeft(GroupPods pods, GroupSpec spec, List<Incident> incidents) {
         return incidents.stream()
-                .flatMap(incident -> incident.blamedPods().stream())
+                .flatMap(incident -> incident.failedPods().stream())
                 .distinct()
                 .flatMap(uid -> Stream.ofNullable(pods.byUid().get(uid)))
                 .filter(pod -> pod.ending() && !pod.finished() && spec.selects(pod))
@@ -193,7 +193,7 @@ public final class AvailabilityTracker {
     private static long newestFailure(List<Incident> incidents) {
         return incidents.stream()
                 .filter(incident ->
-                        !incident.withdrawn() && !incident.blamedPods().isEmpty())
+                        !incident.withdrawn() && !incident.failedPods().isEmpty())
                 .mapToLong(Incident::epoch)
                 .findFirst()
                 .orElse(0);

@@ -42,7 +42,7 @@ final class AdviceComposer {
                         == wrapped.size();
         // When the table can hand the job over, it alone counts failures, because a supervisor sees neither whether the
         // job has got further, nor the failures of earlier pods.
-        boolean operatorCounts = seen.commands().allTakeAdvice();
+        boolean operatorCounts = seen.commands().canBeHandedOver();
         boolean noRankWorks = seen.epoch().fuse() == Fuse.INTACT
                 && wrapped.stream().noneMatch(pod -> mayRunWatchedRank(pod, spec.key(), agents));
         return wrapped.stream()

@@ -22,8 +22,8 @@ record ObservedAgents(CurrentEpoch epoch, IncidentTracker incidents, Supplier<Ve
     }
 
     @Override
-    public boolean takesAdvice(PodFact pod) {
-        return states().takesAdvice(pod.uid());
+    public boolean acceptsRunAdvice(PodFact pod) {
+        return states().acceptsRunAdvice(pod.uid());
     }
 
     @Override

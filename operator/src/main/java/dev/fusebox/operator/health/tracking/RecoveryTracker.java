@@ -142,7 +142,7 @@ public final class RecoveryTracker {
                         .runs()
                         .limit(1)
                         .anyMatch(last -> last.attempt().run().step().isPresent())
-                && commands.allTakeAdvice()
+                && commands.canBeHandedOver()
                 && commands.userLimit() == 0;
     }
 

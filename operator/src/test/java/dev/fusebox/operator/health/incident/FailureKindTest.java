@@ -89,7 +89,7 @@ class FailureKindTest {
         for (Cause.Builder cause :
                 List.of(signal(phrase), signal("a member joined").setTrigger(trigger))) {
             assertThat(how(cause)).isEqualTo(how);
-            assertThat(incident(cause, new EpochEvidence()).blamedPods()).hasSize(blamed);
+            assertThat(incident(cause, new EpochEvidence()).failedPods()).hasSize(blamed);
         }
         String stored = incident(signal(phrase), new EpochEvidence()).cause();
         assertThat(ReleasedPhrases.ofStatus(stored, List.of("a")).getTrigger()).isEqualTo(trigger);

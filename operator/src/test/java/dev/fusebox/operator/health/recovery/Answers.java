@@ -31,7 +31,7 @@ record Answers(StoryJob job) {
                                                                 + order.getValue()
                                                                         .getExitEpoch()));
                     case "delayed" ->
-                        actions.replacements().flatMap(order -> order.removal().doubts().stream()
+                        actions.replacements().flatMap(order -> order.removal().obstacles().stream()
                                 .map(reason -> order.pod().name() + " by " + reason.text()));
                     case "reasons" ->
                         actions.replacements()

@@ -18,7 +18,7 @@ record StoryAgents(StoryJob job) implements Agents, Fence {
     }
 
     @Override
-    public boolean takesAdvice(PodFact pod) {
+    public boolean acceptsRunAdvice(PodFact pod) {
         return of(pod).connected && !of(pod).oldAgent;
     }
 
