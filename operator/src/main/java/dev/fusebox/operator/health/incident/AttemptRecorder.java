@@ -18,19 +18,24 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Turns a group's incidents into the {@link Attempts} by which the recovery table judges a job: how long each run took,
- * how far it got, which error ended it, and whether a single pod was the cause. Not thread-safe; time is an argument.
+ * Writes down each run of a job's commands, so that the rules for recovery can tell a job that gets further from one
+ * that keeps failing, and a bad pod or node from a bad program.
+ *
+ * <p>A job runs in numbered epochs, and the failure that ends one leaves an incident. This class condenses the newest
+ * incident into an {@link Attempt}: how long the run took, which training step it reached, which error ended it, and
+ * its suspect, which is the pod that alone caused the failure. Not thread-safe; time is an argument.
  */
 public final class AttemptRecorder {
+    /** The most UIDs of the pods' owners that are stored to recognise the job. */
     private static final int MAX_OWNERS = 8;
 
     private final CurrentEpoch epoch;
     private final IncidentTracker incidents;
 
-    /** When the commands of the current epoch started; empty if another leader saw that. */
+    /** When the commands of the current epoch started; empty if an earlier leader of the operator began the epoch. */
     private Optional<Long> startedNanos = Optional.empty();
 
-    /** The pod of the newest attempt's suspect, which its controller may have deleted. */
+    /** The suspect of the newest attempt. It is kept here because its controller may delete the pod. */
     private Optional<PodFact> suspect = Optional.empty();
 
     public AttemptRecorder(CurrentEpoch epoch, IncidentTracker incidents) {
@@ -47,8 +52,9 @@ public final class AttemptRecorder {
     }
 
     /**
-     * Returns the attempts with the newest incident, as far as it is known now. When the pods belong to another job of the
-     * same name, the record begins anew. A group without supervisors has no attempts.
+     * Returns the attempts with the newest incident, as far as it is known now. When the pods belong to a new job of
+     * the same name, the record begins anew, so that the old job's failures do not count against it. When no command
+     * runs under the supervisor {@code fusebox-run}, nothing is recorded.
      */
     public Attempts update(Attempts known, Evaluation now) {
         List<PodFact> selected = now.pods().selected();
@@ -87,7 +93,7 @@ public final class AttemptRecorder {
             return attempts;
         }
         Optional<ProgramFailure> failure = ProgramFailure.of(incident);
-        // When the program ran out of memory or asked for a restart, no pod is a suspect, because a new one would not
+        // When the program ran out of memory or asked for a restart, no pod is a suspect, because a new pod would not
         // help.
         suspect = failure.filter(its -> !its.traits().getOutOfMemory() && !its.requested())
                 .flatMap(its -> soleCause(causes(incident), now));
@@ -110,7 +116,10 @@ public final class AttemptRecorder {
                 suspect.map(Attempt.Suspect::of)));
     }
 
-    /** A new attempt shows that the commands have run, so their wait is over. Its pods may have new owners. */
+    /**
+     * Prepares the record for one more attempt. The commands have run, so the counts of their wait for a start and of
+     * the hand-overs during that wait return to 0. The owners are read again, because the pods may have new ones.
+     */
     private static Attempts beforeNewAttempt(Attempts attempts, Evaluation now) {
         List<String> owners = WorkloadRun.of(now.pods().all()).ids().stream()
                 .sorted()
@@ -127,7 +136,10 @@ public final class AttemptRecorder {
         return ranSeconds(attempts, now.nowNanos(), now.wall());
     }
 
-    /** When another leader saw the start, the run counts from the end of the last attempt, or else as a long one. */
+    /**
+     * Returns the length of the current run. When this leader has not seen its start, the run counts from the end of
+     * the last attempt. Without an earlier attempt, it counts as long enough to have saved some work.
+     */
     private long ranSeconds(Attempts attempts, long untilNanos, Instant until) {
         return Math.max(
                 0,
@@ -140,6 +152,7 @@ public final class AttemptRecorder {
                         .orElse(Attempts.LONG_RUN_SECONDS));
     }
 
+    /** Returns the UIDs of the pods that hung, failed their application check, or had the error that came first. */
     private static List<String> causes(OpenIncident incident) {
         Explanation explained = incident.explanation;
         return explained.how() == FailureKind.UNHEALTHY || explained.how() == FailureKind.HUNG
@@ -151,7 +164,10 @@ public final class AttemptRecorder {
                         .orElse(List.of());
     }
 
-    /** If several commands have failed at once, it may be unclear which was first, but not on which node they ran. */
+    /**
+     * Returns the UIDs of the pods at fault. When several commands failed at once with errors of their own, and it is
+     * unclear which was first, all of them are returned, because they may still point to one node.
+     */
     private static List<String> causes(Finding found, EpochEvidence evidence) {
         List<String> failed = evidence.reports.values().stream()
                 .filter(CommandReport::isFatal)
@@ -161,7 +177,11 @@ public final class AttemptRecorder {
         return rivals ? failed : found.atFault();
     }
 
-    /** Pods that share a node count as one cause, unless the job has no other node to compare it with. */
+    /**
+     * Returns the one pod that stands for the given causes, if there is one. When several pods on one node caused the
+     * failure, the first by name stands for that node, unless the whole job runs there and so no other node has done
+     * better. When one of the pods is gone, the suspect that was found while it existed stays.
+     */
     private Optional<PodFact> soleCause(List<String> causes, Evaluation now) {
         List<PodFact> pods = causes.stream()
                 .flatMap(uid -> Stream.ofNullable(now.byUid().get(uid)))

@@ -5,10 +5,21 @@ import dev.fusebox.proto.v1.CommandError;
 import dev.fusebox.proto.v1.FirstError;
 import java.util.Optional;
 
-/** Counts how often a first error repeats, by the comparison of {@code --give-up-after}. Pure. */
+/**
+ * Implements the count behind the option {@code fusebox-run --give-up-after N}, which ends a job that fails N times in
+ * a row with the same exit code at the same training step.
+ *
+ * <p>When one pod of a job fails, the others soon fail too. So only the first error of each attempt to run (epoch) is
+ * compared, which is the one that caused the others. Pure.
+ */
 final class FirstErrors {
     private FirstErrors() {}
 
+    /**
+     * Returns the report as the first error of its epoch, with the number of equal errors in a row and whether that
+     * reaches the user's limit. It is compared with the latest earlier attempt in which a command reported an error, so
+     * an attempt that ended otherwise, as by a hang, does not break the row.
+     */
     static FirstError count(long epoch, CommandReport report, Attempts attempts) {
         CommandError error = report.failure().getError();
         int repeats = 1
@@ -32,7 +43,11 @@ final class FirstErrors {
                 .build();
     }
 
-    /** Returns the count from which the next error goes on. Without a step, nothing shows a lack of progress. */
+    /**
+     * Returns the count to store with the attempt, from which the next equal error goes on. When the job was given up,
+     * the count begins anew. When the error has no training step, it does not count, because nothing shows that the job
+     * is stuck at one place.
+     */
     static int carried(FirstError first) {
         return first.getGivenUp() || !first.getError().hasStep() ? 0 : first.getRepeats();
     }

@@ -29,36 +29,73 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Tracks the newest incident of one group; earlier ones are kept only in its status. Not thread-safe. */
+/**
+ * Keeps the record of a group's latest failure up to date, so that users and the rules for recovery learn what caused
+ * it.
+ *
+ * <p>A group of pods runs in numbered attempts, called epochs. The first failure ends, or burns, the epoch, and the
+ * Fusebox agent in each pod reports that to the operator. This class opens an {@link OpenIncident} at the first report,
+ * and revises its cause as more evidence arrives, because the pod that reports first is often only a victim of another.
+ * Earlier incidents are kept only in the FailureGroup's status.
+ *
+ * <p>Two kinds of incident must not affect a job. When the burn was only part of a suspension or deletion of the whole
+ * job, the incident is withdrawn. When the job has been created again under the same name, the incident belongs to an
+ * earlier {@link WorkloadRun}, and the new commands are told nothing of it. Not thread-safe.
+ */
 public final class IncidentTracker {
-    /** A controller that suspends a job deletes its pods within this time of the burn that the first one causes. */
-    private static final long STOP_NANOS = 10_000_000_000L;
+    /**
+     * For this long after a burn, its incident can be withdrawn as part of a stop of the whole job. A controller that
+     * suspends a job deletes all pods within this time of the burn that the first deletion causes.
+     */
+    private static final long JOB_STOP_NANOS = 10_000_000_000L;
+
+    /** Each group is evaluated at least this often, so the rest of a longer gap is a stall of the operator. */
+    private static final long MAX_EVALUATION_GAP_NANOS = 5_000_000_000L;
+
+    /**
+     * A container's end that was seen up to this long before a burn may have caused it. The epoch has survived an
+     * earlier end, such as that of an agent that was killed and came back.
+     */
+    private static final long CONTAINER_END_BEFORE_BURN_NANOS = 10_000_000_000L;
+
+    /**
+     * A container's end that is seen up to this long after a burn may have caused it, because the kubelet needs seconds
+     * to report it. A later end is a consequence of the burn.
+     */
+    private static final long CONTAINER_END_AFTER_BURN_NANOS = 10_000_000_000L;
 
     private final CurrentEpoch epoch;
     private final AgentStates agentStates;
     private final TimeLostTracker timeLost;
+    /** The epoch that the status had when this leader of the operator took over. */
     private final long storedEpoch;
 
     private Optional<OpenIncident> newest;
 
-    /** The evidence of the current epoch, and of the newest incident's. */
+    /** By epoch number, the evidence about the current epoch and about the epoch of the newest incident. */
     private final Map<Long, EpochEvidence> evidence = new TreeMap<>();
 
-    /** The run of the newest incident; empty for a stored one, until the first evaluation. */
+    /** The workload's run in which the newest incident happened; empty until the first evaluation. */
     private Optional<WorkloadRun> run = Optional.empty();
 
-    /** Whether another run has begun since the newest incident. Its commands are told nothing of that incident. */
+    /** Whether the job has been created again since the newest incident. */
     private boolean runIsOver;
 
-    /** Whether the stored first error may be that of an earlier run. It then counts for nothing in this one. */
+    /**
+     * Whether the first error that an earlier leader stored may belong to an earlier run of the workload. The error is
+     * then ignored, so that a new job is not given up for the failures of the old one.
+     */
     private boolean errorMayBeInherited;
 
-    private Optional<Long> weighedNanos = Optional.empty();
+    private Optional<Long> lastEvaluationNanos = Optional.empty();
 
-    /** For how long the operator has stalled since the newest incident. It has learnt of no stop in that time. */
+    /**
+     * For how long the operator has stalled since the newest incident. That time does not count towards
+     * {@link #JOB_STOP_NANOS}, because a stalled operator cannot learn that the job was stopped.
+     */
     private long stalledNanos;
 
-    /** Restores the newest incident from a stored status. */
+    /** Creates a tracker that continues the first of the stored incidents, which come newest first. */
     public IncidentTracker(
             CurrentEpoch epoch, AgentStates agentStates, List<Incident> stored, TimeLostTracker timeLost) {
         this.epoch = epoch;
@@ -80,8 +117,9 @@ public final class IncidentTracker {
     }
 
     /**
-     * Opens an incident at the first report of a burn, also of one in the previous epoch that the last leader could not
-     * store. Returns the reports of the current epoch's burn.
+     * Opens an incident at the first report of a burn, and returns the agents' reports of the current epoch's burn.
+     * When agents report a burn of the previous epoch that the last leader could not store, that burn gets its incident
+     * too.
      */
     public List<GroupReport> recordBurns(Evaluation now) {
         Set<String> reporters = PodUids.uids(now.candidates());
@@ -96,7 +134,8 @@ public final class IncidentTracker {
             timeLost.burnt(epoch.number(), epoch.size(now.candidates()), now);
             open(epoch.number(), burns, now);
         }
-        // A member that was cut off reports when it is back, possibly in a later epoch.
+        // When a member was cut off, it reports the burn only once it is back, possibly in a later epoch. So the
+        // notified members are counted again each time.
         newest.ifPresent(incident -> incident.count(burns(incident.epoch, reporters)));
         return burns;
     }
@@ -108,6 +147,7 @@ public final class IncidentTracker {
                 .toList();
     }
 
+    /** Opens the incident of an epoch, and dates the lost time from the last sign of progress or life before it. */
     private void open(long number, List<GroupReport> burns, Evaluation now) {
         if (burns.isEmpty()) {
             return;
@@ -118,7 +158,7 @@ public final class IncidentTracker {
         run = Optional.of(WorkloadRun.of(now.pods().all()));
         runIsOver = false;
         errorMayBeInherited = false;
-        weighedNanos = Optional.empty();
+        lastEvaluationNanos = Optional.empty();
         stalledNanos = 0;
         addBurns(incident, now);
         timeLost.awaitsProgressSince()
@@ -144,7 +184,13 @@ public final class IncidentTracker {
         });
     }
 
-    /** Collects evidence, and explains the newest incident again, also after the next epoch has begun. */
+    /**
+     * Collects the evidence of this evaluation, and explains the newest incident again. That goes on after the next
+     * epoch has begun, because reports can arrive late.
+     *
+     * @param workload what the workload's own object says, such as that it is suspended
+     * @param attempts the job's earlier runs, with the action that the recovery took after each
+     */
     public void weigh(Evaluation now, WorkloadState workload, Attempts attempts) {
         evidence.keySet().removeIf(known -> known != epoch.number() && of(known).isEmpty());
         EpochEvidence current = evidenceOf(epoch.number());
@@ -161,7 +207,8 @@ public final class IncidentTracker {
                     .forEach(vote -> current.votes.add(uid, vote)));
         }
         newest.ifPresent(incident -> addBurns(incident, now));
-        // Once a pod has been replaced or the job handed over, the cause stays, because the exits that follow are none.
+        // When the recovery has gone beyond a restart of the commands, to a new pod or a hand-over to the workload's
+        // controller, the cause is final. The exits that follow are caused by Fusebox itself.
         newest.filter(incident -> incident.evidence.changed
                         && attempts.of(incident.epoch)
                                         .flatMap(Attempts.Entry::next)
@@ -178,11 +225,13 @@ public final class IncidentTracker {
         if (runIsOver || workload == WorkloadState.SUSPENDED) {
             timeLost.runEnded();
         }
-        // A gap between two evaluations uses at most half the time for a stop. Only a stall makes a longer one.
-        weighedNanos.ifPresent(last -> stalledNanos += Math.max(0, now.nowNanos() - last - STOP_NANOS / 2));
-        weighedNanos = Optional.of(now.nowNanos());
-        // The whole job was stopped. Under reform Manual the group waits for a person, who needs the incident.
-        if (epoch.spec().reformsAutomatically() && now.nowNanos() - epoch.burntNanos() - stalledNanos <= STOP_NANOS) {
+        lastEvaluationNanos.ifPresent(
+                last -> stalledNanos += Math.max(0, now.nowNanos() - last - MAX_EVALUATION_GAP_NANOS));
+        lastEvaluationNanos = Optional.of(now.nowNanos());
+        // When the whole job turns out to have been stopped, the burn was no failure, and its incident is withdrawn.
+        // Under reform Manual it stays, because the group waits for a person, who needs to know why.
+        if (epoch.spec().reformsAutomatically()
+                && now.nowNanos() - epoch.burntNanos() - stalledNanos <= JOB_STOP_NANOS) {
             of(epoch.number())
                     .filter(OpenIncident::mayFollowDeletion)
                     .ifPresent(incident -> incident.withdrawIfStopped(workload));
@@ -190,25 +239,28 @@ public final class IncidentTracker {
     }
 
     /**
-     * The kubelet reports a container's end within seconds of the burn that it causes. The epoch has survived an earlier
-     * one, and a later one is a consequence. A command's own error says more than either.
+     * Lets the incident name a container of a failed pod that ended at about the time of the burn. When a command has
+     * reported its own error, no container is named, because the error says more.
      */
     private void addContainerEnds(OpenIncident incident, long nowNanos) {
         if (incident.firstError.isPresent()) {
             incident.evidence.containerEnds.clear();
-        } else if (nowNanos - epoch.burntNanos() <= STOP_NANOS) {
+        } else if (nowNanos - epoch.burntNanos() <= CONTAINER_END_AFTER_BURN_NANOS) {
             incident.explanation
                     .members()
-                    .forEach(uid -> incident.evidence.addContainerEnd(uid, epoch.burntNanos() - STOP_NANOS));
+                    .forEach(uid -> incident.evidence.addContainerEnd(
+                            uid, epoch.burntNanos() - CONTAINER_END_BEFORE_BURN_NANOS));
         }
     }
 
-    /** Notices when the pods belong to another run than the newest incident. */
+    /** Notices when the job has been created again, so that its pods are of another run than the newest incident. */
     public void observeRun(GroupPods pods) {
         if (run.isEmpty()) {
-            // A group loses its fuse with its last pod, so the present pods may be those of any run.
+            // A new leader takes the present pods for the run of the stored incident. When the stored fuse is NONE, the
+            // group has been without pods since, so the present ones may belong to any run.
             run = Optional.of(WorkloadRun.of(epoch.fuse() == Fuse.NONE ? List.of() : pods.all()));
-            // The job may have been created again since the incident. Only the pods that it names prove its run.
+            // The job may also have been created again between two leaders. So the stored error counts only when a pod
+            // that the incident names still exists, and belongs to the same run as a live pod.
             List<PodFact> named = newest.stream()
                     .flatMap(incident -> incident.burn.getSubjectsList().stream())
                     .flatMap(uid -> Stream.ofNullable(pods.byUid().get(uid)))
@@ -222,6 +274,7 @@ public final class IncidentTracker {
         return timeLost;
     }
 
+    /** Returns whether the burn of the given epoch has turned out to be part of a stop of the whole job. */
     public boolean isWithdrawn(long number) {
         return of(number).filter(incident -> incident.withdrawn).isPresent();
     }
@@ -230,6 +283,7 @@ public final class IncidentTracker {
         return of(number).map(incident -> incident.at);
     }
 
+    /** Returns the command's error that caused the others in the given epoch, unless it is of an earlier run. */
     public Optional<FirstError> firstError(long number) {
         return errorOfThisRun().filter(first -> first.getEpoch() == number);
     }
@@ -238,7 +292,10 @@ public final class IncidentTracker {
         return ofThisRun().filter(incident -> !errorMayBeInherited).flatMap(incident -> incident.firstError);
     }
 
-    /** Lets the incident of the current epoch name the recovery table's row, unless it names one on as high a rung. */
+    /**
+     * Lets the current epoch's incident name the recovery rule that has matched. When several rules match over time, it
+     * keeps the first of those with the strongest action.
+     */
     public void remedyChosen(Remedy remedy) {
         of(epoch.number())
                 .filter(incident ->
@@ -269,27 +326,32 @@ public final class IncidentTracker {
                         epoch.groupEpoch().toBuilder().setEpoch(incident.epoch).build());
     }
 
-    /** Returns how the program has ended the current epoch, if it has. */
+    /** Returns how the job's own program has ended the current epoch; empty if it runs, or something else has. */
     public Optional<ProgramFailure> programFailure() {
         return ofThisRun().filter(incident -> incident.epoch == epoch.number()).flatMap(ProgramFailure::of);
     }
 
     /**
-     * Returns what the supervisors need to know of the newest incident, if commands caused it.
+     * Returns the message that tells each pod's supervisor, {@code fusebox-run}, what caused the newest incident and
+     * which pods are at fault. Empty unless failures of commands ended that epoch.
      *
-     * @param charges false if the failure counts against no supervisor's restarts
+     * @param usesUpRestarts false if no supervisor shall count the failure against its {@code --restarts}
      */
-    public Optional<Blame> blame(boolean charges) {
+    public Optional<Blame> blame(boolean usesUpRestarts) {
         return ofThisRun().flatMap(incident -> incident.explanation.finding().map(found -> Blame.newBuilder()
                 .setEpoch(incident.epoch)
                 .setCause(incident.text())
-                .addAllCharged(charges ? found.atFault() : List.of())
-                .setUnsettled(charges && !found.settled())
+                .addAllCharged(usesUpRestarts ? found.atFault() : List.of())
+                .setUnsettled(usesUpRestarts && !found.settled())
                 .setUnclear(found.kind() == Finding.Kind.UNCLEAR)
                 .build()));
     }
 
-    /** Returns a stall if the job was given up, until the epoch after that has ended or another run begins. */
+    /**
+     * Returns the reason for the condition Stalled when the same error has repeated as often as {@code --give-up-after}
+     * allows. The reason lasts through the following epoch, which tells the supervisors to end the job, unless the job
+     * is created again.
+     */
     public Optional<RemediationView.Stall> givenUp() {
         return errorOfThisRun()
                 .filter(first -> first.getGivenUp() && epoch.number() <= first.getEpoch() + 1)
@@ -301,12 +363,17 @@ public final class IncidentTracker {
                                 + " Fix the error that kubectl fusebox why shows, and start the job again."));
     }
 
+    /** Returns the newest incident for the status, as a list of at most one. */
     public List<Incident> describe() {
         boolean replacing = epoch.replacements().isUnderWay();
         return newest.stream().map(incident -> incident.describe(replacing)).toList();
     }
 
-    /** Returns whether all subjects of the burn completed successfully. Completion closes a lifeline too. */
+    /**
+     * Returns whether all pods that the given epoch's burn names have completed successfully. An agent takes the end of
+     * its application's connection (the lifeline) for a crash, so a completion can burn an epoch although nothing has
+     * failed.
+     */
     public boolean causedByCompletion(long number, Map<String, PodFact> pods) {
         return of(number)
                 .map(incident -> incident.burn.getSubjectsList())
@@ -322,6 +389,7 @@ public final class IncidentTracker {
         return errorMayBeInherited;
     }
 
+    /** Returns the newest incident, unless it was withdrawn or the job has been created again since. */
     Optional<OpenIncident> ofThisRun() {
         return newest.filter(incident -> !runIsOver && !incident.withdrawn);
     }

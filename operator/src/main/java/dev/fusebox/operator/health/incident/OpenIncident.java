@@ -18,34 +18,52 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A group's newest incident, which late reports may still revise. What an earlier leader stored of it stays unless the
- * cause changes, so that a takeover causes no status write. Not thread-safe.
+ * The record of a group's latest failure while late reports can still change it. A group of pods runs in numbered
+ * attempts, called epochs, and the first failure ends, or burns, the epoch. This class holds the evidence about one
+ * burn and its present {@link Explanation}, and turns both into the immutable {@link Incident} that the status shows.
+ *
+ * <p>When another replica of the operator becomes the leader, it restores the incident from the status. It keeps the
+ * stored text and details unless new evidence changes the cause, because the last leader had more reports, and so that
+ * a change of leader causes no status write. Not thread-safe.
  */
 final class OpenIncident {
+    /** The most failed pods that an incident lists. */
     private static final int MAX_NAMED = 8;
+    /** The verdicts that peers reach by voting that a member does not answer them. */
     private static final Set<VerdictKind> BY_SILENCE =
             Set.of(VerdictKind.UNREACHABLE, VerdictKind.LINK_DEGRADED, VerdictKind.ISOLATED);
 
     final long epoch;
+    /** The cause as the agents in the pods reported it. {@link #explanation} may replace it with a better one. */
     final Cause burn;
+    /** When the operator learnt of the burn. */
     final Instant at;
+
     final EpochEvidence evidence;
     final Timeline timeline;
     Explanation explanation;
+    /** The command's error that caused those of the other pods, as users see it. */
     Optional<FirstError> firstError;
-    /** The error that counts for {@code --give-up-after}, which may be a victim's. */
+    /**
+     * The error that is compared with earlier ones for {@code --give-up-after}. Unlike {@link #firstError}, it may be
+     * that of a victim, which is a command that failed only because of another pod.
+     */
     Optional<FirstError> countedError;
 
+    /** The job's first training step after the restart. */
     Optional<Long> resumedStep;
+    /** Whether the burn was only part of a stop of the whole job, so that the status omits the incident. */
     boolean withdrawn;
 
-    /** The replacement or hand-over that the recovery table has chosen after this incident. */
+    /** The new pod, move or hand-over to the workload's controller that was chosen after this incident. */
     Optional<Remedy> remedy = Optional.empty();
 
     /** The latest state of the workload that was read since the burn. */
     private WorkloadState workload = WorkloadState.UNKNOWN;
 
+    /** What an earlier leader has stored; empty if this leader opened the incident. */
     private final Optional<Incident> stored;
+
     private int notified;
     private Optional<Integer> detectionMillis;
 
@@ -69,11 +87,13 @@ final class OpenIncident {
         return new OpenIncident(stored.epoch(), stored.typedCause(), stored.at(), evidence, Optional.of(stored));
     }
 
-    /** Begins with the most specific cause among these reports. */
+    /**
+     * Opens an incident from the agents' reports of a burn. When they name different causes, the most specific wins.
+     */
     static OpenIncident of(long epoch, List<GroupReport> burns, EpochEvidence evidence, Evaluation now) {
         Cause burn = burns.stream()
                 .map(GroupReport::getCause)
-                .min(Comparator.comparingInt(OpenIncident::rank))
+                .min(Comparator.comparingInt(OpenIncident::vagueness))
                 .map(ReleasedPhrases::withTrigger)
                 .orElseThrow();
         OpenIncident incident = new OpenIncident(epoch, burn, now.wall(), evidence, Optional.empty());
@@ -81,7 +101,7 @@ final class OpenIncident {
         return incident;
     }
 
-    private static int rank(Cause cause) {
+    private static int vagueness(Cause cause) {
         return switch (cause.getKind()) {
             case VERDICT, SIGNAL -> cause.getUncorroborated() ? 1 : 0;
             case NOT_FORMED -> 2;
@@ -90,7 +110,10 @@ final class OpenIncident {
         };
     }
 
-    /** The count only grows: a notified member still counts after its pod is gone. */
+    /**
+     * Counts the members whose agents have notified their application of the burn, and takes the median of their
+     * detection times. The count only grows, because a member's report disappears with its pod.
+     */
     void count(List<GroupReport> burns) {
         if (burns.size() > notified) {
             notified = burns.size();
@@ -103,7 +126,11 @@ final class OpenIncident {
         }
     }
 
-    /** A stored timeline takes only the survivors' reports, which tie it to this leader's clock. */
+    /**
+     * Adds one member's report of the burn to the evidence. When the next epoch has begun, a report only shows whether
+     * its sender was cut off. When the incident was restored, only the reports of surviving members count in full,
+     * because their times tie the stored timeline to this leader's clock.
+     */
     void add(String uid, ReceivedBurn report) {
         evidence.add(
                 uid,
@@ -113,15 +140,18 @@ final class OpenIncident {
                         : !timeline.has(TimelineEvent.NEXT_EPOCH));
     }
 
-    /** Takes the first error from the finding. A stored one stays, because the last leader had more reports. */
+    /**
+     * Takes the first error from the explanation, and counts how often it has repeated. When an earlier leader has
+     * stored a first error, that one stays, because that leader had more reports.
+     */
     void countError(Attempts attempts) {
         explanation
                 .finding()
                 .filter(any -> stored.flatMap(Incident::firstError).isEmpty())
                 .ifPresent(found -> {
                     countedError = found.error().map(report -> FirstErrors.count(epoch, report, attempts));
-                    // The roster's first error is what ends a job that is given up, so it is needed also if it is a
-                    // victim's.
+                    // When the job is given up, even a victim's error becomes the first error, because the first error
+                    // is the message that tells the supervisors (fusebox-run) to end the job.
                     firstError = countedError.filter(first -> found.namesError() || first.getGivenUp());
                 });
     }
@@ -130,6 +160,7 @@ final class OpenIncident {
         return stored.isPresent();
     }
 
+    /** Derives the cause anew from the evidence. A restored timeline is rewritten only when the cause changes. */
     void explain() {
         evidence.changed = false;
         explanation = Explanation.of(burn, evidence);
@@ -142,7 +173,11 @@ final class OpenIncident {
         }
     }
 
-    /** A victim's own pod may end before its report, without which no finding names the deleted peer. */
+    /**
+     * Returns whether the deletion of a pod may have caused the burn. That includes a burn by a command that lost a
+     * peer, when nothing else is known to have failed. Its own pod may have been deleted before it could report its
+     * error, and without that report the explanation cannot name the deleted peer.
+     */
     boolean mayFollowDeletion() {
         boolean onlyVictims = burn.getTrigger() == Cause.Trigger.COMMAND_LOST_PEER
                 && explanation.finding().isEmpty()
@@ -151,7 +186,10 @@ final class OpenIncident {
         return onlyVictims || FailureKind.isDeletion(explanation.cause());
     }
 
-    /** Withdraws the incident if the whole job was stopped. The pods decide only where the workload does not say. */
+    /**
+     * Withdraws the incident when the workload was suspended, has finished or was deleted, because a stop of the whole
+     * job is no failure. When the workload's state is unknown, the deletion of all its pods counts as such a stop.
+     */
     void withdrawIfStopped(WorkloadState latest) {
         workload = latest == WorkloadState.UNKNOWN ? workload : latest;
         withdrawn |= switch (workload) {
@@ -161,6 +199,7 @@ final class OpenIncident {
         };
     }
 
+    /** Returns the cause as a sentence for users. */
     String text() {
         CauseText text = new CauseText(evidence);
         return explanation.revises()
@@ -168,6 +207,7 @@ final class OpenIncident {
                 : stored.map(Incident::cause).orElseGet(() -> text.of(burn));
     }
 
+    /** Returns the incident for the status. {@code replacing} says whether the surviving pods are being replaced. */
     Incident describe(boolean replacing) {
         Optional<IncidentDetails> details = stored.isEmpty()
                 ? Optional.of(details(explanation.lastStep()))
@@ -203,8 +243,9 @@ final class OpenIncident {
     }
 
     /**
-     * Stored votes stay, because the last leader had more reports. When the member did not fail by silence, votes are
-     * left out, because they come from its restart or its end, and are behind no verdict.
+     * Returns the votes by which peers declared the members unreachable. Stored votes stay, because the last leader had
+     * more reports. When a member failed in another way, such as by a crash, votes against it are left out, because
+     * they only result from its restart or its end.
      */
     private List<IncidentDetails.Vote> votes(List<IncidentDetails.Member> members) {
         List<IncidentDetails.Vote> kept = stored.flatMap(Incident::details).stream()
@@ -217,6 +258,7 @@ final class OpenIncident {
                 : kept;
     }
 
+    /** Returns the stored details with what this leader has learnt since, or new ones if the cause has changed. */
     private IncidentDetails continued(IncidentDetails old) {
         String how = Stream.of(FailureKind.values())
                 .filter(kind -> kind.word().equals(old.how()))

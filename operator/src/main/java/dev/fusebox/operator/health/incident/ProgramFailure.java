@@ -9,18 +9,28 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * An end of an epoch that the program itself has caused: by an exit, a signal, a failed check or a hang.
+ * A failure that a job's own program has caused: it exited, was killed by a signal, hung, failed its application check,
+ * or asked for a restart. The rules for recovery count such failures, and end a job that keeps having them. They tell
+ * them from interruptions, such as a drain or a lost node, which say nothing about the program.
  *
- * @param podName the pod whose command caused it; empty if none is known
- * @param exitCode that command's own; 0 if it did not exit by itself
- * @param killed whether a signal has killed one of its processes
+ * @param podName the pod whose command caused the failure; empty if none is known
+ * @param exitCode the exit code of that command; 0 if it did not exit by itself
+ * @param killed whether a signal has killed one of the command's processes
  * @param requested whether the program has asked for the restart
+ * @param traits what the error's text shows, such as lack of memory, and a fingerprint to recognise a repetition
  */
 public record ProgramFailure(String podName, int exitCode, boolean killed, boolean requested, ErrorTraits traits) {
+    /** The ways in which a program can fail although no command reports an error. */
     private static final Set<FailureKind> WITHOUT_EXIT =
             Set.of(FailureKind.HUNG, FailureKind.REQUESTED, FailureKind.UNHEALTHY);
 
-    /** A lifeless limit doubles at each burn, so that a silent pause passes in the end. Such a burn is no failure. */
+    /**
+     * Returns the program's failure that an incident records; empty if something else has interrupted the job.
+     *
+     * <p>When Fusebox has restarted the job because it showed no sign of life for some time, that is no failure: the
+     * pause may have been healthy, such as a silent checkpoint, and the time allowed doubles so that it passes in the
+     * end. Once that time has reached its maximum, the pause counts as a hang.
+     */
     static Optional<ProgramFailure> of(OpenIncident incident) {
         FailureKind how = incident.explanation.how();
         int limit = incident.burn.getLifelessLimitSeconds();
@@ -29,9 +39,11 @@ public record ProgramFailure(String podName, int exitCode, boolean killed, boole
             return Optional.empty();
         }
         Optional<CommandReport> report = incident.explanation.finding().flatMap(Finding::error);
+        // When the command only lost a peer, or printed an error and ran on, its pod and exit code are not the cause.
         Optional<FirstError> cause = incident.firstError.filter(
                 first -> report.map(CommandReport::isFatal).orElse(true));
-        // A new leader has only the stored lines.
+        // When there is no report, the traits come from these lines. A new leader of the operator has only the error's
+        // stored lines, and a failure without an error is recognised by the name of its kind.
         List<String> lines = incident.countedError
                 .<List<String>>map(first -> first.getError().getLinesList())
                 .orElse(List.of(how.word() + (how == FailureKind.REQUESTED ? incident.burn.getDetail() : "")));
