@@ -50,10 +50,18 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The state machine of one group: forms epochs from live members, keeps the roster in line with the pods, and records
- * burns. It is level-triggered: each evaluation starts from the current pods and reports, so their order of arrival
- * does not matter. This class has the order of the steps, and each package below has its own state. Not thread-safe;
- * time is an argument.
+ * The operator's state machine for one FailureGroup: it decides when the group's pods start to run together, records
+ * what has failed, and starts them again.
+ *
+ * <p>A group runs in numbered attempts, called epochs. The operator begins one by sending a roster, the list of its
+ * members, to the Fusebox agent in each pod. The epoch's state is its fuse: forming, then intact, and burnt after the
+ * first failure. The agents detect a failure and burn the fuse by themselves. The operator records that as an incident,
+ * and opens a case for each failed member. The next epoch waits at a barrier until all earlier commands have ended. For
+ * a pod that does not answer, the fence computes by when its command must have been killed.
+ *
+ * <p>The controller is level-triggered: each {@linkplain #evaluate evaluation} starts from all current pods and
+ * reports, so their order of arrival does not matter. This class only fixes the order of the work, and the subpackages
+ * hold the state and the rules. It does no I/O. Not thread-safe; time is an argument.
  */
 public final class GroupController {
     private final AgentStates agentStates;
@@ -76,11 +84,11 @@ public final class GroupController {
     private Function<String, NodeState> nodes = node -> NodeState.NOT_READY;
     private OptionalInt wanted = OptionalInt.empty();
     private boolean leading = true;
-    /** The messages of which the fence has yet to learn. */
-    private List<AgentPush> sent = List.of();
+    /** The messages of the last evaluation, until the fence has been told that they were sent. */
+    private List<AgentPush> sentSinceFenceUpdate = List.of();
 
     private Optional<GroupState> state = Optional.empty();
-    private Map<String, RunAdvice> advice = Map.of();
+    private Map<String, RunAdvice> runAdvice = Map.of();
 
     /**
      * Creates a controller that continues from the stored status.
@@ -127,55 +135,62 @@ public final class GroupController {
         notifyAgents(now);
         state = Optional.of(describe(now));
         events.addAll(now.events());
-        sent = List.copyOf(now.pushes());
-        return sent;
+        sentSinceFenceUpdate = List.copyOf(now.pushes());
+        return sentSinceFenceUpdate;
     }
 
     /** Phase 1: finds out which epoch is current, and who its members are. */
     private void identifyEpoch(Evaluation now) {
-        // Before any change of epoch or fuse, so that the wait for a write counts from that change.
+        // This precedes any change of the epoch or fuse, so that the wait for a status write counts from that change.
         epoch.persisted().update(epoch.life(), now.nowNanos());
         incidents.observeRun(now.pods());
-        // Before a new burn takes the place of a stored incident.
+        // A stored incident is added to the job's attempts now, because a new burn in phase 2 would replace it.
         recovery.recordIncident(now);
         takeover.update(now);
     }
 
-    /** Phase 2: learns what has failed in that epoch. The roster still has the members whose pods have ended. */
+    /** Phase 2: learns what has failed in the current epoch. The roster still has the members whose pods have ended. */
     private void observeFailures(Evaluation now) {
-        // Before the facts: members that hear of a pod's end stop waiting for it, and the epoch would become intact.
+        // When a forming epoch has lost a member that it needs, it is given up before the agents hear of the pod's end.
+        // Otherwise they would stop waiting for that member, and the epoch would become intact without it.
         roster.giveUpIfIncomplete(now, lastMissing());
         notifier.sendPodFacts(now);
         if (failures.recordBurns(now)) {
             formation.burnt(now.nowNanos());
         }
         if (epoch.isBurntWithoutRoster()) {
-            // The next epoch may begin in this evaluation, and the verdicts of this one end with it.
+            // When the epoch burnt before this leader knew its members, the next one may begin in this evaluation.
+            // The cases are opened now, because the agents' verdicts on failed members expire with their epoch.
             failures.updateCases(now);
         }
-        // After the burn, which creates the incident.
+        // This follows the recording of burns, which opens the incident that is explained here.
         incidents.weigh(now, workload, recovery.attempts());
         recovery.recordIncident(now);
 
-        // Before the next epoch begins, which may happen in the evaluation in which the last command has ended.
+        // When the last command has just ended, phase 3 may begin the next epoch, so the timeline notes that end first.
         timeline.observe(now, remediation);
     }
 
-    /** Phase 3: changes the members, or moves on. Only this phase makes a fuse intact or begins an epoch. */
+    /**
+     * Phase 3: revises the roster, and decides how the job recovers. Only this phase makes a fuse intact or begins an
+     * epoch.
+     */
     private void advanceEpoch(Evaluation now) {
         failures.updateReplacements(now, remediation.abandoned());
         roster.revise(now, lastMissing());
-        // Last: pending replacements hold up the next epoch, and the barrier tracks the commands of the revised roster.
+        // The next epoch is considered last, because pending replacements of pods hold it up, and the barrier has to
+        // track the commands of the revised roster.
         long before = epoch.number();
         updateFence(now);
         formation.advance(now, () -> recovery.decide(now, nodes, leading));
         if (epoch.number() > before) {
             notifier.epochBegins();
-            // The write that stores the epoch has its commands too.
+            // The fence is updated again, so that the status write that stores the new epoch also stores which pods may
+            // run its commands.
             updateFence(now);
             recovery.epochBegins(before, now);
         }
-        advice = recovery.advice(now);
+        runAdvice = recovery.advice(now);
     }
 
     private void updateFence(Evaluation now) {
@@ -188,11 +203,14 @@ public final class GroupController {
                 epoch.ended()::mayBeExcused,
                 members.hardLeaseFor(spec(), agentStates::predatesHardLeases),
                 () -> epoch.suspicions(now.candidates()).all());
-        fence.update(new FenceInput(now, spec(), current, sent, nodes, leading));
-        sent = List.of();
+        fence.update(new FenceInput(now, spec(), current, sentSinceFenceUpdate, nodes, leading));
+        sentSinceFenceUpdate = List.of();
     }
 
-    /** When the fuse has burnt in this evaluation, the last one's word that members are well no longer holds. */
+    /**
+     * Returns what the members had concluded about each other at the last evaluation. When the fuse has burnt since, no
+     * member counts as well or as reached by its peers, because that knowledge is from before the failure.
+     */
     private Agents.Verdicts lastVerdicts() {
         boolean intact = epoch.fuse() == Fuse.INTACT;
         return state.map(last -> new Agents.Verdicts(
@@ -206,9 +224,12 @@ public final class GroupController {
                 .orElse(Agents.Verdicts.NONE);
     }
 
-    /** Phase 4: tells the agents. These messages follow the facts, so a member knows why a pod leaves the roster. */
+    /**
+     * Phase 4: sends the agents their rosters. These follow the facts about pods that phase 2 has sent, so that a
+     * member already knows why a pod leaves the roster.
+     */
     private void notifyAgents(Evaluation now) {
-        // First, because an agent that has a roster and no rule is ready.
+        // The rules for readiness go first, because an agent that has a roster and no such rule reports ready.
         notifier.sendReadinessRules(now);
         notifier.sendDismissals(now);
         notifier.repeatEnds(now);
@@ -238,6 +259,7 @@ public final class GroupController {
         epoch.spec(newer);
     }
 
+    /** Sets what the workload's own object says about its run, such as that it is suspended. */
     public void workload(WorkloadState newest) {
         workload = newest;
     }
@@ -257,12 +279,17 @@ public final class GroupController {
         leading = now;
     }
 
-    /** Returns the advice of the last evaluation for the commands that a label wraps, by pod UID. */
+    /**
+     * Returns, by pod UID, the last evaluation's {@link RunAdvice} for each supervisor ({@code fusebox-run}) that a
+     * label has put in front of a command. The message says how the workload behaves, and when to exit.
+     */
     public Map<String, RunAdvice> advice() {
-        return advice;
+        return runAdvice;
     }
 
-    /** Stores the repair state for the next evaluation. Returns whether it changed. */
+    /**
+     * Takes what the repair planner has decided and done, for the next evaluation. Returns whether that has changed.
+     */
     public boolean remediation(RemediationView newest) {
         boolean changed = !newest.equals(remediation);
         remediation = newest;
@@ -300,23 +327,27 @@ public final class GroupController {
         recovery.progressReported(report, nowNanos);
     }
 
-    /** Records a member's first step of an epoch. Returns whether the status changes. */
+    /** Records a member's first training step of an epoch. Returns whether the status changes. */
     public boolean firstStepReported(String uid, FirstStep first, long nowNanos) {
         return first.getGroupEpoch().getEpoch() == epoch.number()
                 && epoch.members().uids().contains(uid)
                 && timeline.firstStepReported(first, nowNanos);
     }
 
-    /** Returns what is known of the ends of the group's commands. */
+    /** Returns the fence, which knows until when each pod's command may still run. */
     public Fence fence() {
         return fence;
     }
 
-    /** See {@link CommandDeadlines#confirm}. */
+    /**
+     * Returns whether the operator confirms that the pod is in contact, which renews the command's lease (its
+     * permission to run). See {@link CommandDeadlines#confirm}.
+     */
     public boolean confirm(String uid, boolean podExists, ContactRequest request, long nowNanos) {
         return fence.confirm(uid, podExists, request, nowNanos);
     }
 
+    /** Records a member's report that it has confirmed another pod's contact for the last time. */
     public void onLastAnswer(String witness, LastAnswer last, long nowNanos) {
         fence.onLastAnswer(witness, last, nowNanos);
     }
@@ -326,18 +357,24 @@ public final class GroupController {
         return recovery;
     }
 
-    /** Records that the agent has a new stream. */
+    /** Records that the agent in the pod with the given UID has connected to the operator anew. */
     public void reattached(String uid) {
         notifier.reattached(uid);
         formation.reattached(uid);
     }
 
-    /** See {@link AgentNotifier#aheadOfEvaluation}. */
+    /**
+     * Returns the messages about a changed pod that must go out now if the group's evaluation is put off; empty if the
+     * evaluation must not be put off. See {@link AgentNotifier#aheadOfEvaluation}.
+     */
     public Optional<List<AgentPush>> aheadOfEvaluation(PodFact pod) {
         return notifier.aheadOfEvaluation(pod);
     }
 
-    /** Returns whether input about that many pods since the last evaluation could move the group to another phase. */
+    /**
+     * Returns whether changes to the given number of pods could let the group begin or complete the forming of an
+     * epoch. While many pods of a large group change, its evaluation is put off unless they could.
+     */
     public boolean mayMoveOn(int changedPods) {
         return switch (epoch.phase()) {
             case GATHERING -> changedPods >= formation.lacking();
@@ -361,7 +398,7 @@ public final class GroupController {
         return state;
     }
 
-    /** Returns the dismissals to send to the members of a deleted group. */
+    /** Returns the messages that tell the members' agents that their group was deleted. */
     public List<AgentPush> removed() {
         return notifier.dismissAll();
     }

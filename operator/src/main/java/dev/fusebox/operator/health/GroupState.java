@@ -23,26 +23,37 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A snapshot of a group from its controller: the source of status, conditions and events.
+ * An immutable snapshot of one FailureGroup, which its {@link GroupController} makes at the end of each evaluation. The
+ * group's status, conditions and events are written from it, and the repair planner decides by it.
  *
- * @param epoch 0 before the first
- * @param selected live pods that the selector matches
- * @param roster pod UIDs in the current epoch
- * @param present roster members that are attached, in this epoch, and have no failed application
- * @param reporting number of selected pods with an attached agent
- * @param missing roster members that never answered within the startup grace period
- * @param suspicions by pod UID
- * @param blindLinks subject UID to UIDs of observers that cannot see it
- * @param incidents newest first
- * @param cases open ones, by pod UID
- * @param replacements one case for each member that must be replaced because the fuse burnt
- * @param waitingFor why no epoch is intact, empty if one is
- * @param remediation what is decided and done about failures
- * @param failedToStart matching pods that have ended because their command needs the agent
- * @param unreplaced terminating pods whose replacements the group lacks
+ * <p>A group's pods are its members. They run together in numbered attempts, called epochs, and the first failure ends
+ * (burns) an epoch. A Fusebox agent in each pod watches some of the others, and reports to the operator.
+ *
+ * @param key the group's {@code namespace/name}
+ * @param generation the generation of the spec that was evaluated
+ * @param epoch the number of the current epoch; 0 before the first
+ * @param fuse whether that epoch is forming, intact or burnt
+ * @param minMembers how many members an epoch needs
+ * @param selected the live pods that the selector matches
+ * @param roster the pod UIDs of the current epoch's members
+ * @param present the UIDs of those members whose agents are connected to the operator, are in this epoch, and report no
+ *     failed application
+ * @param reporting the number of selected pods whose agents are connected to the operator
+ * @param missing the members that never answered their peers within the startup grace period
+ * @param suspicions the agents' combined reports about each suspected member, ordered by pod UID
+ * @param blindLinks by a member's UID, the UIDs of the members that watch it and cannot reach it
+ * @param incidents the records of burns, newest first
+ * @param cases the failed members that are not yet back, replaced or gone, ordered by pod UID
+ * @param replacements one case for each surviving member that the group's {@code fate} replaces after a burn
+ * @param waitingFor why no epoch is intact, for users; empty if one is
+ * @param remediation the repairs that are planned, blocked or done, and why the group needs a person, if it does
+ * @param failedToStart the matching pods that have ended because their command needs an agent that they lack
+ * @param unreplaced the terminating pods whose replacements the group lacks
+ * @param timeLost how much time failures have cost the job
  * @param progress whether the application makes progress; an empty report if that is unknown
- * @param protection what each kind of fault would do
- * @param fence what the next leader needs to know of the commands
+ * @param protection the forecast of what Fusebox would do after each kind of fault
+ * @param fence which pods may run the job's command, and for how long, for the operator's next leader
+ * @param attempts the job's latest runs, from which the rules for recovery count repeated failures
  * @param availability the members that are starting, and the pods that a failure has cost
  */
 public record GroupState(
@@ -82,6 +93,7 @@ public record GroupState(
         return with(progress, forecast, fence, attempts);
     }
 
+    /** Returns a copy with the two records that the status stores for the operator's next leader. */
     GroupState forNextLeader(Optional<StoredFence> toStore, Attempts attempts) {
         return with(progress, protection, toStore, attempts);
     }
@@ -123,7 +135,10 @@ public record GroupState(
                 : Stream.concat(cases.stream(), replacements.stream()).toList();
     }
 
-    /** Returns the pods in which no agent runs. Those that failed to start count until other pods take their place. */
+    /**
+     * Returns the pods in which no agent runs. When the group has no live pod, returns those that ended for lack of an
+     * agent, so that the status still shows why the job did not start.
+     */
     public List<PodFact> withoutAgent() {
         return selected.isEmpty()
                 ? failedToStart
@@ -135,19 +150,22 @@ public record GroupState(
 
     /** Returns whether the group is intact with no reported problem, but some agents are not present yet. */
     public boolean awaitsAgents() {
-        return nothingAgainstIt() && !isComplete();
+        return isIntactWithoutProblems() && !isComplete();
     }
 
-    /** Returns whether time alone cannot change the group: it is intact and complete, with no suspicion, case or start. */
+    /**
+     * Returns whether time alone cannot change the group: it is intact, all members are present, and none is suspected,
+     * has failed or is starting.
+     */
     public boolean atRest() {
-        return nothingAgainstIt() && isComplete();
+        return isIntactWithoutProblems() && isComplete();
     }
 
     private boolean isComplete() {
         return !roster.isEmpty() && present.size() == roster.size();
     }
 
-    private boolean nothingAgainstIt() {
+    private boolean isIntactWithoutProblems() {
         return fuse == Fuse.INTACT
                 && missing.isEmpty()
                 && suspicions.isEmpty()
@@ -176,7 +194,10 @@ public record GroupState(
         return new EpochState(epoch, fuse);
     }
 
-    /** Returns the pod UIDs of the members that their peers watch without finding a fault. */
+    /**
+     * Returns the UIDs of the members that their peers watch without finding a fault. When the epoch is not intact, or
+     * no agent is present to report a fault, there are none.
+     */
     public Stream<String> reachedByPeers() {
         Set<String> faulty = faulty();
         return roster.stream().filter(uid -> fuse == Fuse.INTACT && !present.isEmpty() && !faulty.contains(uid));

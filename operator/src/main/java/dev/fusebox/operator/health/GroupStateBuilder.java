@@ -35,7 +35,14 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 
-/** Describes a group at the end of an evaluation, for its status and the repair rules. Not thread-safe. */
+/**
+ * Assembles the {@link GroupState} at the end of each evaluation of a FailureGroup, from the parts of the
+ * {@link GroupController} that each know one aspect: the current attempt to run (epoch), the failed members (cases),
+ * the records of failures (incidents), and the job's recovery. The status and the repair planner read the result.
+ *
+ * <p>Building also advances the trackers of what the group waits for, of pods that are starting, unschedulable or not
+ * replaced, and of the time that failures have cost. So it is done once for each evaluation. Not thread-safe.
+ */
 final class GroupStateBuilder {
     private final CurrentEpoch epoch;
     private final WaitReason waiting;
@@ -62,7 +69,14 @@ final class GroupStateBuilder {
         this.incidents = incidents;
     }
 
-    /** Updates what the group waits for and the time lost, and returns the group's state. */
+    /**
+     * Updates the trackers, and returns the group's state. Its progress, protection, fence and attempts are
+     * placeholders, which the callers fill in.
+     *
+     * @param suspicions the agents' combined reports about members that do not answer or have failed
+     * @param remediation what the repair planner has decided and done
+     * @param nodes the state of each node, by name
+     */
     GroupState build(
             Evaluation now,
             SuspicionAggregator suspicions,
@@ -71,6 +85,7 @@ final class GroupStateBuilder {
             Function<String, NodeState> nodes) {
         GroupSpec spec = epoch.spec();
         EpochReports reports = epoch.reports();
+        // When a terminating pod's command still runs to save its work, the pod is not shown as a member.
         List<String> members = epoch.members().uids().stream()
                 .filter(uid -> !epoch.ended().isSaving(uid))
                 .toList();
@@ -84,7 +99,7 @@ final class GroupStateBuilder {
         List<String> present = members.stream().filter(reports::isPresent).toList();
         List<Incident> kept = incidents.describe();
         Set<String> well = uids(present, uid -> epoch.fuse() == Fuse.INTACT && !cases.isOpen(uid));
-        Availability strength = availability.update(
+        Availability memberAvailability = availability.update(
                 now, spec, well, kept, unreplaced, node -> nodes.apply(node).isSilent());
         return new GroupState(
                 spec.key(),
@@ -103,7 +118,7 @@ final class GroupStateBuilder {
                 cases.open(),
                 survivorsToReplace(),
                 epoch.fuse() == Fuse.INTACT ? "" : waiting.what(),
-                remediation.under(spec.remediation(), stalls(unschedulable, strength, now)),
+                remediation.under(spec.remediation(), stalls(unschedulable, memberAvailability, now)),
                 now.pods().failedToStart(spec),
                 unreplaced,
                 updateTimeLost(now, unreplaced),
@@ -111,17 +126,23 @@ final class GroupStateBuilder {
                 Protection.UNKNOWN,
                 Optional.empty(),
                 Attempts.EMPTY,
-                strength);
+                memberAvailability);
     }
 
-    private Stalls stalls(Optional<RemediationView.Stall> unschedulable, Availability strength, Evaluation now) {
+    /**
+     * Collects the reasons why the group needs a person, of which the condition Stalled shows one. While a member is
+     * starting, the wait for pods is no such reason, because a start has a time limit of its own.
+     */
+    private Stalls stalls(
+            Optional<RemediationView.Stall> unschedulable, Availability memberAvailability, Evaluation now) {
         return recovery.stalls(now, waiting.what())
                 .with(Source.GIVEN_UP, incidents::givenUp)
                 .with(Source.UNSCHEDULABLE_PODS, () -> unschedulable)
-                .with(Source.HELD_UP_PODS, () -> waiting.stall().filter(any -> !strength.hasStartingMember()))
+                .with(Source.HELD_UP_PODS, () -> waiting.stall().filter(any -> !memberAvailability.hasStartingMember()))
                 .with(Source.LONG_START, () -> availability.stall(now.nowNanos()));
     }
 
+    /** Notes which members a forming epoch waits for, and emits an event when a wait outlasts the startup grace. */
     private void updateWait(Evaluation now, List<MissingMember> missing) {
         if (epoch.phase() == GroupPhase.FORMING) {
             EpochReports reports = epoch.reports();
@@ -140,8 +161,10 @@ final class GroupStateBuilder {
         waiting.event(graceNanos, now.nowNanos()).ifPresent(now.events()::add);
     }
 
+    /** Updates the time lost. An epoch that ended by a completion, or by a stop of the whole job, has cost none. */
     private TimeLost updateTimeLost(Evaluation now, List<PodFact> unreplaced) {
-        // A controller that restarts the whole job creates no pod until the last one has gone.
+        // When no pod is left to run, the terminating pods give the job's size, because a controller that restarts the
+        // whole job creates no pod until the last one has gone.
         int size = epoch.size(now.pods().isIdle() ? unreplaced : now.pods().selected());
         LongPredicate noFailure =
                 burnt -> incidents.causedByCompletion(burnt, now.byUid()) || incidents.isWithdrawn(burnt);
@@ -154,7 +177,10 @@ final class GroupStateBuilder {
                 .count();
     }
 
-    /** Leaves out the members that have failed since their replacement became due. */
+    /**
+     * Returns the surviving members that the group's {@code fate} replaces after a failure. When one of them has failed
+     * itself since, it is left out, because it has a case of its own.
+     */
     private List<Case> survivorsToReplace() {
         return epoch.replacements().due().stream()
                 .filter(due -> !cases.isOpen(due.uid()))

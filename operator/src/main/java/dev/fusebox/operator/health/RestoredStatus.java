@@ -10,12 +10,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The part of a group's stored status from which a new leader continues.
+ * What the operator reads back from a FailureGroup's status when it begins to manage the group, as after its own
+ * restart or a change of leader. The {@link GroupController} continues from these values, and learns the rest again
+ * from the pods and their agents.
  *
- * @param life epoch and fuse
- * @param incidents newest first
- * @param cases the open cases
- * @param hasStep whether the application had reported a step in that epoch
+ * @param life the number of the group's current attempt to run (epoch), and whether that is forming, intact or has
+ *     ended by a failure
+ * @param incidents the records of the latest failures, newest first
+ * @param cases the failed members that are not yet back, replaced or gone
+ * @param timeLost how much time failures have cost the job
+ * @param hasStep whether the application had reported a training step in the stored epoch
+ * @param fence which pods may still run the job's command, and for how long, so that no restart overlaps with them
+ * @param attempts the job's latest runs, from which the rules for recovery count repeated failures
  * @param degraded whether the condition Ready was False for another reason than a planned start
  */
 public record RestoredStatus(
@@ -39,7 +45,7 @@ public record RestoredStatus(
         this(life, incidents, cases, timeLost, hasStep, fence, attempts, false);
     }
 
-    /** Returns a status with that epoch and fuse, and no incidents or cases. */
+    /** Returns a status that has only an epoch and its state, and no record of any failure. */
     public static RestoredStatus of(EpochState life) {
         return new RestoredStatus(life, List.of(), List.of(), TimeLost.NONE, false, Optional.empty(), Attempts.EMPTY);
     }

@@ -1,4 +1,8 @@
-/** The health controller: owns what agents report, the epochs of each group, and the incidents; pure, time is an argument. */
+/**
+ * Follows the health of each FailureGroup from its pods and from the reports of the Fusebox agents in them. The package
+ * decides when a group begins its next attempt to run (epoch), records why the last one ended, and describes the group
+ * for its status and for the repair planner. It does no I/O, and time is an argument. Start at {@code GroupController}.
+ */
 @NullMarked
 package dev.fusebox.operator.health;
 
