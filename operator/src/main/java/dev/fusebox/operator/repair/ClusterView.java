@@ -16,9 +16,16 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The cluster at one review, computed once for all groups.
+ * What the repair planner knows about the whole cluster at one review. Some rules for repairs look beyond one group:
+ * for example, nothing is repaired while too many nodes are silent. Their input is computed here once, and shared by
+ * all groups.
  *
- * @param answering the nodes with a stale Lease on which a member still answers its peers or the operator
+ * @param facts the watched pods, nodes and node Leases
+ * @param agents the latest reports of the Fusebox agents in the pods
+ * @param stale the names of the nodes whose kubelet has not renewed the node's Lease for half its duration
+ * @param answering those stale nodes on which a pod still answers its peers or the operator, so that they are not dead
+ * @param bad the nodes that Fusebox has tainted because a job kept failing there
+ * @param figures the counts of nodes, and the state of the operator itself, that the rules compare with their limits
  */
 record ClusterView(
         ClusterFacts facts,
@@ -29,6 +36,12 @@ record ClusterView(
         Limits.Cluster figures,
         Moment now) {
 
+    /**
+     * Computes the view in one pass over the nodes.
+     *
+     * @param grants the actions that the administrator allows for each namespace
+     * @param loopLate whether the operator is so overloaded that it may have missed a member's return
+     */
     static ClusterView of(
             ClusterFacts facts,
             AgentStates agents,
@@ -88,14 +101,17 @@ record ClusterView(
                 .isPresent();
     }
 
+    /** Returns whether the pod's command runs under the supervisor {@code fusebox-run} for the given group. */
     boolean isSupervised(PodFact pod, String group) {
         return agents.supervisors(pod.uid()).supervise(pod, group);
     }
 
+    /** Returns how recently the node's Lease was renewed. */
     Lease lease(String node) {
         return facts.leases().freshness(node, now.nanos());
     }
 
+    /** Returns the judge of peer probes, by which members test whether a pod answers them. */
     ProbeJudge probes() {
         return new ProbeJudge(agents, now.nanos());
     }

@@ -37,13 +37,26 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Plans the repairs of one group. The rules get little from its memory: when a failure began, how large the group was
- * then, since when a pod has been silent, and when a storm ended.
+ * Plans the repairs of one FailureGroup. A repair is an action on a failed member's pod or node, such as an eviction or
+ * a taint.
+ *
+ * <p>Each review starts from the present state. It finds the suspects, which are the members that may need a repair,
+ * and gathers the evidence about them. It adds the replacements of pods that the rules for a job's recovery (the
+ * recovery table) have ordered. Each possible action becomes a {@link Candidate}, which asks the package {@code rules}
+ * whether it is allowed. The {@link RepairPlanner} then fetches the allowed ones, one at a time.
+ *
+ * <p>Past repairs, called the history, are stored in {@code status.repairs}. What the rules get from this class's own
+ * memory is lost at a change of leader: when a failure began, how large the group was then, since when a pod has been
+ * silent, and when the last storm ended, in which more than {@code maxUnhealthy} members failed. Not thread-safe.
  */
 public final class GroupPlanner {
+    /** How many finished actions are kept for the status. */
     private static final int MAX_DONE = 10;
 
-    /** By pod UID. Nodes come first, so that an evicted pod's replacement does not land on the same node. */
+    /**
+     * The possible actions on nodes, by the UID of the failed pod. They are carried out before those on pods, so that
+     * an evicted pod's replacement does not land on the same node.
+     */
     private final Map<String, Candidate> onNodes = new TreeMap<>();
 
     private final Map<String, Candidate> onPods = new TreeMap<>();
@@ -51,24 +64,35 @@ public final class GroupPlanner {
     private final Map<String, List<String>> probers = new TreeMap<>();
     private final MemberViews views = new MemberViews();
     private final SilentPods silent = new SilentPods();
-    /** What has become of the recovery table's replacements at the last review. */
+    /** The new pod or move that was ordered for a failure of the program, if the last review found it refused. */
     private Optional<Removal> refused = Optional.empty();
 
+    /** Whether a repair is being made, or has only an obstacle that passes by itself. */
     private boolean underWay;
 
     /** The most pods that the group has had during the current failures. */
     private int largestSize;
 
+    /** When more than {@code maxUnhealthy} members were last seen to fail. */
     private Optional<Long> stormNanos = Optional.empty();
+
     private Optional<RepairHistory> history = Optional.empty();
     private Retry historyRetry = new Retry();
     private boolean historyFails;
-    private List<Reason> against = List.of();
+    /** What blocks the repairs of all failed members, such as a storm. */
+    private List<Reason> blockingLimits = List.of();
+
     private List<RemediationView.Done> done = List.of();
 
     /**
-     * The patience begins anew when the application starts, when it fails, and when its start loses its protection. An
-     * agent that says nothing, as during its restart, has not taken its report back.
+     * Dates a suspect's failure, from which it has {@code patienceSeconds} to recover by itself. That time begins anew
+     * when its container restarts, when its agent begins to report a failure, and when its start loses its protection.
+     * When the agent says nothing, as during its own restart, its last report stands, so that repeating it does not
+     * renew the time.
+     *
+     * @param own what the pod's own agent says about the application
+     * @param starting whether the pod is protected from repairs, because init containers run or its startup probe has
+     *     time
      */
     private record Failure(int restarts, SelfReport own, boolean starting, long sinceNanos) {
         Failure followedBy(Failure now) {
@@ -88,15 +112,15 @@ public final class GroupPlanner {
         }
     }
 
-    /** Returns, by the UID of each suspect, the members that shall probe it. */
+    /** Returns, by the UID of each suspect, the members that shall send it peer probes to see whether it answers. */
     public Map<String, List<String>> probers() {
         return probers;
     }
 
-    /** Returns whether nothing fails, and no repair is blocked. */
+    /** Returns whether nothing fails and no repair is pending or blocked, so that this planner needs no review. */
     public boolean isIdle() {
         return failures.isEmpty()
-                && against.isEmpty()
+                && blockingLimits.isEmpty()
                 && views.isEmpty()
                 && silent.isEmpty()
                 && onPods.isEmpty()
@@ -104,6 +128,7 @@ public final class GroupPlanner {
                 && refused.isEmpty();
     }
 
+    /** Brings the candidates up to date with the group's present state, and emits events about lasting obstacles. */
     void review(RepairPlanner.Group group, ClusterView cluster, Consumer<HealthEvent> events) {
         GroupSpec spec = group.spec();
         Moment now = cluster.now();
@@ -127,7 +152,8 @@ public final class GroupPlanner {
                         found.probersOf(pod).stream().map(PodFact::uid).toList());
             }
         }
-        // A restarted agent takes some time to find that its check still fails.
+        // When a member is no suspect but counts as starting, its failure is remembered, because a restarted agent
+        // needs some time to find that its application check still fails.
         Set<String> unwell =
                 new HashSet<>(group.state().availability().startups().keySet());
         found.suspects.forEach(pod -> unwell.add(pod.uid()));
@@ -138,7 +164,7 @@ public final class GroupPlanner {
         if (failures.isEmpty() && silent.isEmpty()) {
             largestSize = 0;
         }
-        against = limits.against(spec.remediation());
+        blockingLimits = limits.against(spec.remediation());
         Situations situations = new Situations(group, limits, history, cluster);
         Map<String, Members> members = views.update(group.state(), suspects, cluster);
         suspects.forEach((pod, evidence) ->
@@ -153,19 +179,25 @@ public final class GroupPlanner {
         underWay = spec.remediation().mode() == Mode.ENFORCE && candidates().anyMatch(Candidate::isUnderWay);
     }
 
+    /** Returns whether an action on the pod or its node is done, or has no obstacle but one that passes by itself. */
     private boolean isComing(PodFact pod) {
         return Stream.of(onNodes, onPods)
                 .flatMap(all -> Stream.ofNullable(all.get(pod.uid())))
                 .anyMatch(Candidate::isComing);
     }
 
-    /** Returns what has become of the recovery table's actions. Takes the bad nodes of all groups, by name. */
+    /**
+     * Returns what has become of the recovery table's orders, as input for its next decision.
+     *
+     * @param badNodes by name, the nodes that are tainted because a pod of any group kept failing there
+     */
     public RepairResults results(GroupSpec spec, Map<String, BadNodeMark> badNodes) {
         Map<String, BadNodeMark> own = new TreeMap<>(badNodes);
         own.values().removeIf(mark -> !mark.group().equals(spec.key()));
         return new RepairResults(refused, underWay, history, own);
     }
 
+    /** Updates the candidates from the current situations, and withdraws those that are no longer called for. */
     private static void update(
             Map<String, Candidate> candidates,
             Map<String, Situation> current,
@@ -183,6 +215,9 @@ public final class GroupPlanner {
         candidates.keySet().retainAll(current.keySet());
     }
 
+    /**
+     * Counts the failed members and the connected agents, by which the rules stop repairs when too much fails at once.
+     */
     private Limits limits(
             RepairPlanner.Group group, Map<PodFact, Evidence> suspects, GroupEvidence found, ClusterView cluster) {
         List<PodFact> members = group.state().selected();
@@ -191,12 +226,15 @@ public final class GroupPlanner {
                 .map(suspect -> suspect.getKey().node())
                 .toList();
         Set<String> distinct = new HashSet<>(nodes);
-        // A node explains the failures on it only if another node has none.
+        // Failed members on one node count as one failure, because the node explains them. When every node of the group
+        // has a failed member, no node explains anything, and each member counts.
         boolean everywhere = members.stream().allMatch(pod -> pod.node().isEmpty() || distinct.contains(pod.node()));
         int unhealthy = everywhere ? nodes.size() : distinct.size();
         int size = members.size();
         if (group.spec().remediation().forceDelete()) {
-            // A storm does not end because its pods terminate, and none begins because the survivors are deleted.
+            // Under forceDelete, pods that terminate on silent nodes still count, because a storm would otherwise end
+            // when its pods are evicted. The group also keeps its earlier size, because a storm would otherwise begin
+            // when a controller deletes the survivors.
             unhealthy += (int) nodesWithStuckPods(suspects)
                     .filter(node -> !distinct.contains(node))
                     .count();
@@ -214,6 +252,7 @@ public final class GroupPlanner {
         return new Limits(size, unhealthy, calmSeconds, found.others.size(), (int) attached, cluster.figures());
     }
 
+    /** Returns the nodes that do not renew their Lease, and on which a failed pod is terminating. */
     private static Stream<String> nodesWithStuckPods(Map<PodFact, Evidence> suspects) {
         return suspects.entrySet().stream()
                 .filter(suspect -> suspect.getValue().lease().isStale()
@@ -224,7 +263,10 @@ public final class GroupPlanner {
                 .distinct();
     }
 
-    /** Returns at most one job. */
+    /**
+     * Returns the group's next piece of work for the repair worker. When the stored history is missing or out of date,
+     * as after a resume, its update comes first, because the budget of repairs is counted from it.
+     */
     Optional<Job> next(GroupSpec spec, Moment now) {
         if (history.filter(stored -> stored.equals(stored.current(spec, now.wall())))
                         .isEmpty()
@@ -241,6 +283,11 @@ public final class GroupPlanner {
         historyFails = result.equals(Result.blocked(Reason.LEDGER_UNKNOWN));
     }
 
+    /**
+     * Records how the worker's attempt at a repair has ended.
+     *
+     * @param incident the number of the group's attempt to run (epoch) whose failure the repair belongs to
+     */
     void ended(Job.Repair job, Result result, long incident, Moment now) {
         Situation planned = job.situation();
         String uid = planned.pod().uid();
@@ -264,7 +311,7 @@ public final class GroupPlanner {
         return history;
     }
 
-    /** Returns what the status shows, without a stall. */
+    /** Returns what the status shows about repairs. The caller adds the reasons for the condition Stalled. */
     RemediationView view(GroupSpec spec, boolean lacksAllRights, Instant wall) {
         List<Reason> reasons = new ArrayList<>();
         if (historyFails) {
@@ -284,15 +331,16 @@ public final class GroupPlanner {
                 candidates().map(Candidate::shown).toList(),
                 abandoned,
                 Stalls.NONE,
-                against,
+                blockingLimits,
                 reasons,
                 done,
                 candidates().anyMatch(Candidate::isDue));
     }
 
     /**
-     * Returns a wanted repair that has been blocked for too long. That of a pod comes first. Once a pod terminates, the
-     * group no longer depends on the repair of its node.
+     * Returns a repair that has been blocked for so long that the group needs a person, preferring that of a pod. When
+     * the failed pod already terminates, a blocked repair of its node does not count, because the group no longer
+     * depends on it.
      */
     Optional<Decision> blockedForLong(Moment now) {
         return Stream.concat(onPods.values().stream(), onNodes.values().stream().filter(Candidate::isForLivePod))

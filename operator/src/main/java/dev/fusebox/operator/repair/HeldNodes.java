@@ -23,43 +23,68 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Watches the nodes that carry Fusebox's mark, and proposes to give them back. The mark outlives group and leader. */
+/**
+ * Decides when Fusebox gives back a node that it has cordoned, tainted or handed to another tool for repair. Such a
+ * node is called held, and carries a mark: an annotation that names the FailureGroup for which it was done. The mark
+ * outlives that group and the operator's leader, so this class finds the nodes by their marks alone.
+ *
+ * <p>A node is normally released once it has been healthy for {@code healthyDelaySeconds}, doubled for each relapse.
+ * When a person drains a node that Fusebox has cordoned, only the mark is removed, because an uncordon would let pods
+ * return during the maintenance. This class keeps the timers and recognises drains, and {@link Job.Release#isDue} has
+ * the conditions. Not thread-safe.
+ */
 final class HeldNodes {
-    /** A drain evicts all pods at once, and asks again every 5 s. */
+    /** Evictions within this time count as one drain, which evicts all pods at once and asks again every 5 s. */
     private static final int DRAIN_SECONDS = 30;
 
     private final Map<String, Held> nodes = new HashMap<>();
+    /** The UIDs of the pods that Fusebox has evicted itself, as a bounded set. */
     private final Map<String, Boolean> ownEvictions = new BoundedMap<>(4_096);
 
     private static final class Held {
+        /** Since when the node has been alive, and without any of the group's {@code nodeConditions}. */
         Optional<Long> wellNanos = Optional.empty();
+        /** Since when the node has been Ready, and has renewed its Lease. */
         Optional<Long> aliveNanos = Optional.empty();
+        /** How often the node has failed again after it was well. */
         int relapses;
+
         Retry retry = new Retry();
 
-        /** When pods were last evicted, by UID, and how many that a drain would evict were left then. */
+        /** The times of the recent evictions from the node, by pod UID. */
         final Map<String, Long> evictions = new HashMap<>();
 
-        long spared;
+        /** How many pods that a drain would evict were still on the node at the last eviction. */
+        long podsLeft;
     }
 
+    /** Records that Fusebox itself evicts the pod with the given UID, so that the eviction is not taken for a drain. */
     void onOwnAction(String uid) {
         ownEvictions.put(uid, true);
     }
 
-    /** Records an eviction from a node that carries the mark. */
+    /**
+     * Records an eviction from a held node. Pods of DaemonSets and static pods do not count as left, because a drain
+     * does not evict them.
+     */
     void onEviction(PodFact evicted, List<PodFact> onNode, Moment now) {
         Held held = nodes.computeIfAbsent(evicted.node(), name -> new Held());
         held.evictions.values().removeIf(at -> now.secondsSince(at) >= DRAIN_SECONDS);
         held.evictions.put(evicted.uid(), now.nanos());
-        held.spared = onNode.stream()
+        held.podsLeft = onNode.stream()
                 .filter(pod -> !pod.evicted()
                         && !pod.finished()
                         && !Set.of("DaemonSet", "Node").contains(pod.owner().kind()))
                 .count();
     }
 
-    /** Returns the releases that are due. {@code policies} gives that of a group, or the default. */
+    /**
+     * Advances the timers of all held nodes, and returns the releases that are due.
+     *
+     * @param policies the {@code spec.remediation} of a group by its key, or the default if the group is gone
+     * @param earlyReasons for a node that was tainted because a job kept failing there, why the job's recovery wants it
+     *     back early; empty if it does not
+     */
     List<Job> review(
             ClusterView cluster,
             Grants grants,
@@ -71,7 +96,7 @@ final class HeldNodes {
         for (NodeFact node : cluster.facts().nodes()) {
             Optional<NodeMark> mark = NodeMark.parse(node.marker());
             if (mark.isEmpty()) {
-                nodes.computeIfPresent(node.name(), (name, held) -> released(held, now));
+                nodes.computeIfPresent(node.name(), (name, held) -> afterRelease(held, now));
                 continue;
             }
             RemediationPolicy policy = policies.apply(mark.get().group());
@@ -83,10 +108,11 @@ final class HeldNodes {
             held.wellNanos = well ? Optional.of(held.wellNanos.orElse(now.nanos())) : Optional.empty();
             ReleaseRule rule =
                     new ReleaseRule(held.wellNanos.map(now::secondsSince).orElse(-1L), held.relapses);
-            // Kubernetes does not record who evicts. A drain differs from a descheduler in taking most pods at once.
+            // Kubernetes does not record who evicts a pod. So when others have just evicted more pods than are left,
+            // that counts as a drain. A descheduler does not take most pods at once.
             held.evictions.keySet().removeIf(ownEvictions::containsKey);
             boolean ownCordon = node.unschedulable() && mark.get().isOfCordon(node.tainted());
-            boolean drained = ownCordon && held.evictions.size() > held.spared;
+            boolean drained = ownCordon && held.evictions.size() > held.podsLeft;
             Job.Release release = new Job.Release(
                     mark.get().group(),
                     node,
@@ -103,8 +129,12 @@ final class HeldNodes {
         return due;
     }
 
-    /** Keeps the relapses of a node without a mark for a day. */
-    private static @Nullable Held released(Held held, Moment now) {
+    /**
+     * Returns what to remember of a node that has no mark any more, or null for nothing. A node that was well is
+     * remembered for a day from when it became so, because a new failure in that time is a relapse, and must lengthen
+     * its next hold.
+     */
+    private static @Nullable Held afterRelease(Held held, Moment now) {
         held.evictions.clear();
         held.aliveNanos = Optional.empty();
         held.retry = new Retry();
@@ -115,6 +145,7 @@ final class HeldNodes {
                 : null;
     }
 
+    /** Records an attempt at a release, so that another attempt waits for its back-off. */
     void ended(Job.Release job, Moment now) {
         Optional.ofNullable(nodes.get(job.node().name())).ifPresent(held -> held.retry.attempted(now.nanos()));
     }

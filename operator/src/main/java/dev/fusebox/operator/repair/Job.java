@@ -10,24 +10,37 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** One piece of work at the API server. The worker does one at a time. */
+/**
+ * One piece of work that the {@link RepairPlanner} hands to the repair worker, which sends the requests to the API
+ * server and reports a {@link Result}. The worker does one at a time. This type has nothing to do with a Kubernetes
+ * Job.
+ */
 public sealed interface Job {
     /**
-     * Carry out the situation's action, if the rules still allow it.
+     * Carries out one action on a failed pod or its node, such as an eviction or a taint. The planner has decided from
+     * its caches, so the worker reads the objects anew, and acts only if the rules still allow it.
      *
-     * @param plannedNanos monotonic
-     * @param withdrawn whether the planner has since learnt that nothing is left to repair; from any thread
+     * @param situation the action, with the facts on which it was decided
+     * @param plannedNanos when it was decided, on the monotonic clock; the worker does not act on an old plan
+     * @param withdrawn whether the planner has since learnt that nothing is left to repair; safe from any thread
      */
     record Repair(Situation situation, long plannedNanos, BooleanSupplier withdrawn) implements Job {}
 
-    /** Bring the history in the group's status up to date: at first, and after a resume. */
+    /**
+     * Writes the group's history of repairs, {@code status.repairs}, from which its budget is counted. That is needed
+     * when the status has none yet, and when a person has reset the budget with the resume annotation.
+     */
     record UpdateHistory(GroupSpec group) implements Job {}
 
     /**
-     * Undo what was done to a node for the group {@code namespace/name}. A drained node keeps its cordon.
+     * Gives back a node that Fusebox has cordoned, tainted or handed to another tool for repair.
      *
-     * @param earlyReason why a node that was taken for bad is given back early
-     * @param expired whether its taint has reached the limit, which ends it whatever the group's spec says
+     * @param group the {@code namespace/name} of the FailureGroup for which that was done
+     * @param rule for how long the node has been healthy, and how often it has relapsed
+     * @param drained whether a person is draining the node, so that it keeps its cordon and loses only Fusebox's mark
+     * @param earlyReason why a bad node, which was tainted because a job kept failing there, is given back early
+     * @param expired whether the taint has lasted as long as the administrator allows, which ends it whatever the
+     *     group's spec says
      */
     record Release(
             String group,
@@ -37,7 +50,12 @@ public sealed interface Job {
             Optional<String> earlyReason,
             boolean expired)
             implements Job {
-        /** Returns whether the rules allow it, for the node as it was planned. */
+        /**
+         * Returns whether the node, as the planner saw it, may be released now. When a bad node is wanted back early,
+         * or its taint has been removed, it is released at once unless it has opted out of repairs. A drained node and
+         * an expired taint do not wait either. Any other node must have been healthy for long enough, and a bad node
+         * must also have reached the end of its taint's time.
+         */
         public boolean isDue(RemediationPolicy policy, Instant now) {
             Optional<BadNodeMark> bad = BadNodeMark.of(node);
             if (bad.isPresent() && (earlyReason.isPresent() || !node.tainted())) {
@@ -50,6 +68,12 @@ public sealed interface Job {
         }
     }
 
-    /** Ask whether the operator has a right that the chart's {@code value} gives. No namespace means its own. */
+    /**
+     * Asks the API server whether the operator has an RBAC right, so that a missing one is reported before a repair
+     * needs it.
+     *
+     * @param namespace where the right is needed; empty for the operator's own namespace
+     * @param value the setting of the Helm chart that grants the right
+     */
     record Ask(String verb, String resource, String namespace, String value) implements Job {}
 }

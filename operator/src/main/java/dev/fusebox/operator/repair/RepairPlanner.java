@@ -19,7 +19,6 @@ import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.BadNodeMark;
-import dev.fusebox.operator.rules.EvidenceRule;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.RepairHistory;
@@ -33,8 +32,29 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Reviews all groups, proposes one job at a time, and reports how it ended. Not thread-safe; time is an argument. */
+/**
+ * Decides what the operator does next to the pods and nodes of all FailureGroups. At each review, it lets each group's
+ * {@link GroupPlanner} find the repairs that the rules allow, such as the eviction of a failed pod or the taint of its
+ * node. It also finds the nodes that Fusebox has cordoned or tainted, and can give back.
+ *
+ * <p>The planner sends no requests. It proposes one {@link Job} at a time to the repair worker, and turns the result
+ * into events and status. Repairs come first, then the release of nodes, and last the checks of the operator's own
+ * rights. Not thread-safe unless a method says so; time is an argument.
+ */
 public final class RepairPlanner {
+    /**
+     * The longest wait for the watch of nodes to show a taint that this planner has ordered. All jobs wait, so the wait
+     * must end even if the taint never appears.
+     */
+    private static final int TAINT_WATCH_SECONDS = 30;
+
+    /**
+     * A new leader releases no node for this long, in which it reads from the groups' histories
+     * ({@code status.repairs}) which evictions were its predecessor's. It would otherwise take them for a person's
+     * drain, and leave the node cordoned.
+     */
+    private static final int HISTORY_READ_SECONDS = 10;
+
     private final ClusterFacts facts;
     private final AgentStates agents;
     private final Grants grants;
@@ -43,13 +63,22 @@ public final class RepairPlanner {
     private final BadNodes badNodes = new BadNodes();
     private final HeldNodes heldNodes = new HeldNodes();
     private Map<String, Group> groups = Map.of();
+    /** The job that has just tainted a bad node, until the watch shows that taint. */
     private Optional<Job.Repair> lastTaint = Optional.empty();
+
     private volatile Optional<ClusterView> cluster = Optional.empty();
 
-    /** While a job runs: the epoch of the incident that it is about. */
+    /** Present while the worker has a job: the epoch of the failure that the job is about, or 0 if it is no repair. */
     private OptionalLong running = OptionalLong.empty();
 
-    /** One group at a review. {@code pods} includes the terminating ones. */
+    /**
+     * What a review needs to know of one group.
+     *
+     * @param pods the group's pods, including the terminating ones
+     * @param fence knows until when each pod's command may still run
+     * @param recovery what the rules for a job's recovery have ordered, such as new pods
+     * @param planner the group's own planner, which lasts from one review to the next
+     */
     public record Group(
             GroupSpec spec,
             GroupState state,
@@ -61,17 +90,20 @@ public final class RepairPlanner {
             return spec.remediation().mode() != Mode.OBSERVE;
         }
 
+        /**
+         * Returns whether a failure has stopped the group, and {@code reform: Manual} leaves its restart to a person.
+         */
         boolean awaitsResume() {
             return state.fuse() == Fuse.BURNT && !spec.reformsAutomatically();
         }
 
-        /** Returns whether some pod may be restarted in place. */
+        /** Returns whether the kubelet can restart all containers of some pod. Without pods, that is assumed. */
         boolean restartsInPlace() {
             return state.selected().isEmpty() || state.selected().stream().anyMatch(PodFact::restartsInPlace);
         }
     }
 
-    /** Creates a planner. */
+    /** Creates a planner. {@code grants} are the actions that the administrator allows for each namespace. */
     public RepairPlanner(
             ClusterFacts facts, AgentStates agents, Grants grants, BiConsumer<GroupSpec, HealthEvent> events) {
         this.facts = facts;
@@ -81,7 +113,13 @@ public final class RepairPlanner {
         this.events = events;
     }
 
-    /** Asks the rules about all groups, by key. Returns the next job, unless one is running. */
+    /**
+     * Reviews all groups, and returns the next job. There is none while the worker is busy, or this replica of the
+     * operator is not the leader.
+     *
+     * @param all the groups, by {@code namespace/name}
+     * @param loopLate whether the operator is so overloaded that it may have missed a member's return
+     */
     public Optional<Job> review(Map<String, Group> all, boolean loopLate, Moment now) {
         groups = all;
         badNodes.update(facts.nodes());
@@ -89,7 +127,8 @@ public final class RepairPlanner {
                 ClusterView.of(facts, agents, all.values().stream().map(Group::state), grants, badNodes, loopLate, now);
         cluster = Optional.of(view);
         for (Group group : all.values()) {
-            // A member's failure or lost stream ends its group's rest.
+            // A healthy group without pending repairs is skipped. A member's failure, or its agent's lost connection,
+            // ends the group's rest. A stale node Lease or a pod outside the epoch does not, so these are checked here.
             if (!group.state().atRest()
                     || !group.planner().isIdle()
                     || group.recovery().hasReplacements()
@@ -116,9 +155,8 @@ public final class RepairPlanner {
         Optional<Job> job = repairing.stream()
                 .flatMap(group -> group.planner().next(group.spec(), now).stream())
                 .findFirst()
-                // A new leader must first learn from the groups' histories which evictions were its predecessor's.
                 .or(() -> releases.stream()
-                        .filter(any -> view.figures().leadingSeconds() >= 10)
+                        .filter(any -> view.figures().leadingSeconds() >= HISTORY_READ_SECONDS)
                         .findFirst())
                 .or(() -> rights.due(
                         repairing.stream().flatMap(group -> MissingRights.wanted(group.spec())), now.nanos()));
@@ -127,15 +165,23 @@ public final class RepairPlanner {
         return job;
     }
 
-    /** The cap on held nodes counts a taint only when the watch has brought it. */
+    /**
+     * Returns whether a bad node, on which a job kept failing, has just been tainted, and the watch does not show it
+     * yet. No job begins then, because the limit on tainted nodes counts only the watched ones, and the next taint
+     * could exceed it.
+     */
     private boolean awaitsOwnTaint(Moment now) {
         lastTaint = lastTaint
                 .filter(job ->
                         !badNodes.marks().containsKey(job.situation().pod().node()))
-                .filter(job -> now.secondsSince(job.plannedNanos()) < EvidenceRule.STEADY_SECONDS);
+                .filter(job -> now.secondsSince(job.plannedNanos()) < TAINT_WATCH_SECONDS);
         return lastTaint.isPresent();
     }
 
+    /**
+     * Notes that a repair begins, and returns the epoch (the group's attempt to run) whose incident shall name it in
+     * the status. That is the epoch in which the pod failed, if it is known, and otherwise the one of the plan.
+     */
     private long begin(Situation planned) {
         if (planned.action().kind() == Action.Kind.EVICT) {
             heldNodes.onOwnAction(planned.pod().uid());
@@ -154,7 +200,7 @@ public final class RepairPlanner {
                 .orElse(planned.epoch());
     }
 
-    /** Returns what the status of a reviewed group shows. */
+    /** Returns what the status of a reviewed group shows about repairs, including why they need a person. */
     public RemediationView view(Group group) {
         ClusterView view = cluster.orElseThrow();
         GroupSpec spec = group.spec();
@@ -195,6 +241,7 @@ public final class RepairPlanner {
         }
     }
 
+    /** Emits the events about a finished repair. An attempt that had no effect causes none, except in a dry run. */
     private void report(Situation planned, Result result) {
         Action action = planned.action();
         Consumer<HealthEvent> emit = event -> events.accept(planned.spec(), event);
@@ -242,31 +289,39 @@ public final class RepairPlanner {
                 .orElse(release.node().tainted() ? "its time as a bad node is over" : "its taint was removed");
     }
 
-    /** Returns the nodes that were held as bad at the last review, by name. From any thread. */
+    /** Returns, by name, the nodes that are tainted because a job kept failing there. Safe from any thread. */
     public Map<String, BadNodeMark> badNodes() {
         return badNodes.marks();
     }
 
-    /** Records that the Eviction API was called for the pod. */
+    /**
+     * Records that the Eviction API was called for the pod, which may be part of a drain of a node that Fusebox holds.
+     */
     public void onEviction(PodFact pod, Moment now) {
         facts.node(pod.node())
                 .filter(node -> !node.marker().isEmpty())
                 .ifPresent(node -> heldNodes.onEviction(pod, facts.podsOn(pod.node()), now));
     }
 
-    /** Learns from a group's history which evictions were Fusebox's own. */
+    /**
+     * Learns from a group's past repairs which evictions were Fusebox's own, so that they are not taken for a drain.
+     */
     public void onHistory(RepairHistory history) {
         history.actions().stream()
                 .filter(entry -> entry.action().equals("Evict"))
                 .forEach(entry -> heldNodes.onOwnAction(entry.uid()));
     }
 
-    /** Replaces the rights that the watches lack, each with the namespace whose groups need it, or empty. */
+    /**
+     * Sets the rights that the operator's watches lack, each with the namespace whose groups need it, or an empty one.
+     */
     public void watchesLack(Map<String, String> missing) {
         rights.watches(missing);
     }
 
-    /** Returns whether too many nodes failed at the last review. From any thread. */
+    /**
+     * Returns whether so many nodes failed at the last review that repairs stop in all groups. Safe from any thread.
+     */
     public boolean isBreakerOpen() {
         return cluster.filter(view -> view.figures().isBreakerOpen()).isPresent();
     }

@@ -13,13 +13,23 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the reasons why the repairs of a group need a person. Pure. */
+/**
+ * Finds out why a FailureGroup cannot be repaired without a person, and words the message that tells the user what to
+ * do. Such a reason is called a stall, and sets the group's condition Stalled. Examples are a used-up budget of
+ * repairs, a PodDisruptionBudget that refuses an eviction, and a repair that has been blocked for ten minutes. Pure.
+ */
 final class RepairStalls {
-    /** After this time, a repair that is still wanted and not made stalls the group. */
+    /** When a repair is wanted and still blocked after this time, the group is stalled. */
     static final long BLOCKED_SECONDS = 600;
 
     private RepairStalls() {}
 
+    /**
+     * Returns the stall that takes precedence among those found here. Unless the group's mode is Enforce, the decisions
+     * are ignored, because no action would be carried out anyway.
+     *
+     * @param decisions the actions that the planner considers, each with its obstacle
+     */
     static Stalls of(RepairPlanner.Group group, List<Decision> decisions, ClusterView cluster) {
         GroupSpec spec = group.spec();
         Instant now = cluster.now().wall();
@@ -47,12 +57,14 @@ final class RepairStalls {
                                 + reason.message() + ". Fusebox repairs it as soon as the rules allow that."));
     }
 
+    /** Returns a stall when a failure has stopped the group, and its spec leaves the restart to a person. */
     private static Optional<Stall> ofReform(RepairPlanner.Group group) {
         String message = "The fuse burnt, and reform is Manual. Find the cause, then give the annotation "
                 + GroupSpec.RESUME + " a new value.";
         return group.awaitsResume() ? stall(Kind.REFORM_MANUAL, message) : Optional.empty();
     }
 
+    /** Returns a stall when {@code maxActions} is used up, and only a person's resume allows further repairs. */
     private static Optional<Stall> ofBudget(RepairPlanner.Group group, Instant now) {
         GroupSpec spec = group.spec();
         return group.planner()
@@ -62,6 +74,10 @@ final class RepairStalls {
                         Kind.BUDGET_EXHAUSTED, "No repair is made: " + Reason.BUDGET_EXHAUSTED.message() + "."));
     }
 
+    /**
+     * Returns a stall when a back-off or the budget of repairs delays a pod's replacement, or a PodDisruptionBudget
+     * refuses an action. These are reported without waiting for {@link #BLOCKED_SECONDS}.
+     */
     private static Optional<Stall> ofDecisions(List<Decision> decisions) {
         for (Decision decision : decisions) {
             Optional<Reason> delay = decision.blockedBy()
@@ -91,6 +107,10 @@ final class RepairStalls {
         return Optional.empty();
     }
 
+    /**
+     * Returns a stall when the spec has a {@code nodeAction} that the administrator does not allow in the group's
+     * namespace. It is reported before any node has failed.
+     */
     private static Optional<Stall> ofNodeActions(GroupSpec spec, ClusterView cluster) {
         RemediationPolicy policy = spec.remediation();
         if (policy.mode() == RemediationPolicy.Mode.ENFORCE

@@ -19,11 +19,19 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Collects what one review of a group asks the rules about: for each pod, one action on it and one on its node. */
+/**
+ * Lists the actions that one review of a group considers: for each pod, at most one on the pod and one on its node.
+ * Each is a {@link Situation}, which bundles the action with all facts that the rules need to allow or forbid it.
+ *
+ * <p>Actions have two sources. The group's {@code podAction} and {@code nodeAction} apply to each suspect, which is a
+ * member that seems to have failed. Under {@code remediation.replace}, the rules for a job's recovery (the recovery
+ * table) also order replacements of pods, and those take precedence.
+ */
 final class Situations {
-    /** Both by pod UID. */
+    /** The actions on nodes, by the UID of the pod that is the reason for each. */
     final Map<String, Situation> onNodes = new LinkedHashMap<>();
 
+    /** The actions on pods, by pod UID. */
     final Map<String, Situation> onPods = new LinkedHashMap<>();
 
     private final RepairPlanner.Group group;
@@ -39,7 +47,10 @@ final class Situations {
         this.cluster = cluster;
     }
 
-    /** Adds what podAction and nodeAction call for. */
+    /**
+     * Adds what {@code podAction} and {@code nodeAction} call for. When the pod already terminates or has finished, the
+     * only action left for it is a forced deletion.
+     */
     void addSuspect(PodFact pod, Evidence evidence, Members members) {
         RepairSituation ofNode = situation(true, pod, evidence, members);
         if (needsNodeAction(ofNode)) {
@@ -61,6 +72,9 @@ final class Situations {
         Optional<NodeFact> open = cluster.facts().node(pod.node()).filter(node -> removal.isMove() && !node.tainted());
         RemovalId id = removal.id();
         if (removal.isMove()) {
+            // The round of a move counts how often in a row the node was found bad, and sets how long its taint lasts.
+            // When the node is already tainted, the eviction takes the round from the node's mark, so that both actions
+            // have the same id.
             int round = open.map(
                             node -> BadNodeMark.nextRound(node, cluster.now().wall()))
                     .or(() -> Optional.ofNullable(cluster.bad().marks().get(pod.node()))
@@ -78,17 +92,25 @@ final class Situations {
                 pod,
                 cluster.facts().node(pod.node()),
                 cluster.now().wall());
-        // It takes the place of any repair of that object.
+        // When podAction or nodeAction calls for an action on the same object, the replacement takes its place.
         (next.onNode() ? onNodes : onPods).put(pod.uid(), next);
     }
 
-    /** Under remediation.replace, the recovery table deals with a pod that has no podAction, and a node that looks well. */
+    /**
+     * Returns whether the repair is omitted because the recovery table deals with the failure. Under
+     * {@code remediation.replace}, that holds for a pod without a {@code podAction}, and for a node that shows no fault
+     * and whose Lease is not stale.
+     */
     private static boolean isLeftToRecovery(RepairSituation repair) {
         boolean nodeLooksWell = !repair.evidence().lease().isStale() && !repair.hasNodeFault();
         return repair.policy().replacesPods()
                 && (repair.onNode() ? nodeLooksWell : repair.action().kind() == Action.Kind.NONE);
     }
 
+    /**
+     * Returns whether an action on the pod's node is considered. When the pod is only restarted because another member
+     * failed, its node is not at fault. When Fusebox has already marked the node, it is not cordoned or tainted again.
+     */
     private static boolean needsNodeAction(RepairSituation now) {
         Action.Kind kind = now.action().kind();
         boolean held = now.node().filter(node -> !node.marker().isEmpty()).isPresent();
