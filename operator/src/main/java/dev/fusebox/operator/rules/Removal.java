@@ -3,12 +3,19 @@ package dev.fusebox.operator.rules;
 import java.util.List;
 
 /**
- * Why remediation.replace calls for a new pod.
+ * The reason why one pod of a job shall be removed, so that its controller creates a new one. Under
+ * {@code spec.remediation.replace}, the rules for a job's recovery order that for a pod that is lost, or in which the
+ * job keeps failing. {@link ReplaceRule} then checks whether it is allowed.
  *
+ * @param ground what is wrong with the pod
+ * @param id the kind of removal, and the name under which it is recorded
  * @param obstacles why the pod has to stay for now, such as evidence that is still missing
  */
 public record Removal(Ground ground, RemovalId id, List<Reason> obstacles) {
-    /** The names are public: a metric shows those of a move, and a node's mark stores them. */
+    /**
+     * What can be wrong with a pod, each with its sentence for users. The names must not change, because a metric shows
+     * those of a move to another node, and an annotation on that node stores them.
+     */
     public enum Ground {
         SILENT_NODE("the job waits for %s, whose node does not renew its Lease"),
         DELETED_NODE("the job waits for %s, whose Node is deleted"),
@@ -29,28 +36,28 @@ public record Removal(Ground ground, RemovalId id, List<Reason> obstacles) {
             this.evidence = evidence;
         }
 
-        /** Returns the evidence against that pod, for users. */
+        /** Returns the sentence for users about the pod with the given name. */
         public String about(String pod) {
             return evidence.replace("%s", pod);
         }
 
-        /** Returns whether a pod that is lost on this ground has a kubelet that answers. */
+        /** Returns whether a pod that is lost for this reason is on a node whose kubelet still answers. */
         public boolean isOnLiveNode() {
             return this != SILENT_NODE && this != DELETED_NODE;
         }
 
-        /** Returns the name in metrics and marks. */
+        /** Returns the name in metrics and in a node's annotation, such as {@code RepeatedFailure}. */
         public String text() {
             return Reason.camelCase(name());
         }
     }
 
-    /** Returns whether the evidence is complete. The pod's command may still need time to end. */
+    /** Returns whether the evidence is complete, so that at most the wait for the end of the pod's command remains. */
     public boolean isConfirmed() {
         return obstacles.stream().allMatch(Reason.WITHIN_FENCE_TIME::equals);
     }
 
-    /** Returns whether the pod leaves a bad node. */
+    /** Returns whether the pod's node is suspected, and is tainted first so that the new pod lands on another. */
     public boolean isMove() {
         return id.kind() == RemovalId.Kind.MOVE;
     }

@@ -10,31 +10,35 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The id of a repair by remediation.replace, such as {@code replace-7-1f3a9c02-1}. The group's history and the node's
- * mark store it, so a new leader continues each back-off.
+ * The name under which Fusebox records that it has removed a job's pod to get a new one, such as
+ * {@code replace-7-1f3a9c02-1}. The group's history of repairs ({@code status.repairs}) stores it, and so does the
+ * annotation on a node that was tainted for it. A new leader of the operator reads from these names what has been
+ * tried, and continues each back-off.
  *
- * @param rank a hash of the pod's place in its workload, or {@link #ALL_RANKS}
- * @param round from 1: the replacements of this rank in a row, or the times in a row that this node was bad
+ * @param epoch the number of the job's attempt to run in which the removal was ordered
+ * @param rank a hash of the pod's place in its workload, such as its index, which its replacement shares; or
+ *     {@link #ALL_RANKS}
+ * @param round counts from 1: how often in a row this rank's pod was replaced or, for a move, this node was found bad
  */
 public record RemovalId(Kind kind, long epoch, String rank, int round) {
-    /** Stands for every rank of a group. */
+    /** The value of {@link #rank} for a removal that concerns all pods of a group. */
     public static final String ALL_RANKS = "all";
 
     private static final Pattern FORM = Pattern.compile("(replace|renew|move|stay)-(\\d{1,18})-(\\w+)-([1-9]\\d{0,8})");
 
-    /** What happens to the rank. */
+    /** Why the pod is removed. The names are part of the stored form. */
     public enum Kind {
-        /** Its lost pod is replaced. */
+        /** The pod is lost, for example because its node is dead or it does not answer. */
         REPLACE,
-        /** It gets a new pod, because a restart in the old one has not helped. */
+        /** The pod is not lost, but a new one may help where a restart of its command would not. */
         RENEW,
-        /** It leaves a bad node. */
+        /** The pod leaves a node that is suspected of causing the failures, and that is tainted first. */
         MOVE,
-        /** Release 0.4.0 has recorded that a move did not help. */
+        /** No removal: release 0.4.0 recorded with this kind that a move had not helped. It is only read. */
         STAY
     }
 
-    /** Returns the id; empty for that of another repair. */
+    /** Reads the stored form; empty if the text is the id of another kind of repair. */
     public static Optional<RemovalId> parse(String text) {
         return Optional.of(FORM.matcher(text))
                 .filter(Matcher::matches)
@@ -56,7 +60,10 @@ public record RemovalId(Kind kind, long epoch, String rank, int round) {
         return kind.name().toLowerCase(Locale.ROOT) + "-" + epoch + "-" + rank + "-" + round;
     }
 
-    /** Returns what the budget counts: the pods that one failure has taken are one repair. */
+    /**
+     * Returns the id without its rank. The budget {@code maxActions} counts these, so that replacing all pods that one
+     * failure has hit is one repair.
+     */
     RemovalId ofAllRanks() {
         return new RemovalId(kind, epoch, ALL_RANKS, round);
     }

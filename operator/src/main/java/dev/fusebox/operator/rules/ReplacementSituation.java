@@ -8,7 +8,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** An action that remediation.replace calls for: the removal of a pod, or the taint of the bad node that it leaves. */
+/**
+ * One action by which Fusebox gets a job a new pod under {@code spec.remediation.replace}, with all facts that the
+ * rules need to allow or forbid it. The action is the eviction or forced deletion of the old pod. When the pod shall
+ * move to another node, a taint of its present node comes first, as a situation of its own.
+ *
+ * @param onNode whether the action is that taint
+ * @param epoch the number of the job's attempt to run when the action was planned
+ * @param removal why the pod shall go, and the id under which that is recorded
+ * @param cluster the counts of nodes and the administrator's permissions, which all groups share
+ * @param history the group's past repairs; empty if {@code status.repairs} has not been written yet
+ * @param node the pod's node; empty if it is deleted or unknown
+ */
 public record ReplacementSituation(
         boolean onNode,
         long epoch,
@@ -55,6 +66,10 @@ public record ReplacementSituation(
         return removal.ground().about(pod.name());
     }
 
+    /**
+     * Returns whether the pod is deleted by force. That follows when a lost pod already terminates, because its kubelet
+     * may never confirm its end.
+     */
     @Override
     public boolean isForced() {
         return pod.ending() && replacesLostPod();

@@ -3,10 +3,16 @@ package dev.fusebox.operator.rules;
 import dev.fusebox.operator.rules.Evidence.SelfReport;
 import java.util.List;
 
-/** A repair stops no member that is starting, and none that a service may need while another member starts. */
+/**
+ * Keeps repairs, such as the eviction or restart of a failed pod, from harming a group whose members (its pods) are
+ * starting. Pure.
+ *
+ * <p>A member that is starting fails its checks without being broken, so it is not repaired while its init containers
+ * run or its startup probe has time. A failed member that still runs may only be slow, and a service such as a
+ * replicated database may need it for its quorum. So its repair waits while another member is starting or away. Neither
+ * protection holds on a broken node.
+ */
 public final class StartRule {
-    /** How long beyond patienceSeconds a member without a startup probe may take to start before that is reported. */
-    public static final int DOUBT_SECONDS = 600;
 
     /**
      * The longest time for which the repair of a member that still runs waits while another member is starting or away.
@@ -20,27 +26,29 @@ public final class StartRule {
      */
     private static final int STORM_WAIT_SECONDS = 600;
 
-    /** By this time after a repair, the pod's status shows it. */
+    /** Within this time after Fusebox has restarted a pod's containers, the pod's status shows the restart. */
     private static final int STATUS_SECONDS = 10;
 
     private StartRule() {}
 
-    /** Returns what protects the member itself. */
+    /** Returns the reasons against a repair that lie in the member's own start. */
     static List<Reason> against(RepairSituation now) {
         Obstacles found = new Obstacles();
         Startup own = now.members().own();
-        if (isOnWorkingNode(now)) {
-            // A repair has not helped, or the application has never worked. More repairs would only spend maxActions.
-            found.add(Reason.CRASH_LOOP, own.crashLoop() && isOnlyHeard(now.evidence()));
+        if (concernsFailedPodOnWorkingNode(now)) {
+            // When the pod keeps crashing and its agent reports no failed check, the application has never worked, or
+            // not since its last repair. It is left alone, because more repairs would only use up maxActions.
+            found.add(Reason.CRASH_LOOP, own.crashLoop() && isConnectedWithoutFailure(now.evidence()));
             found.add(Reason.MEMBER_STARTING, own.phase() == Startup.Phase.PROTECTED);
         }
         return found.all();
     }
 
-    /** Returns what the repair of a member whose application still runs has to wait for. */
+    /** Returns the reasons why the repair of a member that still runs has to wait for the other members. */
     static List<Reason> waits(RepairSituation now) {
         Obstacles found = new Obstacles();
-        if (isOnWorkingNode(now) && now.pod().containers().start().stage().runs()) {
+        if (concernsFailedPodOnWorkingNode(now)
+                && now.pod().containers().start().stage().runs()) {
             found.add(Reason.TOO_SOON, !now.pod().command().supervised() && followsUnseenRepair(now));
             found.add(
                     Reason.OTHER_MEMBER_STARTING,
@@ -51,28 +59,35 @@ public final class StartRule {
     }
 
     /**
-     * Returns whether the member has hung for so long that maxUnhealthy no longer holds its repair back. Two hung
-     * members would otherwise protect each other for good. If all members fail, the cause is shared, and they stay.
+     * Returns whether a hung member is repaired even in a storm, in which more than {@code maxUnhealthy} members fail
+     * and repairs normally stop. It must have reported its own failure for {@link #STORM_WAIT_SECONDS}, still run, and
+     * not be ready. When no other member is healthy, it stays, because the cause is then shared.
      */
     static boolean outlastsStorm(RepairSituation now) {
-        return isOnWorkingNode(now)
+        return concernsFailedPodOnWorkingNode(now)
                 && now.evidence().selfReport() == SelfReport.FAILED
                 && now.members().besideHealthySeconds() >= STORM_WAIT_SECONDS
                 && now.pod().containers().start().stage().runs()
                 && !now.pod().containers().start().ready();
     }
 
-    private static boolean isOnWorkingNode(RepairSituation now) {
+    /**
+     * Returns whether these rules apply: the action is on a live pod whose node works, and the pod is not merely
+     * restarted because another member has failed.
+     */
+    private static boolean concernsFailedPodOnWorkingNode(RepairSituation now) {
         return !now.onNode() && !now.isFate() && now.pod().live() && !now.isNodeBroken();
     }
 
-    /** Returns whether the member's agent is attached, and reports no failure. */
-    private static boolean isOnlyHeard(Evidence evidence) {
+    private static boolean isConnectedWithoutFailure(Evidence evidence) {
         return evidence.selfReport() != SelfReport.FAILED
                 && evidence.detachedSeconds().isEmpty();
     }
 
-    /** Under a short minIntervalSeconds, the last repair's pod may not show as starting yet. */
+    /**
+     * Returns whether another restart is so recent that its pod may not show as starting yet. Under a short
+     * {@code minIntervalSeconds}, the next member would otherwise be repaired without waiting for that start.
+     */
     private static boolean followsUnseenRepair(RepairSituation now) {
         return now.history().stream()
                 .flatMap(history -> history.current(now.spec(), now.now()).within(STATUS_SECONDS, now.now()))
