@@ -247,15 +247,15 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     Optional<Remedy> move(JobFailure failure, Ground ground, Predicate<JobFailure.Suspect> condition) {
         return evictable(failure, condition)
                 .filter(pod -> Recurrence.mayMove(failure.attempts(), pod))
-                .map(pod ->
-                        Replacement.move(this, pod, ground, failure.attempt().epoch(), List.of()));
+                .map(pod -> Replacement.of(
+                        this, Rung.ANOTHER_NODE, pod, ground, failure.attempt().epoch(), List.of()));
     }
 
     Optional<Remedy> newPod(JobFailure failure, Ground ground, Predicate<JobFailure.Suspect> condition) {
         return evictable(failure, condition)
                 .filter(PodFact::live)
-                .map(pod ->
-                        Replacement.newPod(this, pod, ground, failure.attempt().epoch()));
+                .map(pod -> Replacement.of(
+                        this, Rung.NEW_POD, pod, ground, failure.attempt().epoch(), List.of()));
     }
 
     private static Optional<PodFact> evictable(JobFailure failure, Predicate<JobFailure.Suspect> condition) {

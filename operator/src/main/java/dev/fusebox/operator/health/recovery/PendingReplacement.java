@@ -1,7 +1,5 @@
 package dev.fusebox.operator.health.recovery;
 
-import dev.fusebox.operator.roster.NodeFact;
-import dev.fusebox.operator.roster.PodFact;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -33,18 +31,9 @@ record PendingReplacement(Optional<Replacement> order, Stopwatch waited, Set<Run
                 order, watch, Stream.concat(skipped.stream(), failed).collect(Collectors.toSet()));
     }
 
-    /** Returns the order's rung once its pod is going, and after a move its node is tainted too. */
+    /** Returns the order's rung once it has taken effect. */
     Optional<Rung> carriedOut(Observation seen) {
-        return order.filter(due -> {
-                    PodFact pod = seen.pods().byUid().get(due.pod().uid());
-                    return pod == null || !pod.live();
-                })
-                .filter(due -> due.rung() != Rung.ANOTHER_NODE
-                        || seen.nodes()
-                                .named(due.pod().node())
-                                .filter(NodeFact::tainted)
-                                .isPresent())
-                .map(Replacement::rung);
+        return order.filter(due -> due.rung().hasTakenEffect(due.pod(), seen)).map(Replacement::rung);
     }
 
     PendingReplacement with(Optional<Replacement> newest) {
@@ -53,7 +42,6 @@ record PendingReplacement(Optional<Replacement> order, Stopwatch waited, Set<Run
 
     /** Returns what the next epoch waits for, as a clause for the status. */
     Optional<String> awaited() {
-        return order.map(due ->
-                due.rung() == Rung.ANOTHER_NODE ? "the failed pod to leave its node" : "the failed pod to be replaced");
+        return order.map(due -> due.rung().awaited);
     }
 }

@@ -113,7 +113,7 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
         return taken.map(rung -> attempts.withRung(epoch, rung)).orElse(attempts);
     }
 
-    /** Lost pods come last, because the planner follows a pod's last replacement, and only theirs can end in force. */
+    /** When a pod has two orders, the planner follows the last, so those for lost pods, which can delete by force, come last. */
     private List<Replacement> forStuckJob(StuckJobRule.Job job) {
         if (!job.seen().mayReplacePods()) {
             return List.of();
@@ -176,7 +176,7 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
     private static Set<Rung> barred(Observation seen, Set<Rung> skipped) {
         Set<Rung> barred = new HashSet<>(skipped);
         if (!seen.mayReplacePods()) {
-            barred.addAll(List.of(Rung.NEW_POD, Rung.ANOTHER_NODE));
+            Stream.of(Rung.values()).filter(rung -> rung.repair.isPresent()).forEach(barred::add);
         }
         if (!seen.isGathering() || !seen.commands().canBeHandedOver()) {
             barred.add(Rung.HAND_OVER);

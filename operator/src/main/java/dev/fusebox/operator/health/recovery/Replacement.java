@@ -16,13 +16,9 @@ import java.util.List;
  */
 public record Replacement(Rule<?, ?> rule, Rung rung, PodFact pod, Removal removal) implements Remedy {
 
-    static Replacement newPod(Rule<?, ?> rule, PodFact pod, Ground ground, long epoch) {
-        RemovalId id = new RemovalId(RemovalId.Kind.RENEW, epoch, RemovalId.rankOf(pod), 1);
-        return new Replacement(rule, Rung.NEW_POD, pod, new Removal(ground, id, List.of()));
-    }
-
-    static Replacement move(Rule<?, ?> rule, PodFact pod, Ground ground, long epoch, List<Reason> obstacles) {
-        RemovalId id = new RemovalId(RemovalId.Kind.MOVE, epoch, RemovalId.rankOf(pod), 1);
-        return new Replacement(rule, Rung.ANOTHER_NODE, pod, new Removal(ground, id, obstacles));
+    /** Creates the first replacement of the pod's rank on that rung in that epoch. */
+    static Replacement of(Rule<?, ?> rule, Rung rung, PodFact pod, Ground ground, long epoch, List<Reason> obstacles) {
+        RemovalId id = new RemovalId(rung.repair.orElseThrow(), epoch, RemovalId.rankOf(pod), 1);
+        return new Replacement(rule, rung, pod, new Removal(ground, id, obstacles));
     }
 }

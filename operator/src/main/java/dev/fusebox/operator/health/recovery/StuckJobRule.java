@@ -51,8 +51,9 @@ enum StuckJobRule implements Rule<StuckJobRule.Job, List<Replacement>> {
                                     Attempt.unanswered(epoch, job.seen.wall(), lost.pod()),
                                     job.seen.livePods())
                             .pointsToNode())
-                    .map(lost -> Replacement.move(
+                    .map(lost -> Replacement.of(
                             this,
+                            Rung.ANOTHER_NODE,
                             lost.pod(),
                             Ground.REPEATED_FAILURE,
                             epoch,
