@@ -24,6 +24,7 @@ final class StoryPod {
     boolean supervised = true;
     boolean wrapped = true;
     boolean aside;
+    boolean restartsInPlace;
     boolean excluded;
     boolean unhealthyDevice;
     boolean agentCrashes;
@@ -75,6 +76,7 @@ final class StoryPod {
                 .owner(new Owner("v1", workload.kind, "job", "job"))
                 .injected(injected)
                 .excluded(excluded)
+                .restartsInPlace(restartsInPlace)
                 .running(running)
                 .finished(succeeded)
                 .ending(deletion.isPresent())
