@@ -79,8 +79,6 @@ func (i incident) response(attempts []attempt) string {
 		sentences = append(sentences, fmt.Sprintf("The job had failed %d times in a row without getting further.", own.Streak))
 	}
 	switch own.Next {
-	case "NewContainers":
-		sentences = append(sentences, "Fusebox restarted the pod's containers.")
 	case "NewPod":
 		sentences = append(sentences, "Fusebox asked for a new pod, because a restart in the old one would not help.")
 	case "AnotherNode":

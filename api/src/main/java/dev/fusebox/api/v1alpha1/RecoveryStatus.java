@@ -98,7 +98,7 @@ public final class RecoveryStatus {
         public String node;
 
         @Size(max = 63)
-        @JsonPropertyDescription("The step that followed: Restart, NewContainers, NewPod, AnotherNode or HandOver.")
+        @JsonPropertyDescription("The step that followed: Restart, NewPod, AnotherNode or HandOver.")
         public String next;
     }
 }

@@ -24,8 +24,7 @@ public record RemovalId(Kind kind, long epoch, String rank, int round) {
     /** The value of {@link #rank} for a removal that concerns all pods of a group. */
     public static final String ALL_RANKS = "all";
 
-    private static final Pattern FORM =
-            Pattern.compile("(replace|rerun|renew|move|stay)-(\\d{1,18})-(\\w+)-([1-9]\\d{0,8})");
+    private static final Pattern FORM = Pattern.compile("(replace|renew|move|stay)-(\\d{1,18})-(\\w+)-([1-9]\\d{0,8})");
 
     /** Why the pod is removed. The names are part of the stored form. */
     public enum Kind {
@@ -33,8 +32,6 @@ public record RemovalId(Kind kind, long epoch, String rank, int round) {
         REPLACE,
         /** The pod is not lost, but a new one may help where a restart of its command would not. */
         RENEW,
-        /** Its containers are restarted. */
-        RERUN,
         /** The pod leaves a node that is suspected of causing the failures, and that is tainted first. */
         MOVE,
         /** No removal: release 0.4.0 recorded with this kind that a move had not helped. It is only read. */

@@ -49,9 +49,6 @@ public record ReplacementSituation(
 
     @Override
     public Action action() {
-        if (removal.id().kind() == RemovalId.Kind.RERUN) {
-            return new Action(Action.Kind.RESTART, pod.name(), pod.uid(), pod.node());
-        }
         return onNode
                 ? new Action(
                         Action.Kind.TAINT, pod.node(), node.map(NodeFact::uid).orElse(""), pod.node())

@@ -83,25 +83,6 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
         }
     },
 
-    /** When a pod that can be restarted in place causes a second failure, it gets new containers before a new pod. */
-    SECOND_FAILURE_IN_CONTAINER {
-        @Override
-        public Optional<Remedy> match(JobFailure failure) {
-            return failure.suspect()
-                    .map(JobFailure.Suspect::pod)
-                    .filter(pod -> pod.restartsInPlace()
-                            && failure.recurrence().pointsToPod()
-                            && failure.attempts().timesTried(Rung.NEW_CONTAINERS) == 0)
-                    .map(pod -> Replacement.of(
-                            this,
-                            Rung.NEW_CONTAINERS,
-                            pod,
-                            Ground.RESTART_FAILED,
-                            failure.attempt().epoch(),
-                            List.of()));
-        }
-    },
-
     /**
      * When a pod causes a second failure on its node, it is replaced, unless a new pod has been tried already. Otherwise
      * a fault in the pod itself, such as a full volume or a leftover lock, would survive each restart of its command.

@@ -13,9 +13,6 @@ public enum Rung {
     /** All commands start again, in containers that keep running. */
     RESTART("restart the commands"),
 
-    /** The kubelet starts all containers of a pod again. */
-    NEW_CONTAINERS("restart the containers of", RemovalId.Kind.RERUN, "the failed pod's containers to restart"),
-
     /** A pod is evicted, and its controller creates another. */
     NEW_POD("replace the pod", RemovalId.Kind.RENEW, "the failed pod to be replaced"),
 
@@ -48,12 +45,6 @@ public enum Rung {
 
     /** Returns whether the repair that was ordered for the pod has taken effect. */
     boolean hasTakenEffect(PodFact ordered, Observation seen) {
-        if (this == NEW_CONTAINERS) {
-            return seen.livePods().stream()
-                    .noneMatch(pod -> pod.uid().equals(ordered.uid())
-                            && pod.containers().restarts()
-                                    == ordered.containers().restarts());
-        }
         boolean podIsGoing = seen.livePods().stream().noneMatch(pod -> pod.uid().equals(ordered.uid()));
         return podIsGoing
                 && (this != ANOTHER_NODE

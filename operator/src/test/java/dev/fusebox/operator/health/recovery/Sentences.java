@@ -179,7 +179,6 @@ final class Sentences {
         onPods("survives SIGKILL", pod -> pod.unkillable = true);
         onPods("has an unhealthy device", pod -> pod.unhealthyDevice = true);
         onPods("has opted out of repairs", pod -> pod.excluded = true);
-        onPods("can be restarted in place", pod -> pod.restartsInPlace = true);
         onPods("has stepped aside", pod -> pod.aside = true);
         onPods("has no agent", pod -> pod.injected = false);
         onPods("has an agent of release 0.3.0", pod -> pod.oldAgent = true);

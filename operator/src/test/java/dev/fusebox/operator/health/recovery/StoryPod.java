@@ -24,7 +24,6 @@ final class StoryPod {
     boolean supervised = true;
     boolean wrapped = true;
     boolean aside;
-    boolean restartsInPlace;
     boolean excluded;
     boolean unhealthyDevice;
     boolean agentCrashes;
@@ -76,7 +75,6 @@ final class StoryPod {
                 .owner(new Owner("v1", workload.kind, "job", "job"))
                 .injected(injected)
                 .excluded(excluded)
-                .restartsInPlace(restartsInPlace)
                 .running(running)
                 .finished(succeeded)
                 .ending(deletion.isPresent())
