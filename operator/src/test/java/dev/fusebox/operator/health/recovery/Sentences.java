@@ -194,6 +194,7 @@ final class Sentences {
             pod.connected = true;
             pod.attached = true;
         });
+        onPods("reports late", pod -> pod.reportsLate = true);
         onPods("reaches its peers again", pod -> pod.answersPeers = true);
         onPods("freezes?", pod -> {
             pod.answersPeers = false;

@@ -34,7 +34,7 @@ record StoryAgents(StoryJob job) implements Agents, Fence {
 
     @Override
     public boolean isHeard(PodFact pod) {
-        return of(pod).attached;
+        return of(pod).attached && !of(pod).reportsLate;
     }
 
     @Override

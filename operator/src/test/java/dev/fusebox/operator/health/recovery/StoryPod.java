@@ -33,6 +33,7 @@ final class StoryPod {
 
     boolean connected;
     boolean attached;
+    boolean reportsLate;
     boolean oldAgent;
     boolean answersPeers = true;
     long agentEpoch;
