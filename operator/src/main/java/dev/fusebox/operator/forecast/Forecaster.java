@@ -300,8 +300,8 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
 
     /**
      * Returns whether podAction or nodeAction would lead to a new pod. On a lost node, an evicted pod cannot finish
-     * terminating. A new pod then comes only if the node is fenced, the pod is deleted by force, or its owner is a
-     * Deployment, which does not wait.
+     * terminating. A new pod then comes only if another tool takes the node down, the pod is deleted by force, or its
+     * owner is a Deployment, which does not wait.
      */
     private boolean removesPod(Scene scene) {
         boolean evicts = acts(againstPodAction(scene));
@@ -487,8 +487,8 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
     }
 
     /**
-     * Returns what blocks podAction, or the eviction of a survivor. With podAction Delete, PodDisruptionBudgets are
-     * ignored, because Kubernetes applies them only to evictions.
+     * Returns what blocks podAction, or the eviction of a pod that did not fail. With podAction Delete,
+     * PodDisruptionBudgets are ignored, because Kubernetes applies them only to evictions.
      */
     private Optional<Reason> againstPodAction(Scene scene) {
         boolean evicts =

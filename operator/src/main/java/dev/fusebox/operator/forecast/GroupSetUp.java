@@ -140,8 +140,8 @@ record GroupSetUp(
 
     /**
      * Returns whether the group is a service such as a replicated database, whose members keep serving when one fails:
-     * unwrapped servers, in a hand-written group that does not ask for {@code remediation.replace}. Any other group is
-     * forecast as a job, which needs all its members.
+     * servers without {@code fusebox-run}, in a FailureGroup that a user has written (no label has created it) and that
+     * does not ask for {@code remediation.replace}. Any other group is forecast as a job, which needs all its members.
      */
     boolean isClusteredService(GroupSpec spec) {
         return !spec.controllerRanks()
@@ -152,7 +152,8 @@ record GroupSetUp(
 
     /**
      * Scores how much keeps Fusebox from repairing the pod. An obstacle that blocks more kinds of repair outweighs all
-     * that block fewer: an opt-out, then no controller, then a control plane's node, then no restart in place.
+     * that block fewer: an opt-out from repairs, then no controller, then a control plane's node, then no restart in
+     * place.
      */
     private static int obstacles(PodFact pod, Optional<NodeFact> node) {
         return (pod.excluded() || node.filter(NodeFact::excluded).isPresent() ? 8 : 0)
@@ -187,8 +188,9 @@ record GroupSetUp(
     }
 
     /**
-     * Finds out which commands are wrapped. When {@code fusebox-run} has stepped aside in some pod, or the workload is
-     * of a kind that Fusebox only watches, none counts as wrapped, because the job would not be restarted.
+     * Finds out which commands are wrapped. When {@code fusebox-run} has stepped aside in some pod (it lets the command
+     * run as without Fusebox), or the workload is of a kind that Fusebox only watches, none counts as wrapped, because
+     * the job would not be restarted.
      *
      * <p>When a script calls {@code fusebox-run}, the pod's spec does not show it, and each pod reports it at another
      * time. So if no spec names it, one pod's report counts for all.

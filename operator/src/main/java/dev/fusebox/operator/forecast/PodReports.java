@@ -23,8 +23,10 @@ import java.util.List;
  *     unless every supervisor has reported one
  * @param restarts false if some supervisor has {@code --restarts=0}. For a pod that has not reported its options, the
  *     pod's spec is read instead
- * @param ignored the options that one supervisor has left out, with its reasons, as text for users; empty if none has
- * @param checksPassed whether the agent's check of the application has passed in every pod
+ * @param ignored the options in the annotation {@code fusebox.dev/run-options} that were not applied, each with its
+ *     reason, as text for users; empty if all were. When the pods' texts differ, one of them stands for all
+ * @param checksPassed whether the health check that the spec sets in {@code detection.application}, and that each agent
+ *     runs against its pod's application, has passed in every pod
  */
 record PodReports(
         boolean started,

@@ -131,8 +131,9 @@ public final class ProtectionTracker {
     }
 
     /**
-     * Returns the gaps that the status reports. When a group does not ask for {@code remediation.replace}, settings
-     * that only hinder the replacement of pods are left out. The forecast still takes them into account.
+     * Returns the gaps that the status reports, which are settings of the workload that defeat its protection. When a
+     * group does not ask for {@code remediation.replace}, settings that only hinder the replacement of pods are left
+     * out. The forecast still takes them into account.
      */
     private static List<WorkloadGap> gaps(GroupSpec spec, GroupSetUp known) {
         return Stream.concat(known.gaps().stream(), known.evictions().refusal().stream())

@@ -15,17 +15,23 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Tells the forecast how a job would recover from faults that have not happened to one of its pods. It asks the code
- * that would decide, so that forecast and recovery cannot drift apart. Pure.
+ * Answers the questions that the forecast in {@code status.protection}, which tells users what each kind of fault would
+ * do to their job, has about the job's recovery. It imagines a fault of the given pod, and asks the code that would
+ * really decide, so that forecast and recovery cannot drift apart. Pure.
  */
 record RecoveryQuestions(PodFact pod) {
 
-    /** Returns whether the pod would stay if it were lost, because an eviction would end its workload. */
+    /**
+     * Returns whether the pod would stay even if it stopped answering, because an eviction would make its whole
+     * workload fail.
+     */
     boolean keepsLostPod() {
         return !WorkloadLimits.survivesEvictions(pod, 1);
     }
 
-    /** Returns whether the pod would leave a node on which its predecessor had failed in the same way. */
+    /**
+     * Returns whether the pod would be moved to another node if it crashed where the pod that it replaced had crashed.
+     */
     boolean leavesBadNode(Evictions evictions) {
         Attempt last = crash(2, Attempt.Suspect.of(pod));
         Attempts attempts = Attempts.EMPTY
@@ -44,7 +50,10 @@ record RecoveryQuestions(PodFact pod) {
                 && RecoveryTable.COMPLETE.remedyFor(failure).map(Remedy::rung).equals(Optional.of(Rung.ANOTHER_NODE));
     }
 
-    /** Returns whether the new pod, which comes before another node, would use up the workload's last eviction. */
+    /**
+     * Returns whether the workload survives only one eviction. Leaving a bad node takes two, because Fusebox first
+     * tries a new pod without tainting the node.
+     */
     boolean hasOneEvictionLeft() {
         return pod.command().rules().newPod().evictionsLeft() == 1;
     }

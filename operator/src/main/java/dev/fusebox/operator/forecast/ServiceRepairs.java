@@ -25,7 +25,10 @@ import java.util.Optional;
  */
 record ServiceRepairs(GroupSpec spec, GroupSetUp setUp, Rehearsal rules) {
 
-    /** Returns the repair after a crash, which makes the pod unready and fails the agent's check of the application. */
+    /**
+     * Returns the repair after a crash, which makes the pod unready and fails the health check
+     * ({@code detection.application}) that the Fusebox agent in the pod runs.
+     */
     Consequence crash() {
         return onPod(Scene.FAILED_APPLICATION, "If the check keeps failing, ");
     }
@@ -33,7 +36,7 @@ record ServiceRepairs(GroupSpec spec, GroupSetUp setUp, Rehearsal rules) {
     /**
      * Returns the repair after a hang. It is that of a crash, except that a hung pod may still be ready. Fusebox
      * restarts a ready pod only if its PodDisruptionBudget allows it, so the outcome is unknown unless the budgets are
-     * known to.
+     * known to let a ready pod go.
      */
     Consequence hang() {
         Consequence unready = crash();

@@ -37,7 +37,8 @@ final class Suggestions {
     /**
      * Returns how to get every command wrapped, which means run under the supervisor {@code fusebox-run} that restarts
      * it. There is no suggestion for a kind of workload whose commands Fusebox never restarts. Nor is there one for an
-     * unwrapped server whose readiness follows its group, which is better left to its own liveness probe.
+     * unwrapped server whose pods are ready only while the whole group is, which is better left to its own liveness
+     * probe.
      */
     static String wrap(GroupSpec spec, GroupSetUp setUp) {
         CommandFact command = setUp.weakest().command();

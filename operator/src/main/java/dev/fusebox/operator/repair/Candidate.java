@@ -84,8 +84,8 @@ final class Candidate {
                 now.pod().uid(), now.pod().name(), now.action(), byRules.or(() -> byWorker.flatMap(Result::blockedBy)));
         changedNanos = latest.equals(Optional.of(decision)) ? changedNanos : nowNanos;
         latest = Optional.of(decision);
-        // When a new pod or a move is refused for a pod that is not lost, the job's recovery goes on without it at
-        // once. The obstacle would never last long enough to be shown, so it is shown immediately.
+        // When the replacement of a pod that still answers is refused, the job restarts in its old pods at once. The
+        // obstacle would never last long enough to be shown, so it is shown immediately.
         boolean skipped = removes && !now.replacesLostPod() && !isComing();
         boolean settled = skipped || nowNanos - changedNanos >= SETTLED_NANOS;
         shown = settled || shown.isEmpty() || is(Result.DONE) ? latest : shown;
@@ -134,9 +134,9 @@ final class Candidate {
     }
 
     /**
-     * Returns whether the rules allow the action, and it still has to be attempted. The forced deletion of a lost pod
-     * is repeated even after it has succeeded: it sets the pod's phase to Failed, and a live kubelet may set the phase
-     * back before any review has seen it.
+     * Returns whether the rules allow the action, and it still has to be attempted. The forced deletion of a pod that a
+     * job has given up as lost is repeated even after it has succeeded: it sets the pod's phase to Failed, and a live
+     * kubelet may set the phase back before any review has seen it.
      */
     private boolean isOpen() {
         boolean repeats = situation.replacesLostPod() && situation.isForced();

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * What the repair planner knows about the whole cluster at one review. Some rules for repairs look beyond one group:
- * for example, nothing is repaired while too many nodes are silent. Their input is computed here once, and shared by
- * all groups.
+ * for example, nothing is repaired while too many nodes have stopped renewing their Leases. Their input is computed
+ * here once, and shared by all groups.
  *
  * @param facts the watched pods, nodes and node Leases
  * @param agents the latest reports of the Fusebox agents in the pods

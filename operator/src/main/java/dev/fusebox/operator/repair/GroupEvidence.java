@@ -95,7 +95,8 @@ final class GroupEvidence {
                     && (selfReport(pod) == SelfReport.FAILED || startup(pod).crashLoop());
         }
         // When this leader has never seen the pod's agent, a faulty configuration may be blocking the agent, and no
-        // repair mends that. Its absence from the epoch then counts only on a silent node, or with actOnPeersOnly.
+        // repair mends that. Its absence from the epoch then counts only on a silent node, or with actOnPeersOnly, by
+        // which the user trusts the peers alone.
         boolean credible = cluster.agents().connection(pod.uid()).isPresent()
                 || spec.remediation().actOnPeersOnly();
         boolean stale = cluster.stale().contains(pod.node());
@@ -196,8 +197,8 @@ final class GroupEvidence {
         if (open.filter(c -> c.is(VerdictKind.APPLICATION_FAILED)).isPresent()) {
             return failed ? SelfReport.FAILED : SelfReport.RECOVERED;
         }
-        // Without a case, a reported failure counts only under the fate Notify. Under the fates that restart the
-        // survivors of a failure, healthy members report a failure too while they restart.
+        // Without a case, a reported failure counts only under spec.fate Notify, which just tells the other members.
+        // Under the fates that restart them, healthy members report a failure too while they restart.
         return failed && spec.fate() == Fate.NOTIFY ? SelfReport.FAILED : SelfReport.NOTHING;
     }
 

@@ -64,7 +64,9 @@ public final class GroupPlanner {
     private final Map<String, List<String>> probers = new TreeMap<>();
     private final MemberViews views = new MemberViews();
     private final SilentPods silent = new SilentPods();
-    /** The new pod or move that was ordered for a failure of the program, if the last review found it refused. */
+    /**
+     * The replacement of a pod that was ordered after the job's program failed, if the last review found it refused.
+     */
     private Optional<Removal> refused = Optional.empty();
 
     /** Whether a repair is being made, or has only an obstacle that passes by itself. */
@@ -86,7 +88,7 @@ public final class GroupPlanner {
 
     /**
      * Dates a suspect's failure, from which it has {@code patienceSeconds} to recover by itself. That time begins anew
-     * when its container restarts, when its agent begins to report a failure, and when its start loses its protection.
+     * when its container restarts, when its agent begins to report a failure, and when it stops counting as starting.
      * When the agent says nothing, as during its own restart, its last report stands, so that repeating it does not
      * renew the time.
      *
@@ -265,7 +267,7 @@ public final class GroupPlanner {
 
     /**
      * Returns the group's next piece of work for the repair worker. When the stored history is missing or out of date,
-     * as after a resume, its update comes first, because the budget of repairs is counted from it.
+     * as after a person has reset the budget, its update comes first, because the budget of repairs is counted from it.
      */
     Optional<Job> next(GroupSpec spec, Moment now) {
         if (history.filter(stored -> stored.equals(stored.current(spec, now.wall())))

@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
  * node is called held, and carries a mark: an annotation that names the FailureGroup for which it was done. The mark
  * outlives that group and the operator's leader, so this class finds the nodes by their marks alone.
  *
- * <p>A node is normally released once it has been healthy for {@code healthyDelaySeconds}, doubled for each relapse.
- * When a person drains a node that Fusebox has cordoned, only the mark is removed, because an uncordon would let pods
- * return during the maintenance. This class keeps the timers and recognises drains, and {@link Job.Release#isDue} has
- * the conditions. Not thread-safe.
+ * <p>A node is normally released once it has been healthy for {@code healthyDelaySeconds}, doubled for each relapse (a
+ * new failure after it was healthy). When a person drains a node that Fusebox has cordoned, only the mark is removed,
+ * because an uncordon would let pods return during the maintenance. This class keeps the timers and recognises drains,
+ * and {@link Job.Release#isDue} has the conditions. Not thread-safe.
  */
 final class HeldNodes {
     /** Evictions within this time count as one drain, which evicts all pods at once and asks again every 5 s. */

@@ -27,8 +27,9 @@ public sealed interface Job {
     record Repair(Situation situation, long plannedNanos, BooleanSupplier withdrawn) implements Job {}
 
     /**
-     * Writes the group's history of repairs, {@code status.repairs}, from which its budget is counted. That is needed
-     * when the status has none yet, and when a person has reset the budget with the resume annotation.
+     * Writes the group's history of repairs, {@code status.repairs}, from which its budget of repairs
+     * ({@code maxActions}) is counted. That is needed when the status has none yet, and when a person has reset the
+     * budget by giving the group's resume annotation a new value.
      */
     record UpdateHistory(GroupSpec group) implements Job {}
 
@@ -36,8 +37,9 @@ public sealed interface Job {
      * Gives back a node that Fusebox has cordoned, tainted or handed to another tool for repair.
      *
      * @param group the {@code namespace/name} of the FailureGroup for which that was done
-     * @param rule for how long the node has been healthy, and how often it has relapsed
-     * @param drained whether a person is draining the node, so that it keeps its cordon and loses only Fusebox's mark
+     * @param rule for how long the node has been healthy, and how often it has failed again after that
+     * @param drained whether a person is draining the node, so that it keeps its cordon and loses only the annotation
+     *     by which Fusebox holds it
      * @param earlyReason why a bad node, which was tainted because a job kept failing there, is given back early
      * @param expired whether the taint has lasted as long as the administrator allows, which ends it whatever the
      *     group's spec says

@@ -68,7 +68,10 @@ public final class RepairPlanner {
 
     private volatile Optional<ClusterView> cluster = Optional.empty();
 
-    /** Present while the worker has a job: the epoch of the failure that the job is about, or 0 if it is no repair. */
+    /**
+     * Present while the worker has a job: the number of the group's attempt to run (epoch) whose failure the job is
+     * about, or 0 if it is no repair.
+     */
     private OptionalLong running = OptionalLong.empty();
 
     /**
@@ -127,8 +130,9 @@ public final class RepairPlanner {
                 ClusterView.of(facts, agents, all.values().stream().map(Group::state), grants, badNodes, loopLate, now);
         cluster = Optional.of(view);
         for (Group group : all.values()) {
-            // A healthy group without pending repairs is skipped. A member's failure, or its agent's lost connection,
-            // ends the group's rest. A stale node Lease or a pod outside the epoch does not, so these are checked here.
+            // A healthy group without pending repairs is skipped. atRest() turns false when a member fails or its agent
+            // disconnects. It misses a stale node Lease, and a pod that the running group has left out, so these are
+            // checked here.
             if (!group.state().atRest()
                     || !group.planner().isIdle()
                     || group.recovery().hasReplacements()
@@ -179,8 +183,9 @@ public final class RepairPlanner {
     }
 
     /**
-     * Notes that a repair begins, and returns the epoch (the group's attempt to run) whose incident shall name it in
-     * the status. That is the epoch in which the pod failed, if it is known, and otherwise the one of the plan.
+     * Notes that a repair begins, and returns the epoch (the group's attempt to run) whose record of failure (incident)
+     * shall name the repair in the status. That is the epoch in which the pod failed, if it is known, and otherwise the
+     * one of the plan.
      */
     private long begin(Situation planned) {
         if (planned.action().kind() == Action.Kind.EVICT) {

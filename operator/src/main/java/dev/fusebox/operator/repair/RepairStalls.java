@@ -64,7 +64,10 @@ final class RepairStalls {
         return group.awaitsResume() ? stall(Kind.REFORM_MANUAL, message) : Optional.empty();
     }
 
-    /** Returns a stall when {@code maxActions} is used up, and only a person's resume allows further repairs. */
+    /**
+     * Returns a stall when {@code maxActions} is used up, and repairs go on only after a person has given the resume
+     * annotation a new value.
+     */
     private static Optional<Stall> ofBudget(RepairPlanner.Group group, Instant now) {
         GroupSpec spec = group.spec();
         return group.planner()

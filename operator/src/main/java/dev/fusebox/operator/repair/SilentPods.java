@@ -46,7 +46,8 @@ final class SilentPods {
             Silence known = before.get(pod.uid());
             if (known != null && !showsLife(pod, Optional.ofNullable(suspects.get(pod)), known, cluster)) {
                 // While a terminating pod's node renews its Lease, the kubelet may tell the pod of its deletion, and
-                // the command may then use its grace period to save. The fence needs the latest such time.
+                // the command may then use its grace period to save. The latest such time is kept, because the fence
+                // time must cover that save.
                 boolean told = pod.ending() && cluster.lease(pod.node()) == Lease.FRESH;
                 byUid.put(pod.uid(), told ? new Silence(known.confirmedNanos(), Optional.of(nowNanos)) : known);
             }

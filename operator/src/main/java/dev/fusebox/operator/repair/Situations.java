@@ -63,8 +63,8 @@ final class Situations {
     }
 
     /**
-     * Adds the next action for a replacement that the recovery table has ordered. When the pod is to move, the taint of
-     * its node comes first, so that the new pod does not land there.
+     * Adds the next action for a replacement that the recovery table has ordered. When the pod is to move to another
+     * node, the taint of its node comes first, so that the new pod does not land there.
      */
     void addReplacement(Replacement order) {
         PodFact pod = cluster.facts().pod(order.pod().uid()).orElse(order.pod());
@@ -73,8 +73,8 @@ final class Situations {
         RemovalId id = removal.id();
         if (removal.isMove()) {
             // The round of a move counts how often in a row the node was found bad, and sets how long its taint lasts.
-            // When the node is already tainted, the eviction takes the round from the node's mark, so that both actions
-            // have the same id.
+            // When the node is already tainted, the eviction takes the round from the annotation that was written with
+            // the taint, so that both actions have the same id.
             int round = open.map(
                             node -> BadNodeMark.nextRound(node, cluster.now().wall()))
                     .or(() -> Optional.ofNullable(cluster.bad().marks().get(pod.node()))
@@ -97,9 +97,9 @@ final class Situations {
     }
 
     /**
-     * Returns whether the repair is omitted because the recovery table deals with the failure. Under
-     * {@code remediation.replace}, that holds for a pod without a {@code podAction}, and for a node that shows no fault
-     * and whose Lease is not stale.
+     * Returns whether the repair is omitted because the recovery table deals with the failure, by a restart or a
+     * replacement of its own. Under {@code remediation.replace}, that holds for a pod without a {@code podAction}, and
+     * for a node that shows no fault and whose Lease is not stale.
      */
     private static boolean isLeftToRecovery(RepairSituation repair) {
         boolean nodeLooksWell = !repair.evidence().lease().isStale() && !repair.hasNodeFault();
@@ -109,7 +109,8 @@ final class Situations {
 
     /**
      * Returns whether an action on the pod's node is considered. When the pod is only restarted because another member
-     * failed, its node is not at fault. When Fusebox has already marked the node, it is not cordoned or tainted again.
+     * failed, its node is not at fault. When Fusebox already holds the node for an earlier repair, it is not cordoned
+     * or tainted again.
      */
     private static boolean needsNodeAction(RepairSituation now) {
         Action.Kind kind = now.action().kind();

@@ -9,16 +9,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What the {@link RecoveryTable} wants done now. The actions are repeated at each decision until they have had their
- * effect; only the events are given once.
+ * What the operator is to do now to recover one job, as the {@link RecoveryTable} has decided from its rules (rows).
+ * The actions are repeated at each decision until they have had their effect; only the events are given once.
+ *
+ * <p>An epoch is one attempt of the job's commands to run together. In a hand-over, the commands exit, so that the
+ * workload's own controller acts.
  *
  * @param forFailure the replacement that a failure of the program calls for, which the next epoch waits for
- * @param forStuckJob the replacements of lost or lifeless pods, which go on during a hand-over too
- * @param commands by pod UID, the commands that are to exit, to run without their group, or to keep waiting
+ * @param forStuckJob the replacements of pods that stopped answering or cannot end (lost pods), and of those whose
+ *     program shows no sign of life after a restart. They go on during a hand-over too
+ * @param commands by pod UID, the order for a command that waits for an epoch: to exit, to run as it would without
+ *     Fusebox, or to keep waiting
  * @param epochWaitsFor what has to happen before the next epoch begins, as a clause for the status
- * @param probers by the UID of each pod that may be lost, the members that are to send it peer probes
- * @param releases the tainted nodes that are to be reopened before their time
- * @param strongest of the replacements and hand-overs that are due now, the first on the highest rung
+ * @param probers by the UID of each pod that may be lost, the other pods that are to test whether they can reach it
+ * @param releases the nodes that were tainted to move a pod away, and whose taint is to be lifted early
+ * @param strongest the most disruptive of the replacements and hand-overs that are due now, which the status names
  * @param matches the rows that have matched, for the operator's log
  */
 public record Actions(
@@ -43,7 +48,10 @@ public record Actions(
             Optional.empty(),
             List.of());
 
-    /** The order to lift the taint with this mark. {@code why} is a clause for the event. */
+    /**
+     * The order to lift a node's taint. {@code mark} is the annotation that records the move for which the node was
+     * tainted, and {@code why} is a clause for the event.
+     */
     public record NodeRelease(Rule<?, ?> rule, String node, BadNodeMark mark, String why) {}
 
     /**
@@ -66,7 +74,9 @@ public record Actions(
         }
     }
 
-    /** Returns all replacements. If a pod has several, the planner follows the last one. */
+    /**
+     * Returns all replacements. If a pod has several, the repair planner, which carries them out, follows the last one.
+     */
     public Stream<Replacement> replacements() {
         return Stream.concat(forFailure.stream(), forStuckJob.stream());
     }

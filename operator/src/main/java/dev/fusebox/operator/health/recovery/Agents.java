@@ -8,12 +8,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What the agents in a group's pods have told the operator, as far as the {@link RecoveryTable} asks. It only reads. */
+/**
+ * What the Fusebox agents, one in each pod of a job, have told the operator, as far as the {@link RecoveryTable} needs
+ * it to decide how the job recovers. It only reads.
+ *
+ * <p>Each agent keeps a gRPC stream to the operator's leader. Within an epoch, which is one attempt of the pods to run
+ * together, the agents also watch each other by heartbeats. A verdict is their conclusion that a pod (a member) has
+ * failed, and ends the epoch. That end is called a burn.
+ */
 public interface Agents {
-    /** Returns the pod's reports about its supervisors, the {@code fusebox-run} processes. */
+    /**
+     * Returns the pod's reports about its supervisors, the {@code fusebox-run} processes that run the job's command.
+     */
     ReportedSupervisors supervisors(PodFact pod);
 
-    /** Returns whether the agent's release passes orders such as "exit" on to its supervisor. */
+    /** Returns whether the agent is new enough to pass orders such as "exit" on to its supervisor. */
     boolean acceptsRunAdvice(PodFact pod);
 
     /** Returns whether the agent has ever had a stream to this leader. */
@@ -31,10 +40,16 @@ public interface Agents {
     /** Returns whether the pod has started, and the operator or the other members cannot reach its agent. */
     boolean isOutOfReach(PodFact pod);
 
-    /** Returns whether a peer probe from one of the given UIDs reaches the pod; empty without a fresh result. */
+    /**
+     * Returns whether one of the given peers, by UID, reached the pod when asked to test that; empty without a fresh
+     * result.
+     */
     Optional<Boolean> isReachedBy(List<String> peers, PodFact pod);
 
-    /** Returns when one of the given UIDs last heard the pod, if it has just reported a burn for the pod's silence. */
+    /**
+     * Returns the last time at which any of the given peers, by UID, heard the pod. Only a peer counts that has just
+     * reported a burn because the pod fell silent.
+     */
     Optional<Long> lastHeardNanos(List<String> peers, PodFact pod);
 
     Verdicts verdicts();
@@ -42,7 +57,7 @@ public interface Agents {
     /**
      * What the members have concluded about each other, by pod UID.
      *
-     * @param allWell whether the epoch is intact, has all pods, and no member suspects another
+     * @param allWell whether the epoch runs without a failure, has all pods, and no member suspects another
      * @param watched the members whose heartbeats arrive at their peers
      * @param cases the verdicts against members that have not come back
      * @param accused the members with such a verdict, and those that never answered in this epoch

@@ -8,8 +8,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * One entry in a job's record: a run of its commands from the start of an epoch to its end, or a pod that was replaced
- * because it did not answer.
+ * One entry in a job's record of {@link Attempts}, from which the operator tells whether restarts help, and whether one
+ * pod or node keeps causing failures. It is either an epoch, which is one run of all the job's commands from a common
+ * start to their end, or a pod that was replaced because it did not answer.
  *
  * @param at when it ended
  * @param suspect the pod that alone has caused the end, in a way that may come from the pod or from its node
@@ -18,11 +19,14 @@ public record Attempt(long epoch, Instant at, End end, Run run, Failure failure,
 
     /** What has ended an attempt. The status stores the names. */
     public enum End {
-        /** The program has exited, hung, failed its check, or asked for a restart. */
+        /** The program has exited, hung, failed the health check that Fusebox runs on it, or asked for a restart. */
         FAILED,
-        /** Something outside of the program has, such as a drain, a lost node, or a pause that may have been healthy. */
+        /**
+         * Something else has ended it: a drain, a lost node, or Fusebox's limit on a pause without signs of life. Such
+         * a pause may have been healthy work, so it does not count as a failure.
+         */
         INTERRUPTED,
-        /** The pod did not answer on a live node, and was replaced. */
+        /** The pod did not answer although its node was alive, and was replaced. */
         UNANSWERED
     }
 
@@ -30,7 +34,7 @@ public record Attempt(long epoch, Instant at, End end, Run run, Failure failure,
      * How far the program got.
      *
      * @param step the last training step that it reported
-     * @param newStage whether its count of steps began anew during the run
+     * @param newStage whether its count of steps began anew during the run, as it does in a program with several stages
      */
     public record Run(long seconds, Optional<Long> step, boolean newStage) {
         public static final Run NONE = new Run(0, Optional.empty(), false);
@@ -52,11 +56,12 @@ public record Attempt(long epoch, Instant at, End end, Run run, Failure failure,
     }
 
     /**
-     * The error, without its text.
+     * The error that ended the run, in the short form that the status stores.
      *
      * @param fingerprint a hash that is equal for exceptions that differ only in numbers
      * @param exitCode 0 if it is unknown
-     * @param repeats the count of {@code --give-up-after}; empty unless a command has reported the error
+     * @param repeats how many runs in a row have ended with this exit code at this step, which the user can limit with
+     *     {@code --give-up-after}; empty unless a command has reported the error
      */
     public record Failure(int fingerprint, int exitCode, Optional<Integer> repeats) {
         public static final Failure NONE = new Failure(0, 0, Optional.empty());
@@ -73,10 +78,10 @@ public record Attempt(long epoch, Instant at, End end, Run run, Failure failure,
     }
 
     /**
-     * A pod, in the short form that the status stores.
+     * The pod that is suspected of having caused the end, in the short form that the status stores.
      *
      * @param pod a hash of its UID
-     * @param rank a hash of its place in the workload, which its successor shares
+     * @param rank a hash of its place in the workload, such as its index, which its replacement shares
      */
     public record Suspect(String pod, String rank, String node) {
         public static Suspect of(PodFact pod) {

@@ -7,8 +7,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The record of a job's latest attempts, oldest first, which answers whether the job still gets anywhere. {@code
- * status.recovery} stores it, so it outlives the job's pods and the operator's leader.
+ * The record of a job's latest attempts to run, oldest first. The rules for recovery ask it whether the job still gets
+ * further between its failures, and which remedies have been tried, so that they can choose a stronger one or give up.
+ * {@code status.recovery} stores it, so it outlives the job's pods and the operator's leader.
+ *
+ * <p>Each common start of the job's commands is a numbered epoch. A step is a training step that the program reports.
+ * The remedies are called {@linkplain Rung rungs}. The last of them is a hand-over: the commands exit, so that the
+ * workload's own controller acts.
  *
  * @param owners the UIDs of the pods' owners, by which this job is told from a later one of the same name
  */
@@ -22,9 +27,10 @@ public record Attempts(List<String> owners, List<Entry> entries, Tries tries) {
     /**
      * An attempt with the counts up to it, so that older entries can be dropped.
      *
-     * @param streak the failures in a row that got no further, with the first of them
-     * @param highestStep the training step that a later attempt has to pass
-     * @param next the rung that has followed; empty while commands still end, whose reports can change the attempt
+     * @param streak the length of the current series of failures: one failure, and each later one that got no further
+     * @param highestStep the training step that a later attempt has to pass to have got further
+     * @param next the remedy that has followed; empty while commands are still ending, because their reports can change
+     *     the attempt
      */
     public record Entry(Attempt attempt, int streak, Optional<Long> highestStep, Optional<Rung> next) {
         boolean ledTo(Rung rung) {
@@ -36,14 +42,15 @@ public record Attempts(List<String> owners, List<Entry> entries, Tries tries) {
      * What has been tried for a job that does not start again.
      *
      * @param waitedMinutes how long the commands have waited for an epoch since the last hand-over
-     * @param handOvers since the commands last ran
-     * @param renewed whether a lifeless job has got new pods since its last progress
+     * @param handOvers the number of hand-overs since the commands last ran
+     * @param renewed whether all pods have been replaced since the job's last progress, because it showed no sign of
+     *     life after a restart. That is tried only once
      */
     public record Tries(int waitedMinutes, int handOvers, boolean renewed) {
         public static final Tries NONE = new Tries(0, 0, false);
     }
 
-    /** Adds the attempt, in the place of an earlier version of it. */
+    /** Adds the attempt. When it is already recorded, and late reports have changed it, it replaces that entry. */
     public Attempts with(Attempt attempt) {
         Attempts earlier = before(attempt);
         int index = earlier.entries.size();
@@ -53,7 +60,7 @@ public record Attempts(List<String> owners, List<Entry> entries, Tries tries) {
         return with(all.subList(Math.max(0, all.size() - MAX_ENTRIES), all.size()));
     }
 
-    /** Records that the rung has followed the attempt, unless a higher one has. */
+    /** Records that the rung has followed the attempt, unless a stronger one has. */
     Attempts with(Attempt attempt, Rung next) {
         return with(entries.stream()
                 .map(entry -> entry.attempt.isVersionOf(attempt)
@@ -106,10 +113,12 @@ public record Attempts(List<String> owners, List<Entry> entries, Tries tries) {
                 .isPresent();
         if (run.step().isPresent() && !run.newStage()) {
             int order = highestStep().map(run.step().get()::compareTo).orElse(1);
-            // When a long run ends at a lower step, it counts as further, because it may be in a later stage whose
-            // beginning no leader has seen.
+            // When a long run ends at a lower step, it counts as further, because it may be in a later stage of the
+            // program, which counts its steps anew, and whose beginning the operator has missed.
             return order > 0 || (order < 0 && ranLong && !alike);
         }
+        // When a program that has reported steps before fails ahead of its first one, a different error is no sign of
+        // progress.
         boolean beforeFirstStep = run.step().isEmpty() && highestStep().isPresent();
         return ranLong
                 || last.map(failed -> run.outlasts(failed.run())).orElse(true)
@@ -133,14 +142,15 @@ public record Attempts(List<String> owners, List<Entry> entries, Tries tries) {
                 .toList());
     }
 
-    /** Returns the number of failures in a row that got no further, with the first of them. */
+    /** Returns the length of the current series of failures: one failure, and each later one that got no further. */
     int streak() {
         return runs().findFirst().map(Entry::streak).orElse(0);
     }
 
     /**
      * Returns the failures that no remedy has cured so far, newest first: those of the streak, or those with the same
-     * error if they are more. Without the latter, runs of changing length would earn a new pod at each failure.
+     * error if they are more. Runs of changing length can seem to get further and so end the streak. Without the
+     * latter, such a job would get a new pod at each failure.
      */
     List<Entry> uncured() {
         List<Entry> sameError = withSameError();
@@ -150,8 +160,8 @@ public record Attempts(List<String> owners, List<Entry> entries, Tries tries) {
     }
 
     /**
-     * Returns the failures of the last six hours that have the error of the newest run, and between which the steps show
-     * no progress. The newest comes first, and the result is empty if the newest run has not failed.
+     * Returns the failures of the last six hours that have the error of the newest run, and between which the steps
+     * show no progress. The newest comes first, and the result is empty if the newest run has not failed.
      */
     List<Entry> withSameError() {
         return runs().limit(1)

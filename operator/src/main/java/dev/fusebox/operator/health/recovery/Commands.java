@@ -7,15 +7,20 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Answers questions about the commands in a group's pods. A command runs under a supervisor, {@code fusebox-run}. If
- * the label {@code fusebox.dev/run} has put the supervisor there, the command is <em>wrapped</em>, and the operator
- * can tell it to exit.
+ * Tells the rules for a job's recovery what state the job's commands are in, and whether the operator can make them
+ * exit. A pod's command runs under a supervisor, {@code fusebox-run}, which starts it once in each epoch (one attempt
+ * of all pods to run together).
+ *
+ * <p>If the label {@code fusebox.dev/run} has put the supervisor there, the command is <em>wrapped</em>, and the
+ * operator can send it orders through the pod's Fusebox agent. A supervisor that the user has written into the pod's
+ * command is <em>hand-written</em>, and takes no orders.
  */
 public record Commands(Observation seen) {
 
     /**
-     * Returns whether the job can be handed over. If one supervisor is hand-written or of an early release, it cannot,
-     * because that supervisor would keep waiting for the members that have exited.
+     * Returns whether the job can be handed over, which means that all commands exit, so that the workload's controller
+     * acts. If one supervisor is hand-written, or its agent is too old to pass the order on, the job cannot, because
+     * that supervisor would keep waiting for the pods that have exited.
      */
     public boolean canBeHandedOver() {
         return seen.livePods().stream().anyMatch(this::acceptsRunAdvice)
@@ -25,7 +30,10 @@ public record Commands(Observation seen) {
                                 && (acceptsRunAdvice(pod) || !seen.agents().isAttached(pod)));
     }
 
-    /** Returns the number of failures that the user's own options allow; 0 if the user has set none. */
+    /**
+     * Returns the number of failures that the user allows with {@code --restarts} or {@code --give-up-after}; 0 if the
+     * user has set none.
+     */
     public int userLimit() {
         return seen.livePods().stream()
                 .flatMap(this::reports)

@@ -12,12 +12,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * A hand-over that is under way: tells each waiting command whether and how to end, until all have followed.
+ * Carries out a {@link HandOver}, by which Fusebox stops restarting a job and leaves it to the workload's controller.
+ * In each pod, the supervisor {@code fusebox-run} is waiting to start the command in the next epoch (attempt to run).
+ * This record tells each supervisor to exit with a certain code, or to let its command run on as without Fusebox, until
+ * all have followed.
+ *
+ * <p>The <em>cause</em> is the pod whose command failed first. The other pods are its <em>victims</em>.
  *
  * @param causeCodes the exit code of the command that caused the failure, by its pod's UID; empty if there is none
- * @param only the UID of the only pod that exits, if the others would each spend a retry for nothing
- * @param unstarted by UID, the restart counts of the pods whose supervisors are to exit before their first command
- * @param stored whether the status has the hand-over, so that a new leader would know of it
+ * @param only the UID of the cause, if it alone exits. When its controller would replace just that pod, the exit of
+ *     each victim would spend one of the workload's retries for nothing
+ * @param unstarted by UID, the container restart counts of the pods whose supervisors are to exit before their first
+ *     command. A changed count shows that the supervisor has exited
+ * @param stored whether the group's status records the hand-over, so that a new leader of the operator would know of it
  */
 public record Exits(
         HandOver handOver,
@@ -27,16 +34,22 @@ public record Exits(
         Map<String, Integer> unstarted,
         boolean stored) {
 
-    /** A controller judges the first failure that it sees, so the others exit this long after a fatal exit code. */
+    /**
+     * When the workload forbids a retry after the cause's exit code, the victims exit this much later, because a
+     * controller acts on the first failure that it sees.
+     */
     private static final long LEAD_SECONDS = 30;
 
     /** A command waits this long for the status to store that it may run on. After that time it exits instead. */
     private static final long STORE_SECONDS = 30;
 
-    /** The exit codes of a failure of fusebox-run itself, of an exception, and of an abort by NCCL's watchdog. */
+    /**
+     * The codes from which a victim's is chosen. They are those of ordinary failures: of fusebox-run itself, of an
+     * exception, and of an abort by NCCL's watchdog.
+     */
     private static final List<Integer> NEUTRAL_CODES = List.of(125, 1, 134);
 
-    /** Begins the hand-over of a job that has waited too long. */
+    /** Begins the hand-over of a job that has waited too long for its next epoch. */
     static Exits afterWait(HandOver handOver, Observation seen) {
         Map<String, Integer> unstarted = seen.livePods().stream()
                 .filter(pod -> !seen.commands().hasRun(pod))
@@ -66,7 +79,7 @@ public record Exits(
         return Optional.of(new Exits(handOver, seen.nowNanos(), codes, only, Map.of(), false));
     }
 
-    /** Returns the hand-over without the commands that have followed; empty once all have, or an epoch is intact. */
+    /** Returns the hand-over without the commands that have followed; empty once all have, or the job runs again. */
     Optional<Exits> follow(Observation seen) {
         Map<String, Integer> left = seen.livePods().stream()
                 .filter(pod -> seen.commands().waits(pod)
@@ -95,7 +108,7 @@ public record Exits(
     /**
      * Returns the order for the pod's command, if one is due. Only the cause exits with its command's own code, because
      * a victim's code could end a job that its controller would retry. A command runs on only by a stored decision,
-     * because a new leader might otherwise give its rank to another pod.
+     * because a new leader that does not know of it might give its rank (its number in the job) to another pod.
      */
     Optional<RunAdvice> order(PodFact pod, Observation seen) {
         boolean isCause = causeCodes.containsKey(pod.uid());
@@ -120,7 +133,10 @@ public record Exits(
                 || (seen.commands().hasRun(pod) && only.stream().allMatch(pod.uid()::equals));
     }
 
-    /** When a container has restarted before, its controller restarts containers instead of replacing the pod. */
+    /**
+     * Returns whether the pod's controller would answer its exit by replacing only this pod. A container that has
+     * restarted before shows that exits lead to restarts of containers instead.
+     */
     private static boolean isReplacedAlone(PodFact pod) {
         RunRules rules = pod.command().rules();
         return rules.size() > 0
@@ -129,13 +145,16 @@ public record Exits(
                 && pod.containers().restarts() == 0;
     }
 
-    /** When a Job counts retries for each index, a victim runs on, because an exit would spend its own retries. */
+    /**
+     * Returns whether the pod belongs to a Job that counts retries for each index, and needs no rank from Fusebox. Such
+     * a victim runs on, because an exit would spend its own retries.
+     */
     private static boolean isIndependentShard(PodFact pod) {
         return pod.command().rules().failsAlone()
                 && pod.command().wrapped().filter(WrappedCommand::needsRanks).isEmpty();
     }
 
-    /** Returns an exit code that the pod's workload does not declare fatal, if there is one. */
+    /** Returns an exit code that the pod's workload does not declare fatal (not to be retried), if there is one. */
     public static int neutralCode(PodFact pod) {
         return NEUTRAL_CODES.stream()
                 .filter(code -> !pod.command().rules().fatalCodes().contains(code))

@@ -11,13 +11,23 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The rows for a failure of the job's program, such as a crash or a hang. The first row that matches wins. A row is
- * skipped if its rung is {@linkplain JobFailure#barred barred}, or if its eviction would end the workload.
+ * Chooses the remedy when a job's program fails, as by a crash or a hang. Each constant is one rule (row) of the
+ * {@link RecoveryTable}, and the first that matches wins. A row is skipped if its remedy is
+ * {@linkplain JobFailure#barred barred}, or if an eviction would make the whole workload fail.
+ *
+ * <p>There are four remedies. The supervisor in each pod, {@code fusebox-run}, restarts the command in its container. A
+ * pod is <em>replaced</em> by an eviction. A pod <em>moves</em>, for which its node is tainted first. Or Fusebox gives
+ * up, and the job is <em>handed over</em>: the commands exit, and the workload's controller acts as it would without
+ * Fusebox.
+ *
+ * <p>A step is a training step that the program reports. A run has <em>got further</em> if it passed the highest step
+ * so far or, without steps, does not look like a repetition of the last failure.
  */
 enum FailureRule implements Rule<JobFailure, Remedy> {
     /**
-     * When the command that failed first has an exit code that the workload declares fatal, the job is handed over.
-     * Otherwise Fusebox would retry what the user has forbidden to retry.
+     * When the command that failed first has an exit code that the workload declares fatal, as in a
+     * {@code podFailurePolicy}, the job is handed over. Otherwise Fusebox would retry what the user has forbidden to
+     * retry.
      */
     FATAL_EXIT_CODE {
         @Override
@@ -34,7 +44,8 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
 
     /**
      * When one pod has caused the failure, and the kubelet reports one of its devices as unhealthy, the pod moves to
-     * another node. Otherwise the job would fail twice more on a GPU that is known to be broken.
+     * another node. Otherwise the job would fail twice more, after a restart and in a new pod, on a GPU that is known
+     * to be broken.
      */
     UNHEALTHY_DEVICE {
         @Override
@@ -46,8 +57,9 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * When one pod has caused the failure, and its node has one of the group's {@code nodeConditions}, the pod moves to
-     * another node. Otherwise the job would fail twice more on a node that a health checker has condemned.
+     * When one pod has caused the failure, and its node has a condition that the spec lists in {@code nodeConditions},
+     * the pod moves to another node. Otherwise the job would keep failing on a node that a health checker has found
+     * faulty.
      */
     NODE_CONDITION {
         @Override
@@ -57,8 +69,8 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * When a pod fails on the node on which an earlier pod failed, and no other node has had the error, the pod moves to
-     * another node. Otherwise the scheduler would put each new pod back on the broken node.
+     * When a pod fails on the node on which an earlier pod failed, and no other node has had the error, the pod moves
+     * to another node. Otherwise the scheduler would put each new pod back on the broken node.
      */
     SECOND_POD_FAILS_ON_NODE {
         @Override
@@ -71,7 +83,7 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     /**
      * When one pod has caused the failure on a node that takes no new pods, and another node does, the pod is replaced.
      * Otherwise the job would stay on a node that an administrator or a tool has closed, perhaps for this fault. A pod
-     * with a volume of its own stays, because its successor might fit no other node.
+     * with a volume of its own stays, because its replacement might fit no other node.
      */
     CLOSED_NODE {
         @Override
@@ -84,8 +96,9 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * When a pod causes a second failure on its node, it is replaced, unless a new pod has been tried already. Otherwise
-     * a fault in the pod itself, such as a full volume or a leftover lock, would survive each restart of its command.
+     * When a pod causes a second failure on its node, it is replaced, unless a new pod has been tried already.
+     * Otherwise a fault in the pod itself, such as a full volume or a leftover lock, would survive each restart of its
+     * command.
      */
     SECOND_FAILURE_IN_POD {
         @Override
@@ -98,9 +111,10 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * When a program is given up again after a hand-over has restarted its containers, and it has never made a step or
-     * run for ten minutes, its commands go on as without Fusebox. Otherwise a launcher that fails until its workers
-     * listen would never succeed, because Fusebox restarts the workers with it.
+     * When one of the next three rows would hand the job over a second time, the first hand-over has only restarted its
+     * containers, and the program has never made a step or run for ten minutes, its commands go on as without Fusebox.
+     * Otherwise a launcher that fails until its workers listen would never succeed, because Fusebox restarts the
+     * workers with it.
      */
     NEVER_STARTS_TOGETHER {
         @Override
@@ -125,8 +139,8 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
 
     /**
      * When the program has failed five times in a row without getting further, the job is handed over. Otherwise a job
-     * with a bug would hold its nodes for ever. A limit of the user's own replaces the five. Without one, a pod that has
-     * just moved gets one try on its new node.
+     * with a bug would hold its nodes for ever. The user's {@code --restarts} or {@code --give-up-after} replaces the
+     * five. Without such a limit, a pod that has just moved gets one try on its new node.
      */
     NO_PROGRESS {
         @Override
@@ -143,9 +157,9 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * When the program has had the same error five times within six hours, and its steps show no progress in between, the
-     * job is handed over. Otherwise a program without steps would restart for ever if its runs differ in length, because
-     * such runs may have got further. A restart that the program asks for is no error.
+     * When the program has had the same error five times within six hours, and its steps show no progress in between,
+     * the job is handed over. Otherwise a program without steps would restart for ever if its runs differ in length,
+     * because such runs count as having got further. A restart that the program asks for is no error.
      */
     SAME_ERROR {
         @Override
@@ -181,8 +195,8 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
 
     /**
      * When the first restart in a container fails before any step, sooner than the first run and with another error,
-     * and the controller would recreate all pods, the job is handed over. Otherwise a script that cannot run twice in one
-     * container, such as one that creates a folder, would fail until it is given up.
+     * and the controller would recreate all pods, the job is handed over. Otherwise a script that cannot run twice in
+     * one container, such as one that creates a folder, would use up all its restarts before it gets new containers.
      */
     FIRST_RESTART_FAILS_EARLY {
         @Override
@@ -208,8 +222,8 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * When a member runs without {@code fusebox-run}, and the controller would recreate all pods, the job is handed
-     * over. Otherwise the others would restart and wait for a member that does not start again with them.
+     * When a pod of the job runs without {@code fusebox-run}, and the controller would recreate all pods, the job is
+     * handed over. Otherwise the others would restart and wait for a pod that does not start again with them.
      */
     UNWRAPPED_MEMBER {
         @Override
@@ -265,7 +279,10 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
                 .filter(pod -> WorkloadLimits.survivesEvictions(pod, 1));
     }
 
-    /** A pod that has just moved gets one try on its new node. */
+    /**
+     * Hands the job over, unless the program has asked for the restart, or a pod has just moved and has yet to try its
+     * new node.
+     */
     Optional<Remedy> giveUpIf(boolean matches, JobFailure failure, String why) {
         return handOverIf(
                 matches && !failure.requested() && !failure.hasJustMoved(), HandOver.Manner.CAUSE_MAY_EXIT_ALONE, why);

@@ -1,9 +1,11 @@
 package dev.fusebox.operator.health.recovery;
 
 /**
- * The decision to give a job back to its controller, because Fusebox's own remedies do not help. {@link Exits} carries
- * it out.
+ * The decision to give a job back to its workload's controller, because Fusebox's restarts and new pods do not help.
+ * Normally the job's commands exit with a failure, and the controller then retries or fails the job as it would without
+ * Fusebox. {@link Exits} carries the decision out.
  *
+ * @param rule the rule of the {@link RecoveryTable} that has decided it
  * @param why one sentence for the event and the pods' logs
  */
 public record HandOver(Rule<?, ?> rule, Manner manner, String why) implements Remedy {
@@ -12,13 +14,21 @@ public record HandOver(Rule<?, ?> rule, Manner manner, String why) implements Re
     enum Manner {
         /** All commands that have run exit. */
         ALL_EXIT,
-        /** The command that caused the failure exits first, because a controller judges the first exit that it sees. */
+        /**
+         * The command that caused the failure exits first. Its exit code forbids a retry, and a controller acts on the
+         * first exit that it sees.
+         */
         CAUSE_EXITS_FIRST,
-        /** If the controller would replace only the pod that keeps failing, only its command exits. Otherwise all do. */
+        /**
+         * If the controller would replace only the pod that keeps failing, only its command exits, so that the others
+         * spend no retries. Otherwise all exit.
+         */
         CAUSE_MAY_EXIT_ALONE,
-        /** Commands that have never run exit too, because they hold the places of new pods. */
+        /**
+         * Pods that still wait for their command's first start exit too, because they take up room that new pods need.
+         */
         WAITERS_EXIT,
-        /** No command exits. Each goes on as it would without Fusebox's labels. */
+        /** No command exits. Each goes on by itself, and Fusebox no longer restarts it. */
         ALL_RUN_ON
     }
 

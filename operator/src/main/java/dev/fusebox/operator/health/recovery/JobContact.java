@@ -10,12 +10,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which pods of a job are in contact with the operator and with each other, at one search for lost pods. The {@link
- * LostPodRule rows} and their {@link LostPodGuards guards} ask it.
+ * A snapshot of which pods of a job are in contact with the operator and with each other. From it, {@link LostPodRule}
+ * finds the lost pods, which hold the job up and will not come back, and {@link LostPodGuards} finds reasons not to
+ * replace them yet.
  *
+ * <p>A pod is <em>heard</em> if its Fusebox agent reports to the operator. It is <em>silent</em> if the other pods, its
+ * peers, fail to reach it with probes. An epoch is one attempt of the pods to run together, and is intact while all of
+ * them run without a failure.
+ *
+ * @param verdicts which pods their peers have declared failed
  * @param heard the live pods whose agents report to the operator
- * @param hearsTooFew whether those are fewer than half of the started pods
- * @param mostAreSilent whether most pods fail each other's probes; two that do may have a single fault between them
+ * @param hearsTooFew whether the heard pods are fewer than half of the started ones
+ * @param mostAreSilent whether more than half of the pods are silent. It takes at least three, because one broken link
+ *     between two pods makes both silent
  * @param repairs the group's recent repairs
  */
 record JobContact(
@@ -51,8 +58,8 @@ record JobContact(
     }
 
     /**
-     * Returns whether the job cannot go on with the pod as it is, or has gone on without it. A pod that has only lost its
-     * kubelet can still work, and so can one that has only lost the operator in an intact epoch.
+     * Returns whether the job cannot go on with the pod as it is, or has gone on without it. A pod that has only lost
+     * its kubelet can still work, and so can one that has only lost the operator in an intact epoch.
      */
     boolean waitsFor(PodFact pod) {
         boolean heardNow = seen.agents().isHeard(pod);
@@ -86,7 +93,7 @@ record JobContact(
         return seen.nodes().named(pod.node()).isEmpty() && !seen.nodes().all().isEmpty();
     }
 
-    /** Returns the id under which a leader has already evicted the pod as lost. */
+    /** Returns the id under which this or an earlier leader of the operator has already evicted the pod as lost. */
     Optional<RemovalId> recordedRemoval(PodFact pod) {
         return repairs.actions().stream()
                 .filter(entry -> entry.uid().equals(pod.uid()))
@@ -101,7 +108,10 @@ record JobContact(
                         RemovalId.Kind.REPLACE, seen.epoch().number(), RemovalId.rankOf(pod), nextRound(pod)));
     }
 
-    /** Returns 1 plus the number of replacements in a row that the pod's rank has had without running a command. */
+    /**
+     * Returns 1 plus the number of replacements in a row that the pod's place in the workload (its rank) has had
+     * without running a command. The back-off between replacements grows with it.
+     */
     int nextRound(PodFact pod) {
         return 1
                 + repairs.latest(RemovalId.Kind.REPLACE, RemovalId.rankOf(pod), seen.wall())
@@ -111,7 +121,10 @@ record JobContact(
                         .orElse(0);
     }
 
-    /** When this leader has never heard the pod, a burn after the replacement shows that the pod had an epoch. */
+    /**
+     * Returns whether the pod has run a command. When this leader has never heard the pod, an epoch that ended after
+     * the last replacement shows that it has.
+     */
     private boolean hasRunSince(PodFact pod, Instant replaced) {
         return seen.agents().hasConnected(pod)
                 ? seen.commands().reports(pod).anyMatch(report -> report.getEpoch() > 0)

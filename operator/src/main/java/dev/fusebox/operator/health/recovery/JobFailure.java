@@ -9,13 +9,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A failure of the job's program, once all its commands have ended: the input of each {@link FailureRule}.
+ * A failure of the job's program, such as a crash or a hang, with all that a {@link FailureRule} needs to choose the
+ * remedy. It exists only once the commands in all pods have ended, because until then their reports can change which
+ * pod is the cause.
  *
  * @param attempts the job's record, which ends with {@code attempt}
  * @param pods the job's live pods
  * @param requested whether the program has asked for the restart
- * @param userLimit the number of failures that the user's own options allow; 0 if the user has set none
- * @param barred the rungs that the group's settings exclude, or that were refused for this failure
+ * @param userLimit the number of failures that the user allows with {@code --restarts} or {@code --give-up-after}; 0 if
+ *     the user has set none
+ * @param barred the remedies that are not available: the group's settings exclude them, or they were refused for this
+ *     failure
  */
 public record JobFailure(
         Attempts attempts,
@@ -31,20 +35,24 @@ public record JobFailure(
      * The live pod whose command failed first.
      *
      * @param exitCode the command's own; 0 if it did not exit by itself
-     * @param mayHaveLeftovers whether this was the first restart in the pod's container, and no signal killed it
+     * @param mayHaveLeftovers whether files or ports that the command's first run has left behind may be the cause:
+     *     this was its first restart in the pod's container, and no signal killed it
      */
     public record Culprit(PodFact pod, int exitCode, boolean mayHaveLeftovers) {}
 
     /**
      * The pod that alone has caused the failure, in a way that a new pod or another node might cure. A failure has none
-     * if all ranks failed, if it ran out of memory, or once the pod has been replaced for it.
+     * if all pods failed, if the program ran out of memory, or once the pod has been replaced for it.
      *
-     * @param nodeHasCondition whether its node has one of the group's {@code nodeConditions}
+     * @param nodeHasCondition whether its node has a condition that the spec lists as a fault in {@code nodeConditions}
      * @param nodeIsClosed whether its node takes no new pods, while a node without a pod of the job does
      */
     public record Suspect(PodFact pod, boolean nodeHasCondition, boolean nodeIsClosed) {}
 
-    /** Returns the failure that has ended the current epoch; empty if none has, or a command may still run. */
+    /**
+     * Returns the failure that has ended the job's latest attempt to run (epoch); empty if none has, or a command may
+     * still run. {@code starts} says, by pod UID, how often the command has started in its container.
+     */
     static Optional<JobFailure> find(
             Observation seen, Attempts attempts, Map<String, Integer> starts, Set<Rung> barred) {
         return attempts.of(seen.epoch().number())

@@ -11,15 +11,20 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Follows a job through its restarts, and finds one that does not get going. A job is <em>lifeless</em> if a rank waits
- * and no process visibly works. A container keeps the lock files and shared memory of its last start, so new pods may
- * help where a restart in the old ones does not.
+ * Finds a job that used to work, but does not get going after Fusebox has restarted its commands in their old pods. A
+ * container keeps the lock files and shared memory of its last start, so new pods may help. This record decides when
+ * all pods are due to be replaced, which is called a <em>renewal</em>, and is tried once.
+ *
+ * <p>A job is <em>lifeless</em> if one of its training processes (ranks) waits, and no process visibly works. The
+ * Fusebox agents in the pods report that. When it lasts too long in a job whose work seems to have begun, they end
+ * (burn) the epoch, which is one attempt of the pods to run together.
  *
  * @param worked whether the job's ranks have ever made progress
- * @param progress the members' latest report about the job's progress
+ * @param progress the agents' latest report about the job's progress
  * @param members the UIDs of the pods of the latest epoch
  * @param inOldPods whether that epoch has begun in pods of the one before
- * @param burntInSetUp runs from the first epoch that the agents ended as lifeless before its work had begun
+ * @param burntInSetUp runs from the first epoch that the agents ended as lifeless although no report had shown progress
+ *     in it, until a report does
  * @param renewal the pods that are due to be replaced
  */
 record LifelessWatch(
@@ -30,13 +35,16 @@ record LifelessWatch(
         Stopwatch burntInSetUp,
         Optional<Renewal> renewal) {
 
-    /** A member's report, when it arrived, and the last epoch in which any report showed progress. */
+    /** An agent's report, when it arrived, and the last epoch in which any report showed progress. */
     record Progress(ProgressReport report, long heardNanos, long workedEpoch) {}
 
     /** The UIDs of the pods that are due to go, because that epoch did not get going. */
     record Renewal(long epoch, Set<String> uids) {}
 
-    /** A new leader assumes that the epoch which it inherits runs in old pods. */
+    /**
+     * Returns the state with which a new leader of the operator begins. It cannot know in which pods earlier epochs
+     * ran, so it assumes that an epoch which is already running reuses old pods.
+     */
     static LifelessWatch restored(boolean worked, boolean inheritsEpoch) {
         Progress none = new Progress(ProgressReport.getDefaultInstance(), 0, 0);
         return new LifelessWatch(worked, none, Set.of(), inheritsEpoch, Stopwatch.STOPPED, Optional.empty());
@@ -75,7 +83,8 @@ record LifelessWatch(
         Set<String> current = epoch.phase().hasEpoch() && !Collections.disjoint(live, epoch.members())
                 ? Set.copyOf(epoch.members())
                 : members;
-        // When a long set-up communicates, agents take it for a few steps, and end the epoch at the next pause.
+        // When a long set-up communicates, agents take that for training steps, and end the epoch at the next pause.
+        // Such an epoch counts as one that did not get going.
         boolean burntBeforeWork = renewal.isEmpty() && progress.workedEpoch < epoch.number() && epoch.burntAsLifeless();
         Stopwatch burnt = burntInSetUp.runningIf(burntInSetUp.isRunning() || burntBeforeWork, seen.nowNanos());
         Optional<Renewal> next = renewal;
@@ -84,7 +93,8 @@ record LifelessWatch(
             burnt = Stopwatch.STOPPED;
             next = renewal.filter(due -> !Collections.disjoint(live, due.uids));
         } else if (epoch.fuse() != Fuse.BURNT || burnt.isRunning()) {
-            // When one pod has opted out, all stay, because a controller may recreate all pods after one eviction.
+            // When one pod has opted out of repairs, all stay, because a controller may recreate all pods after one
+            // eviction.
             boolean due = worked
                     && !renewed
                     && inOldPods

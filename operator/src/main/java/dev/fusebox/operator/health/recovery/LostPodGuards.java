@@ -10,11 +10,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds the reasons to leave a pod alone for now, although a {@link LostPodRule} calls it lost. They keep Fusebox from
- * removing a pod that still works, or from mistaking the operator's own outage for the pod's.
+ * Finds the reasons not to replace a pod yet, although a {@link LostPodRule} calls it lost: it holds up its job, and
+ * seems not to come back. They keep Fusebox from removing a pod that still works, or from mistaking the operator's own
+ * outage for the pod's.
+ *
+ * <p>The operator <em>hears</em> a pod if the Fusebox agent in it reports. A pod is <em>silent</em> if the job's other
+ * pods fail to reach it with probes. An epoch is one attempt of the pods to run together.
  */
 final class LostPodGuards {
-    /** When the operator hears no member for this long, the program would have timed out, so waiting gains nothing. */
+    /**
+     * When the operator hears no pod of a job, it may be cut off itself, so it waits this long. By then the program
+     * would have timed out, so a longer wait gains nothing.
+     */
     private static final long CUT_OFF_SECONDS = 600;
 
     private LostPodGuards() {}
@@ -28,9 +35,10 @@ final class LostPodGuards {
     }
 
     /**
-     * When the operator does not hear a pod, its command may run on, and a new pod would run the rank twice. Only a
-     * witness rules that out: a member that has ended the epoch, so that the pod's command must end too. An eviction in
-     * this epoch shows that some leader had a witness.
+     * When the operator does not hear a pod, its command may run on, and a new pod would do the same work beside it and
+     * could overwrite its checkpoints. Only a witness rules that out: another pod that has ended the epoch. The lost
+     * pod then learns of that or stops hearing the witness, and either way ends its own command. An eviction in this
+     * epoch shows that this or an earlier leader of the operator had a witness.
      */
     private static boolean mayStillWork(LostPodRule.Candidate it, Ground ground) {
         Observation seen = it.job().seen();
@@ -47,6 +55,10 @@ final class LostPodGuards {
                 && ground != Ground.UNKILLABLE;
     }
 
+    /**
+     * Returns why the fault may not be the pod's own. A deleted or powered-off node needs no further evidence. When
+     * most pods fail each other's probes, the network is the likely cause, and a new pod would not help.
+     */
     private static Optional<Reason> missingEvidence(LostPodRule.Candidate it, Ground ground) {
         JobContact job = it.job();
         if (ground == Ground.DELETED_NODE || job.isPoweredOff(it.pod())) {
@@ -78,7 +90,10 @@ final class LostPodGuards {
         return 2 * silent > nodes.all().size();
     }
 
-    /** When two pods fail each other's probes, either may be at fault, so the rank that was replaced less often goes first. */
+    /**
+     * When two pods fail each other's probes, either may be at fault, so the one whose place in the job has had fewer
+     * replacements goes first.
+     */
     private static boolean isTurnOfItsPeer(PodFact pod, JobContact job) {
         return job.heard().size() == 2
                 && job.heard().contains(pod)
@@ -88,8 +103,10 @@ final class LostPodGuards {
     }
 
     /**
-     * While the command of a terminating pod may run, the pod is not deleted by force. If the operator hears the pod,
-     * that would cut its save short. If it does not, a new leader might miss the command, unless the status covers it.
+     * Returns whether a forced deletion must wait, because the terminating pod's command may still run. If the operator
+     * hears the pod, the deletion would cut short the program's time to save a checkpoint. If it does not, a new leader
+     * would not see the deleted pod, and might restart the job beside its command. {@link Fence}, which knows until
+     * when each command may run, says whether the stored status prevents that.
      */
     private static boolean mayStillSave(LostPodRule.Candidate it, Ground ground) {
         Observation seen = it.job().seen();

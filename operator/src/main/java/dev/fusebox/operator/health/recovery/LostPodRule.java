@@ -7,14 +7,19 @@ import dev.fusebox.proto.v1.Fate;
 import java.util.Optional;
 
 /**
- * The rows for a pod that the job waits for, and that will not come back by itself. Each replaces the pod: it is
- * evicted, and then deleted by force if it does not terminate. For each pod, the first row that matches wins. {@link
- * LostPodGuards} delay the replacement while the evidence is incomplete.
+ * Decides which pods of a job are <em>lost</em>: the job waits for them, and they will not come back by themselves. A
+ * lost pod is evicted, and then deleted by force if it does not terminate, so that its controller creates a new one.
+ * Each constant is one rule (row) of the {@link RecoveryTable}, and for each pod the first that matches wins.
+ * {@link LostPodGuards} delay the replacement while the evidence is incomplete.
+ *
+ * <p>The job restarts in epochs, which are attempts of all its pods to run together. An epoch begins only when all
+ * commands of the last one have ended. Each pod has a Fusebox agent, which reports to the operator and probes the other
+ * pods, its peers.
  */
 enum LostPodRule implements Rule<LostPodRule.Candidate, LostPodRule.Loss> {
     /**
-     * When the pod's Node object is deleted, the pod is replaced. Otherwise the job would wait until Kubernetes collects
-     * the pod, although no kubelet is left to restart or end it.
+     * When the pod's Node object is deleted, the pod is replaced. Otherwise the job would wait until Kubernetes
+     * collects the pod, although no kubelet is left to restart or end it.
      */
     DELETED_NODE {
         @Override
@@ -47,8 +52,9 @@ enum LostPodRule implements Rule<LostPodRule.Candidate, LostPodRule.Loss> {
     },
 
     /**
-     * When a pod terminates after it was evicted as lost, it stays lost for the same reason. Otherwise it would never be
-     * deleted by force, because the eviction ends its verdict, and its controller may delete the peers that probed it.
+     * When a pod terminates after it was evicted as lost, it stays lost for the same reason. Otherwise it would never
+     * be deleted by force, because the evidence goes away: the peers' finding that it has failed is dropped at the
+     * eviction, and its controller may delete the peers that probed it.
      */
     EVICTED_POD_STAYS {
         @Override
@@ -71,7 +77,7 @@ enum LostPodRule implements Rule<LostPodRule.Candidate, LostPodRule.Loss> {
 
     /**
      * When the pod has not reached the operator for 30 s while the job is down, it is replaced. Otherwise the job would
-     * wait for a pod that answers its peers, but can get no roster for the next epoch.
+     * wait for a pod that answers its peers, but cannot learn from the operator that the next epoch begins.
      */
     NO_OPERATOR {
         @Override
@@ -87,10 +93,13 @@ enum LostPodRule implements Rule<LostPodRule.Candidate, LostPodRule.Loss> {
     /** A kubelet that kills a container at the end of its grace period reports that within this time. */
     private static final long KILL_SECONDS = 30;
 
-    /** A wrapped command waits this long for its agent to start, so a slower agent is of no use to it. */
+    /**
+     * A new pod's agent gets this long to start. The pod's command waits no longer for it, so a slower agent is of no
+     * use.
+     */
     private static final long START_SECONDS = 300;
 
-    /** When the previous pod was lost on the same node, its successor gets only this long to start its agent. */
+    /** When the previous pod was lost on the same node, the new pod gets only this long to start its agent. */
     private static final long SHORT_START_SECONDS = 120;
 
     /** The finding that a pod is lost. */
@@ -105,7 +114,8 @@ enum LostPodRule implements Rule<LostPodRule.Candidate, LostPodRule.Loss> {
 
         /**
          * When a pod already terminates, only a deletion by force is left. That is safe only if its command has never
-         * started, or if a supervisor will end the command, which it does not under fate None.
+         * started, or if its supervisor, {@code fusebox-run}, will end the command. Under {@code spec.fate: None}, a
+         * failure is only reported, and no command is ended.
          */
         boolean canBeRemoved() {
             boolean neverStarted =
@@ -128,7 +138,11 @@ enum LostPodRule implements Rule<LostPodRule.Candidate, LostPodRule.Loss> {
             return outlivesItsDeletion || job.seen().barrier().unkillable().contains(pod.name());
         }
 
-        /** A pod runs before its agent answers, so only a stream to this leader or a verdict shows that it has started. */
+        /**
+         * Returns whether the pod may not answer only because its agent is still starting. A pod is Running before
+         * that, so the start is proved only by a connection to this leader of the operator, or by peers that have
+         * watched the pod and declared it failed.
+         */
         boolean mayBeStarting() {
             Observation seen = job.seen();
             boolean followsLostPod = job.attempts().entries().stream()

@@ -12,11 +12,15 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What the table remembers between two searches for lost pods. A pod is lost if the job cannot go on with it, and it
- * will not come back or go away by itself.
+ * Searches a job for lost pods at each decision of the {@link RecoveryTable}, and remembers what the next search needs.
+ * A pod is lost if the job cannot go on with it, and it will not come back or go away by itself. {@link LostPodRule}
+ * has the rules, and {@link LostPodGuards} the reasons to delay a replacement.
  *
- * @param confirmed by UID, why each pod was lost for which the evidence was complete
- * @param agentsUnreachable runs while so many agents are silent that no single pod can be called lost
+ * @param silences for how long each pod has not answered the other pods, or the operator
+ * @param confirmed by UID, why each pod is lost for which the evidence is complete. The reason is kept while the
+ *     evicted pod terminates, so that it can still be deleted by force
+ * @param agentsUnreachable runs while so many of the pods' Fusebox agents are out of reach that no single pod can be
+ *     called lost
  */
 record LostPodWatch(Silences silences, Map<String, Ground> confirmed, Stopwatch agentsUnreachable) {
     static final LostPodWatch IDLE = new LostPodWatch(Silences.NONE, Map.of(), Stopwatch.STOPPED);
@@ -24,7 +28,11 @@ record LostPodWatch(Silences silences, Map<String, Ground> confirmed, Stopwatch 
     /** The result of a search: the watch for the next one, and a replacement for each pod that is lost, or may be. */
     record Result(LostPodWatch next, List<Replacement> lost) {}
 
-    /** Asks the rows about each pod that is on a node and has not ended, also if it terminates. */
+    /**
+     * Asks the rules about each pod that is on a node and has not ended, also if it terminates. Nothing is lost if the
+     * spec allows no replacements or leaves the restart to a person, or if no command runs under {@code fusebox-run},
+     * which would restart it.
+     */
     Result search(
             Observation seen, Attempts attempts, Function<LostPodRule.Candidate, Optional<LostPodRule.Loss>> rows) {
         boolean waitsForPerson =
@@ -38,7 +46,8 @@ record LostPodWatch(Silences silences, Map<String, Ground> confirmed, Stopwatch 
                 .filter(pod -> seen.spec().selects(pod) && !pod.node().isEmpty() && pod.needsKubeletToEnd())
                 .toList();
         Agents.Verdicts verdicts = seen.agents().verdicts();
-        // When all is well, no pod is probed, because agents whose reports are only late would all get probes at once.
+        // A search has the other pods probe each pod that has not reported lately. When all is well, it is skipped,
+        // because agents whose reports are only late would all get probes at once.
         if (verdicts.allWell()
                 && pods.stream()
                         .allMatch(pod ->
@@ -72,7 +81,10 @@ record LostPodWatch(Silences silences, Map<String, Ground> confirmed, Stopwatch 
         return new Result(new LostPodWatch(job.silences(), certain, unreachable), lost);
     }
 
-    /** When another leader has evicted the pod, only the repair is stored, so the most common reason is assumed. */
+    /**
+     * Returns why a terminating pod was evicted as lost. When an earlier leader of the operator has evicted it, the
+     * status has the eviction but not its reason, so the most common reason is assumed.
+     */
     private Optional<Ground> evictedFor(PodFact pod, JobContact job) {
         return Optional.ofNullable(confirmed.get(pod.uid()))
                 .or(() -> job.recordedRemoval(pod).map(id -> Ground.NO_ANSWER))
@@ -80,8 +92,9 @@ record LostPodWatch(Silences silences, Map<String, Ground> confirmed, Stopwatch 
     }
 
     /**
-     * Adds the lost pods that have been evicted from live nodes to the job's record, so that a second one can point to
-     * the node. Only a few are added, because many pods that are lost together would push all runs out of the record.
+     * Adds the lost pods that have been evicted from live nodes to the job's record, so that a second loss on the same
+     * node shows that node to be bad. Only a few are added, because many pods that are lost together would push the
+     * job's earlier runs out of the record, whose length is limited.
      */
     static Attempts withEvicted(Attempts attempts, List<Replacement> lost) {
         List<Attempt> evicted = lost.stream()

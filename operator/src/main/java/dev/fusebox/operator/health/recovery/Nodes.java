@@ -6,7 +6,10 @@ import dev.fusebox.operator.rules.Lease;
 import java.util.Collection;
 import java.util.Optional;
 
-/** What Kubernetes says about the cluster's nodes, as far as the {@link RecoveryTable} asks. It only reads. */
+/**
+ * What Kubernetes says about the cluster's nodes, as far as the {@link RecoveryTable} needs it to decide whether a
+ * job's pod must be replaced or moved. It only reads.
+ */
 public interface Nodes {
     /** Returns all nodes; none if the operator does not watch them. */
     Collection<NodeFact> all();

@@ -12,12 +12,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Everything outside of its own state that the {@link RecoveryTable} may look at, for one group at one moment. Nothing
- * in it changes during a decision.
+ * The input from which the {@link RecoveryTable} decides how a job recovers: all that is known about one FailureGroup,
+ * its pods and their nodes at one moment. Nothing in it changes during a decision.
  *
  * @param nowNanos monotonic time, for all waits
  * @param wall wall-clock time, for comparisons with stored times
  * @param leading whether this replica of the operator holds the leader's Lease
+ * @param agents what the Fusebox agents in the pods have reported
+ * @param repairs what has become of the evictions and taints that the table has ordered
  */
 public record Observation(
         long nowNanos,
@@ -33,15 +35,18 @@ public record Observation(
         RepairResults repairs) {
 
     /**
-     * The group's current epoch, which is one attempt of its commands to run together.
+     * The group's current epoch, which is one attempt of its commands to run together. {@code fuse} is its state:
+     * forming, intact while it runs, or burnt once a failure has ended it.
      *
-     * @param members the UIDs of the pods in its roster
+     * @param members the UIDs of the pods that take part in it
      * @param burntAsLifeless whether the agents have ended it because no process showed a sign of life
      */
     public record Epoch(long number, Fuse fuse, GroupPhase phase, Set<String> members, boolean burntAsLifeless) {}
 
     /**
-     * What is known of the commands of the last epoch, which must all have ended before the next one begins.
+     * What is known of the commands of the last epoch, which must all have ended before the next one begins, so that no
+     * work runs twice. That wait is the barrier. {@code fence} knows until when a command may run whose pod cannot be
+     * asked.
      *
      * @param commandsMayRun whether the group still waits for a command to end, or for a pod to start
      * @param unkillable the names of the pods whose commands have survived SIGKILL
@@ -55,7 +60,8 @@ public record Observation(
      * @param exitCode that command's own; 0 if it did not exit by itself
      * @param killed whether a signal has killed one of its processes
      * @param requested whether the program has asked for the restart
-     * @param suspect the pod that {@link Attempt#suspect} stands for, even if its controller has deleted it
+     * @param suspect the pod that {@link Attempt#suspect} names as the only cause, even if its controller has deleted
+     *     it
      */
     public record FailureReport(
             String podName, int exitCode, boolean killed, boolean requested, Optional<PodFact> suspect) {}

@@ -6,9 +6,12 @@ import dev.fusebox.proto.v1.RunAdvice;
 import java.util.Optional;
 
 /**
- * Why a group can begin no epoch for its wrapped commands, however long they wait, and what they do instead.
+ * Why a job's pods can never start together, however long they wait, and what they do instead. The label
+ * {@code fusebox.dev/run} makes each pod's command wait until the operator starts all of them as a group. When that
+ * cannot happen, as when a pod has ended and is not replaced, an {@link ObstacleRule} returns this.
  *
- * @param action whether they exit, run without their group, or keep waiting because they need their ranks from Fusebox
+ * @param action whether the commands exit, run as they would without Fusebox (step aside), or keep waiting because only
+ *     Fusebox can give them their ranks, which are their numbers within the job
  * @param why whole sentences, with what the user can do
  * @param seconds how long the obstacle must last, so that a passing state decides nothing
  */

@@ -12,14 +12,18 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
- * The rows for a group that can never begin an epoch, although commands that a label wraps wait for one. The first row
- * that matches wins, and overrules a hand-over. Commands <em>step aside</em> if they can: they run as they would without
- * Fusebox. Commands that need their ranks from Fusebox cannot, because each would take itself for rank 0.
+ * Finds out when a job's pods can never start together, so that their commands do not wait for ever. The label
+ * {@code fusebox.dev/run} wraps each pod's command, and makes it wait until the operator begins an epoch: a common
+ * start of enough pods (members) of the group. Each constant is one rule (row) of the {@link RecoveryTable}. The first
+ * that matches wins, and its order replaces any other for the commands.
+ *
+ * <p>Commands <em>step aside</em> if they can: they run as they would without Fusebox. Commands that get their ranks
+ * (their numbers within the job) from Fusebox cannot, because each would take itself for rank 0.
  */
 enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
     /**
-     * When Fusebox restarts no commands of this kind of workload, they step aside at once. Otherwise they would wait for
-     * an epoch that leaves them out.
+     * When Fusebox restarts no commands of this kind of workload, they step aside at once. Otherwise they would wait
+     * for an epoch that leaves them out.
      */
     WATCHED_ONLY {
         @Override
@@ -35,8 +39,8 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
     },
 
     /**
-     * When the command of one member has stepped aside, the others follow at once. Otherwise it would wait for peers that
-     * wait for it to join their group.
+     * When the command of one member has stepped aside, the others follow at once. Otherwise its program would wait for
+     * theirs, while they wait for it to join an epoch.
      */
     MEMBER_STEPPED_ASIDE {
         @Override
@@ -55,8 +59,8 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
     },
 
     /**
-     * When the group lacks members, and the workload has finished or failed, the commands exit. Otherwise they would hold
-     * their nodes, waiting for pods that the controller no longer creates.
+     * When the group lacks members, and the workload has finished or failed, the commands exit. Otherwise they would
+     * hold their nodes, waiting for pods that the controller no longer creates.
      */
     WORKLOAD_IS_OVER {
         @Override
@@ -91,8 +95,9 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
     },
 
     /**
-     * When the group lacks members, and the workload no longer qualifies for a group, the commands step aside. Otherwise
-     * they would wait for a size that the workload will not have again.
+     * When the group lacks members, and Fusebox no longer forms a group for this workload (see
+     * {@link RunRules#noGroup}), the commands step aside. Otherwise they would wait for a size that the workload will
+     * not have again.
      */
     WORKLOAD_HAS_NO_GROUP {
         @Override
@@ -106,8 +111,8 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
 
     /**
      * When the controller creates further pods only after this one is ready, and its readiness probe needs the program,
-     * the command steps aside. Otherwise the command would wait for its peers, and they for the command. The probe first
-     * gets the time to pass, because one that needs no program holds up no pod.
+     * the command steps aside. Otherwise the command would wait for its peers, and they for the command. The probe
+     * first gets the time to pass, because one that needs no program holds up no pod.
      */
     PEERS_WAIT_FOR_READINESS {
         @Override
@@ -136,8 +141,9 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
     },
 
     /**
-     * When the group is too small because a pod has no agent, the commands step aside. Otherwise they would wait for a
-     * member that cannot join. The pods of a StatefulSet do not count, because its rolling update brings their agents.
+     * When the group is too small because a pod has no Fusebox agent container, the commands step aside. Otherwise they
+     * would wait for a member that cannot join. The pods of a StatefulSet do not count, because its rolling update
+     * brings their agents.
      */
     MEMBER_WITHOUT_AGENT {
         @Override

@@ -6,18 +6,25 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Measures for how long a group has had the same {@link Obstacle} to its start, and for how long its wrapped commands
- * have held nodes without an intact epoch.
+ * Times the wait of a job whose commands cannot start. The label {@code fusebox.dev/run} makes them wait for an epoch,
+ * which is a common start of all pods. An {@link Obstacle} is a reason why none can begin. It takes effect, and may end
+ * the wait, only once it has lasted for some time, because pods that are just being created or deleted can look like
+ * one.
  *
  * @param found the obstacle of the last decision
+ * @param unchanged runs while that obstacle stays the same
  * @param inEffect the same obstacle, once it has lasted for its time
+ * @param withoutEpoch runs while the pods occupy nodes and no epoch runs, so that the status can warn of a long wait
  */
 record ObstacleWatch(
         Optional<Obstacle> found, Stopwatch unchanged, Optional<Obstacle> inEffect, Stopwatch withoutEpoch) {
     static final ObstacleWatch IDLE =
             new ObstacleWatch(Optional.empty(), Stopwatch.STOPPED, Optional.empty(), Stopwatch.STOPPED);
 
-    /** While a command of the last epoch may run, the rows are not asked, because no rank may start beside it. */
+    /**
+     * Looks for an obstacle with the given rules. While a command of the last epoch may run, they are not asked,
+     * because an obstacle can let commands start by themselves, and the same work would then run twice.
+     */
     ObstacleWatch follow(Observation seen, Function<ObstacleRule.Start, Optional<Obstacle>> rows) {
         long now = seen.nowNanos();
         List<PodFact> wrapped = seen.commands().wrappedPods();

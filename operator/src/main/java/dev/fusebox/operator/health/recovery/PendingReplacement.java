@@ -6,9 +6,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Follows the replacement that a failure of the program has called for, while the next epoch waits for it. When the
- * replacement is refused or takes too long, its rung is skipped, so that the table finds a milder remedy instead of
- * keeping the job down.
+ * Follows the replacement of a pod that a failure of the job's program has called for, while the job's restart waits
+ * for it. The replacement is one of two remedies ({@linkplain Rung rungs}): a new pod, or a new pod on another node.
+ * When it is refused or takes too long, its rung is skipped, so that the {@link RecoveryTable} finds a milder remedy
+ * instead of keeping the job down.
  *
  * @param order the replacement of the last decision
  * @param waited runs while any replacement is due for this failure
@@ -17,7 +18,10 @@ import java.util.stream.Stream;
 record PendingReplacement(Optional<Replacement> order, Stopwatch waited, Set<Rung> skipped) {
     static final PendingReplacement NONE = new PendingReplacement(Optional.empty(), Stopwatch.STOPPED, Set.of());
 
-    /** The job waits this long for a taint and an eviction, which covers the minute in which a new leader makes no repair. */
+    /**
+     * The job waits this long for a taint and an eviction, which covers the first minute of a new leader of the
+     * operator, in which it makes no repair.
+     */
     private static final long PATIENCE_SECONDS = 90;
 
     PendingReplacement follow(Observation seen) {
@@ -40,7 +44,7 @@ record PendingReplacement(Optional<Replacement> order, Stopwatch waited, Set<Run
         return new PendingReplacement(newest, waited, skipped);
     }
 
-    /** Returns what the next epoch waits for, as a clause for the status. */
+    /** Returns what the job's restart waits for, as a clause for the status. */
     Optional<String> awaited() {
         return order.map(due -> due.rung().awaited);
     }

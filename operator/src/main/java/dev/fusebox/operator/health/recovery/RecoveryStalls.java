@@ -6,11 +6,18 @@ import dev.fusebox.proto.v1.RunAdvice;
 import java.util.Optional;
 
 /**
- * Finds the reasons why a job's recovery needs a person, for the condition {@code Stalled}. It only reads the state of
- * the {@link RecoveryTable}, and changes no action.
+ * Finds the reasons why a job does not recover without a person. Such a reason is called a stall, and sets the
+ * FailureGroup's condition {@code Stalled}, with a message that says what to do. This class only reads the state of the
+ * {@link RecoveryTable}, and changes no action.
+ *
+ * <p>An epoch is one attempt of the job's commands to run together. Agents are the Fusebox containers in the job's
+ * pods.
  */
 public final class RecoveryStalls {
-    /** Agents find a new leader, or come back after a crash, well within this time. */
+    /**
+     * Most agents must be out of reach for this long. They find a new leader of the operator, or come back after a
+     * crash, well within this time.
+     */
     private static final long UNREACHABLE_SECONDS = 120;
 
     /** A restart that shows no sign of life for this long is not just slow to load. */
@@ -24,7 +31,7 @@ public final class RecoveryStalls {
     /**
      * Returns the stall that takes precedence.
      *
-     * @param runSeconds for how long the commands of an intact epoch have run
+     * @param runSeconds for how long the commands of the current epoch have run
      * @param awaited what the group waits for, as a clause
      */
     public static Stalls of(RecoveryState state, Observation seen, long runSeconds, String awaited) {
@@ -65,7 +72,11 @@ public final class RecoveryStalls {
                                         + ". Check these pods, or delete them."));
     }
 
-    /** Returns whether a hand-over has only restarted the containers, and the program has not got further since. */
+    /**
+     * Returns whether the program keeps failing although Fusebox has given up on it. Fusebox then made the commands
+     * exit, so that their controller would act, but only the containers were restarted, and the program has not got
+     * further since.
+     */
     private static boolean failsInSamePods(Attempts attempts, Observation seen, long runSeconds) {
         Attempt soFar = new Attempt(
                 seen.epoch().number(),

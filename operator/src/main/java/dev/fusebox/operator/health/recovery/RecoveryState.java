@@ -7,11 +7,23 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * All that the {@link RecoveryTable} remembers about one job between two decisions. Only the attempts are stored in the
- * status; a new leader observes the rest again. The methods here record events, and decide nothing.
+ * All that the {@link RecoveryTable}, which decides how a job recovers, remembers about one job between two decisions.
+ * Only the attempts are stored in the status; a new leader of the operator observes the rest again. The methods here
+ * record events, and decide nothing.
  *
- * @param starts by pod UID, the number of epochs in which its container has run
- * @param withoutRoom runs while a moved pod fits no node
+ * <p>An epoch is one attempt of the job's commands to run together. In a hand-over, the commands exit, so that the
+ * workload's own controller acts.
+ *
+ * @param attempts the job's latest runs, and the remedies that followed them
+ * @param starts by pod UID, the number of epochs in which its container has run. A failure in the second may come from
+ *     files that the first has left behind
+ * @param replacement the new pod that the job's restart waits for, if there is one
+ * @param exits the hand-over that is under way
+ * @param waitClock for how long the commands have waited for their restart
+ * @param lostPods which pods do not answer, and since when
+ * @param lifeless whether a restart has left the job without a sign of life
+ * @param obstacles why no epoch can begin, and since when
+ * @param withoutRoom runs while a pod fits no node after Fusebox has tainted its old one
  */
 public record RecoveryState(
         Attempts attempts,
@@ -48,7 +60,10 @@ public record RecoveryState(
         return with(newer, exits, lifeless);
     }
 
-    /** Records a member's report about the job's progress in the current epoch. */
+    /**
+     * Records a pod's report about the job's progress in the current epoch. A lifeless job gets new pods only once, and
+     * progress allows that again.
+     */
     public RecoveryState afterReport(ProgressReport report, long nowNanos) {
         boolean works = report.hasSinceFirstProgressMilliseconds() && report.getRanksWatched();
         return with(works ? attempts.withRenewed(false) : attempts, exits, lifeless.afterReport(report, nowNanos));
@@ -65,8 +80,8 @@ public record RecoveryState(
     }
 
     /**
-     * Records that the observed epoch has just begun. When a container has run under another leader, its count is unknown,
-     * so it begins above that of a first restart.
+     * Records that the observed epoch has just begun. When a container has run under another leader, its count is
+     * unknown, so it begins at 3, and a failure is not taken for one of the first restart.
      */
     public RecoveryState afterEpochBegan(Observation seen) {
         Map<String, Integer> counts = seen.pods().candidates().stream()

@@ -17,11 +17,15 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Decides how a job recovers. {@link #decide} takes the job's recovery state and what was observed, and returns the new
- * state and the actions. No other code of the operator ends a job under {@code fusebox-run}, or asks for the eviction of
- * its pods under {@code remediation.replace}. docs/reference/recovery.md has the same rows in the same order.
+ * Decides how a job recovers from a failure. {@link #decide} takes the job's recovery state and what was observed, and
+ * returns the new state and the actions. No other code of the operator ends a job whose commands run under the
+ * supervisor {@code fusebox-run}, or asks for the eviction of its pods under {@code remediation.replace}. The decision
+ * is a table of named rules (rows), which docs/reference/recovery.md lists in the same order.
  *
- * <p>Each decision asks six sections, each an enum whose constants are its rows:
+ * <p>A job runs in epochs, which are attempts of all its commands to run together. Its remedies
+ * ({@linkplain Rung rungs}) are a restart of the commands, a new pod, a new pod on another node, and a hand-over, in
+ * which the commands exit so that the workload's own controller acts. Each decision asks six sections, each an enum
+ * whose constants are its rows:
  *
  * <ol>
  *   <li>{@link ObstacleRule}: can the group begin an epoch at all?
@@ -29,13 +33,13 @@ import java.util.stream.Stream;
  *   <li>{@link StuckJobRule}: has an earlier restart or replacement left the job stuck?
  *   <li>{@link WaitRule}: have the commands waited too long for their restart?
  *   <li>{@link FailureRule}: if not, what does the program's last failure call for?
- *   <li>{@link TaintRule}: should a node that the job has left be reopened?
+ *   <li>{@link TaintRule}: should the taint be lifted from a node that a pod was moved away from?
  * </ol>
  *
- * <p>If no row matches, the commands restart as soon as enough members are ready. The table never shortens the wait for
- * the last epoch's commands to end, so no row can make a rank run twice. Pods are replaced only under {@code
- * remediation.replace}, and a job is handed over only if a label has wrapped {@linkplain Commands#canBeHandedOver all its
- * supervised commands}.
+ * <p>If no row matches, the commands restart as soon as enough pods are ready. The table never shortens the wait for
+ * the last epoch's commands to end, so no row can make an old and a new command run side by side. Pods are replaced
+ * only under {@code remediation.replace}, and a job is handed over only if
+ * {@linkplain Commands#canBeHandedOver all its supervisors take the order to exit}.
  *
  * @param rows the rows that are in force
  */
@@ -96,7 +100,10 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
         return new Outcome(next, actions(next, seen, response.remedy, forStuckJob, events));
     }
 
-    /** Returns the remedy for a failure. The forecast asks this about failures that have not happened. */
+    /**
+     * Returns the remedy for a failure. The forecast in {@code status.protection} asks this about failures that have
+     * not happened.
+     */
     public Optional<Remedy> remedyFor(JobFailure failure) {
         return matches(FailureRule.values(), failure)
                 .filter(remedy -> !failure.barred().contains(remedy.rung()))
@@ -113,7 +120,10 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
         return taken.map(rung -> attempts.withRung(epoch, rung)).orElse(attempts);
     }
 
-    /** When a pod has two orders, the planner follows the last, so those for lost pods, which can delete by force, come last. */
+    /**
+     * When a pod has two orders, the repair planner follows the last. So the orders for pods that will not come back
+     * (lost pods) come last, because only they can delete by force.
+     */
     private List<Replacement> forStuckJob(StuckJobRule.Job job) {
         if (!job.seen().mayReplacePods()) {
             return List.of();
@@ -124,7 +134,10 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
                 .toList();
     }
 
-    /** When the eviction of a lost pod would end its workload, the order stays with an obstacle, which the status shows. */
+    /**
+     * When the eviction of a lost pod would end its workload, the order is kept but marked as blocked, so that the
+     * status shows why the pod stays.
+     */
     private static Replacement unlessItEndsWorkload(Replacement lost) {
         if (WorkloadLimits.survivesEvictions(lost.pod(), 1)) {
             return lost;

@@ -9,12 +9,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Compares an attempt that one pod has ended with the earlier attempts, to tell whether the cause lies in the pod or
- * in its node. An earlier attempt is related if the job has got no further since, or if it had the same error within
- * six hours.
+ * Tells whether a job's repeated failures come from one pod or from its node, so that the rules for recovery can choose
+ * between a new pod and a move to another node. It compares the latest attempt to run, which one pod has made fail,
+ * with the earlier ones. An earlier failure is <em>related</em> if the job has got no further since (it is
+ * <em>uncured</em>), or if it had the same error within six hours.
  */
 final class Recurrence {
-    /** The waits for room after this many moves add up to a quarter of an hour, which is enough for an autoscaler. */
+    /**
+     * The most moves against the same failures. After each, the new pod waits for room on another node, for 1, 2, 4 and
+     * 8 minutes. That quarter of an hour is enough for an autoscaler to add a node.
+     */
     private static final int MAX_MOVES = 4;
 
     /** The hashes of the attempt's pod, and of the job's live pods. Any other pod has been replaced. */
@@ -43,14 +47,15 @@ final class Recurrence {
         relatedOnNode = Stream.concat(uncured.stream(), alike.stream())
                 .filter(one -> one.isOn(suspect.node()))
                 .toList();
-        // When the job is stuck, only its uncured failures can clear the node. Otherwise a failure elsewhere that the
-        // job has since got over would keep it on a broken node.
+        // The same error on another node speaks against this node as the cause. When there are uncured failures, only
+        // they count for that. Otherwise a failure elsewhere that the job has since got over would keep it on a broken
+        // node.
         alsoElsewhere = (uncured.isEmpty() ? alike : uncured)
                 .stream().anyMatch(one -> one.hasSameErrorAs(last) && !one.isOn(suspect.node()));
         newPodWasTried = uncured.stream().anyMatch(one -> one.isOfRank(suspect.rank()) && isOfReplacedPod(one));
     }
 
-    /** Returns whether a related failure came from this node, and the rank has not had a new pod against it. */
+    /** Returns whether a related failure came from this node, and replacing this pod has not been tried against it. */
     boolean pointsToPod() {
         return !relatedOnNode.isEmpty() && !newPodWasTried;
     }

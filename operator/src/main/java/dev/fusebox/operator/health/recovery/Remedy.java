@@ -1,18 +1,28 @@
 package dev.fusebox.operator.health.recovery;
 
-/** What a row of the {@link RecoveryTable} prescribes for a job that has stopped working. */
+/**
+ * What a rule (row) of the {@link RecoveryTable} prescribes for a job that has stopped working: to restart its
+ * commands, to replace a pod, or to leave the job to its workload's controller.
+ */
 public sealed interface Remedy permits Remedy.Restart, Replacement, HandOver {
     /** Returns the row that has matched. */
     Rule<?, ?> rule();
 
+    /** Returns the kind of remedy, by which remedies are ordered from mild to disruptive. */
     Rung rung();
 
-    /** Returns the sentence that names the row in an incident's message, and so in {@code kubectl fusebox why}. */
+    /**
+     * Returns the sentence that names the row in the status's record of the failure, and so in
+     * {@code kubectl fusebox why}.
+     */
     default String sentence() {
         return "The recovery rule \"" + rule().words() + "\" matched: " + rung().words + ".";
     }
 
-    /** The commands start again in the next epoch. That needs no action, because it is what a group does by itself. */
+    /**
+     * The commands start again in their containers. That needs no action, because Fusebox restarts a job's commands
+     * after any failure unless another remedy holds that up.
+     */
     record Restart(Rule<?, ?> rule) implements Remedy {
         @Override
         public Rung rung() {

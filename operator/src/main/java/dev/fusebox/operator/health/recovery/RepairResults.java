@@ -7,11 +7,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What has become of the actions that the {@link RecoveryTable} asked for.
+ * What has become of the repairs, which are evictions of pods and taints of nodes, that the {@link RecoveryTable} has
+ * ordered to recover a job. The repair planner reports this back, so that the table can wait for a repair, or choose
+ * another remedy.
  *
- * @param refused the replacement for a failure of the program, if a rule or the API server has refused it
- * @param underWay whether a repair is being made, or has only an obstacle that passes by itself
- * @param made the group's recent repairs, by this leader or an earlier one; empty if the status has none
+ * @param refused the replacement of a pod that was ordered after a failure of the job's program, if a rule for repairs
+ *     or the API server has refused it
+ * @param underWay whether a repair is being made, or is delayed only by something that passes by itself within a minute
+ * @param made the group's recent repairs, by this leader of the operator or an earlier one; empty if the status has
+ *     none
  * @param taintedNodes by name, the nodes that are tainted because a pod of this group kept failing there
  */
 public record RepairResults(

@@ -8,15 +8,19 @@ import dev.fusebox.operator.rules.RemovalId;
 import java.util.List;
 
 /**
- * The order to remove a pod, so that its controller creates a new one. The repair planner checks permissions and
- * budgets, and carries it out.
+ * The order to remove a pod of a failed job, so that its controller creates a new one. A rule of the
+ * {@link RecoveryTable} gives it. The repair planner checks the permissions and the limits on repairs, and carries it
+ * out.
  *
  * @param rung {@link Rung#NEW_POD}, or {@link Rung#ANOTHER_NODE} if the pod's node is to be tainted first
- * @param removal the reason and the id that the repair is recorded with, and the obstacles that delay it
+ * @param removal the reason and the id that the repair is recorded with, and what delays it, such as missing evidence
  */
 public record Replacement(Rule<?, ?> rule, Rung rung, PodFact pod, Removal removal) implements Remedy {
 
-    /** Creates the first replacement of the pod's rank on that rung in that epoch. */
+    /**
+     * Creates an order whose id counts it as the first of its kind for the pod's place in the workload. {@code epoch}
+     * is the number of the job's attempt to run in which it is given.
+     */
     static Replacement of(Rule<?, ?> rule, Rung rung, PodFact pod, Ground ground, long epoch, List<Reason> obstacles) {
         RemovalId id = new RemovalId(rung.repair.orElseThrow(), epoch, RemovalId.rankOf(pod), 1);
         return new Replacement(rule, rung, pod, new Removal(ground, id, obstacles));

@@ -4,7 +4,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * One row of the {@link RecoveryTable}: a situation, and the action that it calls for.
+ * One rule for the recovery of a failed job: a situation, and the action that it calls for. The rules are enum
+ * constants, and form the rows of the {@link RecoveryTable}.
  *
  * @param <I> what the row looks at
  * @param <A> the action

@@ -6,8 +6,9 @@ import dev.fusebox.operator.rules.RemovalId;
 import java.util.Optional;
 
 /**
- * The rungs of the ladder: the ways in which a job can recover, from the mildest to the most disruptive. Each knows
- * how it is recorded, and when it has taken effect. The status stores their names.
+ * The ways in which a failed job can recover. They are ordered like the rungs of a ladder, from the mildest to the most
+ * disruptive, and Fusebox takes the lowest that can help. Each knows how it is recorded, and when it has taken effect.
+ * The status stores their names.
  */
 public enum Rung {
     /** All commands start again, in containers that keep running. */
@@ -25,10 +26,13 @@ public enum Rung {
     /** The action, for the log and for messages. */
     final String words;
 
-    /** The kind of repair that the planner records; empty for a rung that needs no repair, and so no permission. */
+    /**
+     * The kind under which the eviction is recorded in {@code status.repairs}; empty for a rung that evicts no pod, and
+     * so needs no {@code remediation.replace}.
+     */
     final Optional<RemovalId.Kind> repair;
 
-    /** What the next epoch waits for during that repair, as a clause for the status. */
+    /** What the job's restart waits for during that repair, as a clause for the status. */
     final String awaited;
 
     Rung(String words) {

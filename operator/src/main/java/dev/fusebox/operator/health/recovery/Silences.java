@@ -13,12 +13,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Measures for how long each pod of a group has not answered its peers, and for how long it has not reached the
- * operator. One peer's word is enough to call a pod silent, as long as no other peer reaches it. All keys are pod UIDs.
+ * Measures for how long each pod of a job has not answered the other pods (its peers), and for how long it has not
+ * reached the operator. The rules for replacing pods use these times. This record also chooses the probers: the peers
+ * that the operator asks to test whether they reach a pod. A pod is <em>silent</em> if one prober fails, and no other
+ * reaches it. All keys are pod UIDs.
  *
- * @param probers for each pod that may be lost, the members that are to send it peer probes
+ * <p>The operator <em>hears</em> a pod whose Fusebox agent reports to it. The agents also watch each other by
+ * heartbeats, and <em>accuse</em> a pod by voting that it has failed. Their conclusion is a verdict. Accused pods
+ * normally do not probe, because their own network may be at fault.
+ *
+ * @param probers for each pod that may have failed, the peers that are to probe it
  * @param silentSinceNanos since when those probes have failed
- * @param neverConnected the pods whose agents have not yet reached this leader
+ * @param neverConnected the pods whose agents have not yet reached this leader of the operator
  * @param disconnectedSinceNanos since when the job has been down while the operator has not heard the pod
  */
 record Silences(
@@ -70,7 +76,10 @@ record Silences(
         return new Silences(asking, silent, stillStarting, disconnected(seen, started));
     }
 
-    /** When a single member accuses a pod that the operator hears, the accuser may be the one that is cut off. */
+    /**
+     * When a single peer accuses a pod that the operator hears, the accuser may be the one that is cut off, so it is
+     * probed too.
+     */
     private static Set<String> loneAccusers(Agents.Verdicts verdicts, List<String> heard) {
         return verdicts.cases().stream()
                 .filter(open -> open.voters().size() == 1 && heard.size() > 2 && heard.contains(open.uid()))
@@ -79,8 +88,8 @@ record Silences(
     }
 
     private Optional<Long> silentSince(PodFact pod, List<String> peers, List<String> heard, Observation seen) {
-        // When a silent pod terminates, it stays silent without a result, because its controller may delete all
-        // probers.
+        // When a silent pod terminates, it stays silent even if no probe reports any more, because its controller may
+        // delete all probers.
         boolean staysSilent = pod.ending() && isSilent(pod);
         if (seen.agents().isReachedBy(peers, pod).orElse(!staysSilent)) {
             return Optional.empty();
@@ -95,8 +104,8 @@ record Silences(
     }
 
     private Map<String, Long> disconnected(Observation seen, List<PodFact> started) {
-        // When a member lost the operator just before the commands started, the job works in an epoch that seems to
-        // form.
+        // When a pod lost the operator just before the commands started, the operator never learns that the start is
+        // complete. The job then works although it still seems to be forming, and must not count as down.
         boolean works = seen.isIntact()
                 || (seen.epoch().fuse() == Fuse.FORMING
                         && started.stream().anyMatch(pod -> seen.agents()

@@ -7,7 +7,10 @@ import dev.fusebox.operator.rules.RemovalId;
 import java.util.List;
 import java.util.Optional;
 
-/** The rows for a job that an earlier restart or replacement has not got going again. All rows that match apply. */
+/**
+ * Orders stronger remedies for a job that an earlier restart or a new pod has not got going again. Each constant is one
+ * rule (row) of the {@link RecoveryTable}, and all that match apply.
+ */
 enum StuckJobRule implements Rule<StuckJobRule.Job, List<Replacement>> {
     /**
      * When a job that used to make progress shows no sign of life after a restart in its old pods, all its pods are
@@ -33,8 +36,9 @@ enum StuckJobRule implements Rule<StuckJobRule.Job, List<Replacement>> {
     },
 
     /**
-     * When the successor of a lost pod is lost on the same live node, before it has run a command, it moves to another
-     * node. Otherwise each new pod would land on a node whose pod network is broken.
+     * When a pod was replaced because it did not answer (it was lost), and the new pod is lost on the same live node
+     * before it has run a command, the node is tainted, so that the next pod lands on another. Otherwise each new pod
+     * would land on a node whose pod network is broken.
      */
     SECOND_POD_LOST_ON_NODE {
         @Override
@@ -63,7 +67,8 @@ enum StuckJobRule implements Rule<StuckJobRule.Job, List<Replacement>> {
     };
 
     /**
-     * What the watches have found about the job.
+     * What the table has found out about the job so far. {@code renewal} names the pods that are due to be replaced
+     * because their restart shows no sign of life.
      *
      * @param lost the replacements that the {@link LostPodRule rows for lost pods} call for
      */

@@ -8,12 +8,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The rows that reopen a node early which Fusebox has tainted to move a pod away. The first row that matches wins. */
+/**
+ * Decides when to lift a taint early. When a job's pod keeps failing on one node, Fusebox moves it: it taints the node
+ * for an hour or more, and evicts the pod. These rules reopen the node before that time is over. They are rows of the
+ * {@link RecoveryTable}, and the first that matches wins.
+ */
 enum TaintRule implements Rule<TaintRule.TaintedNode, Actions.NodeRelease> {
     /**
-     * When the new pod has fitted no other node for a minute, and only the job's failures speak against the old one, it
-     * is reopened. Otherwise the job would stand still for an hour beside a node that may work. The minute doubles with
-     * each move that has not helped, so that an autoscaler gets time to add a node.
+     * When the new pod has fitted no other node for a minute, and no unhealthy device or node condition speaks against
+     * the old one, the old node is reopened. Otherwise the job would stand still for an hour beside a node that may
+     * work. The minute doubles with each move that has not helped, so that an autoscaler gets time to add a node.
      */
     NO_OTHER_ROOM {
         @Override
@@ -27,16 +31,17 @@ enum TaintRule implements Rule<TaintRule.TaintedNode, Actions.NodeRelease> {
     },
 
     /**
-     * When the error returns without the node, in the moved rank or without the job getting further, the node is
-     * reopened. Otherwise a bug would close one sound node after another: if all ranks have it, the fastest one ends the
-     * others, and seems to fail alone.
+     * When the same error returns on another node, either in the moved pod's replacement or without the job getting
+     * further, the node is reopened. Otherwise a bug would close one sound node after another: if all pods have it, the
+     * first to fail ends the others, and so its node seems to be the cause.
      */
     FAILURE_FOLLOWS_JOB {
         @Override
         public Optional<Actions.NodeRelease> match(TaintedNode node) {
             List<Attempts.Entry> entries = node.attempts.entries();
             RemovalId move = node.mark.move();
-            // When a leader was lost during the move, its last attempt is not stored, so an earlier one stands for it.
+            // When the operator's leader changed during the move, the failure that caused it may not be stored, so an
+            // earlier one on the node stands for it.
             Optional<Attempts.Entry> lastOnNode = entries.reversed().stream()
                     .filter(entry -> entry.attempt().epoch() <= move.epoch()
                             && entry.attempt().isOn(node.name))
@@ -52,7 +57,7 @@ enum TaintRule implements Rule<TaintRule.TaintedNode, Actions.NodeRelease> {
     };
 
     /**
-     * A node that the job has left.
+     * A node that the job has left. {@code mark} is its annotation, which records the move and its reason.
      *
      * @param withoutRoom for how long a pod of the job has fitted no node
      */

@@ -10,14 +10,20 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Measures for how long the commands of a job that has run before have waited for an epoch that nothing brings closer.
- * The clock stands while something is under way that may end the wait: a save, the fence time, a repair, or a pod's
- * start. It also stands while the group is paused, or the operator has no leader.
+ * Measures for how long a job that has run before has waited for its restart with nothing under way that brings it
+ * closer. After some time on this clock, a {@link WaitRule} hands the job over: its commands exit, so that the
+ * workload's own controller acts. Each common start of the commands is a numbered epoch.
+ *
+ * <p>The clock stands while a command of the last epoch may still run, as when it saves or its pod is cut off, while a
+ * pod is being replaced, and while a pod starts. It also stands while a person has paused the group, or the operator
+ * has no leader.
  *
  * @param afterEpoch the epoch of the job's last run, after which this wait began
- * @param wasIntact whether a created group has had an intact epoch; its pods may all be deleted without an attempt
+ * @param wasIntact whether an epoch has run in a workload whose spec the operator has read. That shows that the job has
+ *     run even if all its pods were deleted, and no attempt was recorded
  * @param pods the UIDs of the job's live pods
  * @param waited the time counted before {@code counting} began
+ * @param counting runs while the clock does
  * @param startingPods the UIDs of the pods that are starting on ready nodes
  * @param starting runs while the same pods are starting
  */
@@ -57,10 +63,11 @@ record WaitClock(
     }
 
     /**
-     * Moves the clock on. When none of the earlier pods is left, the wait begins anew, because new pods for all are what
-     * a hand-over would bring.
+     * Moves the clock on. When none of the earlier pods is left, the wait begins anew, because new pods for all are
+     * what a hand-over would bring.
      *
-     * @param awaitsRoom whether a moved pod looks for a node, which a {@link TaintRule} limits
+     * @param awaitsRoom whether a pod fits no node because Fusebox has tainted its old one. The clock then stands,
+     *     because a {@link TaintRule} ends that wait
      */
     WaitClock follow(Observation seen, Attempts attempts, boolean awaitsRoom) {
         long now = seen.nowNanos();

@@ -8,15 +8,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The rows for a job that has run before, and whose commands now wait for an epoch that does not begin. Each hands the
- * job over after some time on the {@link WaitClock}. When a hand-over has not helped, the next one waits twice as long,
- * up to 45 minutes, so that a lasting cause does not use up the workload's retries.
+ * Decides when Fusebox gives up on a job that has run before, and whose commands now wait for a common restart (an
+ * epoch) that does not begin. The job is then <em>handed over</em>: its commands exit, so that the workload's own
+ * controller acts. Each constant is one rule (row) of the {@link RecoveryTable}, with its own limit on the
+ * {@link WaitClock}. When a hand-over has not helped, the next one waits twice as long, up to 45 minutes, so that a
+ * lasting cause does not use up the workload's retries.
  */
 enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
     /**
-     * When a pod of the last run is still there, and the workload can afford new pods for all ranks, the job is handed
-     * over after two minutes. Otherwise it would wait long for what its controller can mend at once: the old pods may
-     * hold the room that the missing one needs, or be the ones that are cut off.
+     * When a pod of the last run is still there, and the workload has retries to spare, the job is handed over after
+     * two minutes. That needs a controller that would recreate all pods, or two replacements of one pod that have not
+     * reached the others. Otherwise the job would wait long for what new pods for all can mend at once: the old pods
+     * may hold the room that a missing pod needs, or be the ones that are cut off.
      */
     NEW_PODS_MAY_HELP {
         @Override
@@ -37,7 +40,7 @@ enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
     },
 
     /**
-     * When a member on a ready node is unreachable, or its command survives SIGKILL, the job is handed over after ten
+     * When a pod on a ready node is unreachable, or its command survives SIGKILL, the job is handed over after ten
      * minutes. Otherwise it would hold its nodes longer than without Fusebox, where the program would have timed out.
      */
     BLOCKED_BY_MEMBER {
@@ -71,11 +74,11 @@ enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
     /**
      * The commands' wait for an epoch.
      *
-     * @param handOvers since the commands last ran
-     * @param lost the replacements of the job's lost pods
+     * @param handOvers the number of hand-overs since the commands last ran
+     * @param lost the replacements of the job's pods that will not come back by themselves
      */
     record Wait(Observation seen, long seconds, int handOvers, List<Replacement> lost) {
-        /** Returns the member that would have made the program time out, as a clause. */
+        /** Returns the pod that would have made the program time out, as a clause. */
         Optional<String> blocker() {
             return seen.livePods().stream()
                     .filter(pod -> seen.nodes().state(pod.node()) == NodeState.READY

@@ -7,24 +7,31 @@ import dev.fusebox.operator.roster.RunRules;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** What a workload's own spec, such as a Job's failure policy or its volumes, allows Fusebox to do to its pods. */
+/**
+ * What a workload's own spec, such as a Job's failure policy or its volumes, allows Fusebox to do to its pods. The
+ * rules for a job's recovery ask this before they replace or move a pod, because an eviction can count as a failure and
+ * so end the whole workload.
+ */
 public final class WorkloadLimits {
     private WorkloadLimits() {}
 
     /**
-     * Returns whether the workload survives the eviction of this many pods. When its controller recreates all pods after
-     * one eviction, they count as one. A pod that already terminates costs nothing more.
+     * Returns whether the workload survives the eviction of this many pods. When its controller recreates all pods
+     * after one eviction, they count as one. A pod that already terminates costs nothing more.
      */
     public static boolean survivesEvictions(PodFact pod, int evictions) {
         RunRules rules = pod.command().rules();
         return !pod.live() || rules.newPod().evictionsLeft() >= (rules.recreatesAllPods() ? 1 : evictions);
     }
 
+    /** Returns how closely the pod's template or volumes tie its replacement to the same node. */
     static Placement placement(PodFact pod) {
         return pod.command().rules().newPod().placement();
     }
 
-    /** Returns whether the condition holds for the workload of each supervised pod. */
+    /**
+     * Returns whether the condition holds for the workload of each pod whose command runs under {@code fusebox-run}.
+     */
     static boolean holdsForAll(List<PodFact> pods, Predicate<RunRules> condition) {
         return pods.stream()
                 .map(PodFact::command)

@@ -1,7 +1,8 @@
 /**
- * Decides how a job recovers: whether its commands restart, a pod is replaced or moved, or the job goes back to its
- * controller. {@link dev.fusebox.operator.health.recovery.RecoveryTable} is the entry point, and the enums whose names
- * end in {@code Rule} are its rows. Everything here is pure, and no class has a field that changes.
+ * Decides how a failed job recovers: whether its commands restart in their containers, a pod is replaced or moved to
+ * another node, or the commands exit so that the workload's own controller acts.
+ * {@link dev.fusebox.operator.health.recovery.RecoveryTable} is the entry point, and the enums whose names end in
+ * {@code Rule} are the rows of that table of rules. Everything here is pure, and no class has a field that changes.
  */
 @NullMarked
 package dev.fusebox.operator.health.recovery;

@@ -15,12 +15,16 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Composes the {@link RunAdvice} for each command that the label {@code fusebox.dev/run} wraps. That message tells the
- * pod's supervisor how its workload ends and retries, and carries the recovery table's order for the command, if there
- * is one.
+ * Composes the {@link RunAdvice} for each pod whose command the label {@code fusebox.dev/run} has put under the
+ * supervisor {@code fusebox-run}, which restarts it after failures. Such a command is called wrapped. The message tells
+ * the supervisor how its workload ends and retries. It also carries the order of the rules for recovery (the recovery
+ * table), such as to exit, if there is one.
  */
 final class AdviceComposer {
-    /** NCCL's default timeout. A command that has lost the operator for this long would have failed without Fusebox. */
+    /**
+     * A supervisor that waits for a restart exits by itself after this long without the operator. It is NCCL's default
+     * timeout, after which the job would have failed without Fusebox.
+     */
     private static final int WITHOUT_OPERATOR_SECONDS = 600;
 
     private AdviceComposer() {}
@@ -32,17 +36,19 @@ final class AdviceComposer {
             return Map.of();
         }
         GroupSpec spec = seen.spec();
-        // When a person has paused the group, or a hand-written supervisor would stay behind, no command exits by
-        // itself.
+        // No supervisor exits by itself while the group waits for a person. Nor does one if the user has written
+        // fusebox-run into some pod's command, because that supervisor gets no advice and would wait on alone.
         boolean exitsWithoutOperator = spec.reformsAutomatically()
                 && spec.remediation().pauseRequests().isEmpty()
                 && seen.pods().selected().stream()
                                 .filter(pod -> pod.command().supervised())
                                 .count()
                         == wrapped.size();
-        // When the table can hand the job over, it alone counts failures, because a supervisor sees neither whether the
-        // job has got further, nor the failures of earlier pods.
+        // When the operator can end the job by making all commands exit, it alone counts failures, because a supervisor
+        // sees neither whether the job has got further, nor the failures of earlier pods.
         boolean operatorCounts = seen.commands().canBeHandedOver();
+        // A supervisor whose command has finished is told when no other pod runs a training process (rank) that Fusebox
+        // watches.
         boolean noRankWorks = seen.epoch().fuse() == Fuse.INTACT
                 && wrapped.stream().noneMatch(pod -> mayRunWatchedRank(pod, spec.key(), agents));
         return wrapped.stream()

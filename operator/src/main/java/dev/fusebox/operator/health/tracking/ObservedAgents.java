@@ -12,7 +12,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Answers the recovery table's questions about a group's agents from their latest reports, at one monotonic time. */
+/**
+ * Gives the rules for a job's recovery their view of the Fusebox agents in the job's pods: which are connected to the
+ * operator, and which can reach each other. It answers from the agents' latest reports, at one monotonic time.
+ *
+ * @param epoch the job's current attempt to run, with the agents' reports
+ * @param incidents the failures that have ended such attempts
+ * @param lastVerdicts which pods the agents had declared failed at the group's last evaluation
+ */
 record ObservedAgents(CurrentEpoch epoch, IncidentTracker incidents, Supplier<Verdicts> lastVerdicts, long nowNanos)
         implements Agents {
 

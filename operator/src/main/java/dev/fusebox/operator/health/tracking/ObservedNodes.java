@@ -9,7 +9,10 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Answers the recovery table's questions about nodes from the operator's watches, at one monotonic time. */
+/**
+ * Gives the rules for a job's recovery their view of the cluster's nodes and node Leases, by which they tell a dead
+ * node from a failed pod. It answers from the operator's watches, at one monotonic time.
+ */
 record ObservedNodes(ClusterFacts facts, Function<String, NodeState> states, long nowNanos) implements Nodes {
     @Override
     public Collection<NodeFact> all() {

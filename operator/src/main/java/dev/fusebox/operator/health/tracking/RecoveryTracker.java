@@ -31,8 +31,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Asks the {@link RecoveryTable} at each evaluation of a group how its job recovers, and keeps the table's state and
- * latest actions. The group's controller, the repair planner and the status read them here. Not thread-safe.
+ * Drives the recovery of one FailureGroup's job. Each time the operator evaluates the group, this class gathers the
+ * facts, asks the {@link RecoveryTable} whether to restart the commands, replace a pod or give up, and keeps the
+ * table's state and latest actions. The group's controller, the repair planner and the status read them here. Not
+ * thread-safe.
+ *
+ * <p>An epoch is one attempt of the job's commands to run together, and an incident records the failure that ended one.
+ * In each pod, a Fusebox agent reports to the operator, and a supervisor, {@code fusebox-run}, runs the command.
  */
 public final class RecoveryTracker {
     private final CurrentEpoch epoch;
@@ -52,9 +57,10 @@ public final class RecoveryTracker {
     private Actions actions = Actions.NONE;
 
     /**
-     * Creates a tracker that continues from the stored attempts.
+     * Creates a tracker that continues from the attempts that the status has stored. {@code barrier} knows which
+     * commands of the last epoch have not ended, and {@code fence} until when they may run.
      *
-     * @param verdicts what the members had concluded about each other at the last evaluation
+     * @param verdicts which pods the agents had declared failed at the last evaluation
      */
     public RecoveryTracker(
             CurrentEpoch epoch,
@@ -85,14 +91,17 @@ public final class RecoveryTracker {
         return changed;
     }
 
-    /** Records that the status has a hand-over in that epoch. */
+    /**
+     * Records that the status now stores the decision, made in that epoch, to leave the job to its workload's
+     * controller. Commands may go on without Fusebox only after that, so that a new leader knows of them.
+     */
     public void handOverStored(long number) {
         if (number == epoch.number()) {
             state = state.afterHandOverStored();
         }
     }
 
-    /** Records a member's report about the job's progress in the current epoch. */
+    /** Records an agent's report about the job's progress in the current epoch. */
     public void progressReported(ProgressReport report, long nowNanos) {
         limits.progressReported(report);
         state = state.afterReport(report, nowNanos);
@@ -124,7 +133,10 @@ public final class RecoveryTracker {
         return actions.epochWaitsFor();
     }
 
-    /** Tells the epoch that has just begun how the one before it ended, and what agents have learnt about pauses. */
+    /**
+     * Tells the epoch that has just begun how the one before it ended, and how long the job's healthy pauses can be, so
+     * that agents do not take them for hangs.
+     */
     public void epochBegins(long previous, Evaluation now) {
         Observation seen = observe(now, List.of());
         epoch.members().announce(incidents.firstError(previous), incidents.blame(!lastRunHadSteps(seen.commands())));
@@ -134,8 +146,9 @@ public final class RecoveryTracker {
     }
 
     /**
-     * A supervisor before 0.6.0 counts each failure that the roster blames on it, and cannot tell that the job got
-     * further. When the program reports steps, the roster therefore blames no pod.
+     * Returns whether the new epoch's supervisors are told that no pod was at fault. A supervisor older than 0.6.0
+     * counts each failure of its pod against its limit on restarts, and cannot tell that the job got further. So when
+     * the program reports training steps, and the user has set no limit, the operator does the counting alone.
      */
     private boolean lastRunHadSteps(Commands commands) {
         return state.attempts()
@@ -146,7 +159,7 @@ public final class RecoveryTracker {
                 && commands.userLimit() == 0;
     }
 
-    /** Returns the message for each command that a label wraps, by pod UID. */
+    /** Returns the message for each supervisor that the label {@code fusebox.dev/run} has added, by pod UID. */
     public Map<String, RunAdvice> advice(Evaluation now) {
         return AdviceComposer.compose(
                 observe(now, List.of()), actions, epoch.reports().agentStates());
