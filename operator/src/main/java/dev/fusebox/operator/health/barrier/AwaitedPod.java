@@ -8,10 +8,11 @@ import java.util.stream.Collectors;
 
 /**
  * A pod that keeps a job from starting its next attempt (epoch), with the reason that the group's status and the pods'
- * logs show. Either the pod's command of the last epoch may still run, or its supervisor, {@code fusebox-run}, is not
- * yet ready to start the next command.
+ * logs show. Either the pod's command, the job's process, may still run from the last epoch, or {@code fusebox-run},
+ * the supervisor that starts and kills the command, is not yet ready to start the next one. The operator learns both
+ * from the Fusebox agent in the pod.
  *
- * @param name the pod's name, or a phrase that stands for pods whose names this operator does not know
+ * @param name the pod's name, or a phrase that stands for deleted pods that only an earlier leader of the operator knew
  */
 public record AwaitedPod(String name, Reason reason) {
     /** Why a pod is awaited. */
@@ -22,9 +23,15 @@ public record AwaitedPod(String name, Reason reason) {
         SLOW_TO_END("the command has outlasted its --grace; see the pod's log", false),
         /** The pod is being deleted, and its grace period has not run out. */
         TERMINATING("the pod terminates, and its command may save until the deletion deadline", true),
-        /** The pod is out of contact. Its supervisor kills the command by itself, but that time has not yet come. */
+        /**
+         * The pod is out of contact. Its supervisor kills the command by itself a fixed time after the last contact
+         * (the fence time), which has not yet passed.
+         */
         FENCED("the command may still run, until the fence time has passed", true),
-        /** The pod is out of contact, and no other member has confirmed that the job stopped, so it may work on. */
+        /**
+         * The pod is out of contact, and no other member has confirmed that the job stopped. The pods may be cut off
+         * from the operator together, and still be working.
+         */
         UNWITNESSED(
                 "the command may still run, and no member can tell; delete the pod by force once it has ended", true),
         NOT_STARTED("the application's container has not started", true),
@@ -32,7 +39,10 @@ public record AwaitedPod(String name, Reason reason) {
         PAUSED("fusebox-run pauses after repeated failures", true);
 
         private final String text;
-        /** Whether the other pods' supervisors may wait for this reason beyond their timeout, {@code --wait}. */
+        /**
+         * A supervisor gives up when no epoch begins within its option {@code --wait}. If true, time spent waiting for
+         * this reason does not count against that limit.
+         */
         private final boolean exemptFromWait;
 
         Reason(String text, boolean exemptFromWait) {

@@ -17,8 +17,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Tells the pods of a group why their job has not started its next attempt (epoch) yet. Each pod's agent passes the
- * reason to its supervisor, {@code fusebox-run}, which logs it while it waits to start the job's command.
+ * Tells the pods of a group why their job has not started its next attempt (epoch) yet. That wait, until the old
+ * processes have ended and all pods are ready, is called the barrier. Each pod's Fusebox agent passes the reason to its
+ * supervisor, {@code fusebox-run}, which logs it while it waits to start the job's command.
  *
  * <p>The message also says that the last epoch is over. When an agent has missed that end, its command would otherwise
  * keep running, and so hold up the next epoch. Not thread-safe; time is an argument.
@@ -31,8 +32,8 @@ public final class BarrierMessages {
     private static final long PERIOD_NANOS = 1_000_000_000L;
 
     /**
-     * How long a reason is kept, for each pod of the group: 10 s with 1000 pods. A new reason costs a message to every
-     * pod, so a larger group changes it less often.
+     * A reason is shown for at least this time multiplied by the number of pods, so for 10 s with 1000 pods. A new
+     * reason costs a message to every pod, so a larger group changes it less often.
      */
     private static final long REASON_NANOS_PER_POD = 10_000_000L;
 
@@ -58,7 +59,10 @@ public final class BarrierMessages {
         sent.remove(uid);
     }
 
-    /** Records the members of the running epoch, so that a later message can say whether too many have finished. */
+    /**
+     * Records the members of the running epoch, so that a later message can say whether so many of them have completed
+     * their work that the job cannot restart.
+     */
     public void members(Set<String> members, GroupPods pods) {
         finished.update(members, pods);
     }

@@ -11,9 +11,9 @@ import java.util.Set;
  * What {@link CommandDeadlines} remembers about one pod's command, the job's process under {@code fusebox-run}. The
  * entry exists from the moment at which the command may have started until it is known to have ended.
  *
- * <p>A command belongs to one attempt of the job, an epoch. When that epoch ends for the pod, the command may go on for
- * the fence time, after which {@code fusebox-run} has killed it. When the pod is deleted, the command may also use the
- * pod's grace period to save a checkpoint. Times are monotonic.
+ * <p>A command belongs to one attempt of the job, an epoch. When that epoch ends for the pod, {@code fusebox-run} kills
+ * the command within a known time, the fence time, even if the pod is cut off. When the pod is deleted, the command may
+ * also use the pod's grace period to save a checkpoint. Times are monotonic.
  */
 final class Command {
     /** Stands for a deadline that is not set, and so holds nothing up. */
@@ -33,19 +33,29 @@ final class Command {
 
     boolean podIsGone;
 
-    /** When the fence time began, which is normally when the epoch ended for the pod; empty while it is a member. */
+    /**
+     * When the fence time began, which is normally when the epoch ended for the pod; empty while the pod takes part in
+     * the epoch.
+     */
     Optional<Long> fenceStartNanos = Optional.empty();
 
     /**
-     * Since when the pod is certain to end its command, even if no message reaches it. The usual proof is a witness: a
-     * member that the pod must keep hearing, and that has ended the epoch or dropped the pod.
+     * Since when the pod is certain to end its command, even if no message reaches it. A pod ends its command when
+     * another member stops sending it heartbeats. So the usual proof is a witness: a member that has ended the epoch,
+     * or dropped the pod from it.
      */
     Optional<Long> witnessedNanos = Optional.empty();
 
-    /** Whether the pod is gone, or is ending while a new pod has arrived. The group then waits for no witness. */
+    /**
+     * Whether the pod is gone, or is ending while a new pod has arrived. Kubernetes has then given the pod up, and the
+     * job restarts without waiting for a witness, at the risk of an overlap.
+     */
     boolean leftToKubernetes;
 
-    /** The command's hard lease: how long after the pod's last confirmed contact it is killed. 0 if none is known. */
+    /**
+     * The command's hard lease: how long after the pod's last answer from its peers or the operator the command is
+     * killed, even during a save. 0 if none is known.
+     */
     int heldMilliseconds;
 
     /**
@@ -60,7 +70,10 @@ final class Command {
      */
     boolean containerRan;
 
-    /** The UIDs of the pods that this pod still had to hear when its epoch ended. Only they can be its witnesses. */
+    /**
+     * The UIDs of the pods whose heartbeats this pod still expected when its epoch ended. Only they can be its
+     * witnesses.
+     */
     Set<String> possibleWitnesses = Set.of();
 
     Command(PodFact pod, long epoch) {

@@ -19,13 +19,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Holds up a job's next attempt (epoch) until all its pods can start together, so that all ranks load the same
- * checkpoint and none meets an old process.
+ * Holds up a job's next attempt (epoch) until all its pods can start together, so that all its processes load the same
+ * checkpoint and none meets a process of the last attempt. This wait is called the barrier.
  *
  * <p>In each pod a supervisor, {@code fusebox-run}, starts the job's command once per epoch. The barrier opens when the
  * supervisor of each future member waits for the epoch, and no command of an earlier epoch can still run. Pods without
- * a supervisor pass at once. The barrier needs only the pods and their agents' reports, so a new leader of the operator
- * can continue it. Not thread-safe; time is an argument.
+ * a supervisor pass at once. The barrier needs only the pods and the reports of their Fusebox agents, so a new leader
+ * of the operator can continue it. Not thread-safe; time is an argument.
  */
 public final class CommandBarrier {
     /**
@@ -48,11 +48,15 @@ public final class CommandBarrier {
         this.deadlines = deadlines;
     }
 
+    /** Returns the object that says until when each pod's old command may still run. */
     public Fence fence() {
         return deadlines;
     }
 
-    /** Starts or stops the timer of each pod's supervisor. Call once per evaluation, before the queries. */
+    /**
+     * Records since when each absent supervisor has been awaited. Call once per evaluation of the group, before the
+     * queries.
+     */
     public void update(Evaluation now) {
         nowNanos = now.nowNanos();
         Set<String> expected =
@@ -71,9 +75,9 @@ public final class CommandBarrier {
     }
 
     /**
-     * Returns whether the pod may be a member of the next epoch. A pod whose old command runs may not. When a container
-     * has run without its supervisor reporting until the pod is overdue, the pod is admitted like one without a
-     * supervisor.
+     * Returns whether the pod may be a member of the next epoch. A pod whose old command runs may not. When the
+     * supervisor has not reported within {@link #SUPERVISOR_START_NANOS} although its container runs, the pod is
+     * admitted like one without a supervisor, because its script may never call {@code fusebox-run}.
      */
     public boolean admits(PodFact pod) {
         if (isExpected(pod)) {
@@ -104,14 +108,15 @@ public final class CommandBarrier {
     /**
      * Returns the pods that the next epoch waits for.
      *
-     * @param eligible the pods that could be members, as far as their agents are concerned
+     * @param eligible the pods that could be members, because their agents are connected and report no failure
      */
     public List<AwaitedPod> awaited(List<PodFact> eligible, int minMembers) {
         List<PodFact> admitted = eligible.stream().filter(this::admits).toList();
         List<AwaitedPod> awaited = new ArrayList<>(deadlines.awaited(PodUids.uids(admitted)));
         Set<String> named = awaited.stream().map(AwaitedPod::name).collect(Collectors.toCollection(HashSet::new));
         for (PodFact pod : eligible) {
-            // When a pod is overdue, it holds up the epoch only if the group has too few members without it.
+            // When a pod's supervisor has had its time to start, the pod holds up the epoch only if the group has too
+            // few members without it.
             boolean holdsUp = isExpected(pod) && !admits(pod) && (!isOverdue(pod) || admitted.size() < minMembers);
             if (holdsUp && named.add(pod.name())) {
                 awaited.add(new AwaitedPod(pod.name(), whyNotWaiting(pod)));

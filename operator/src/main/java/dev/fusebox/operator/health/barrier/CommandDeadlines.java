@@ -30,18 +30,19 @@ import java.util.stream.Stream;
 
 /**
  * Works out until when each pod of a group may still run its command, the job's process, so that the job's next attempt
- * (epoch) never runs beside the last one. This is the {@link Fence} of one group.
+ * (epoch) never runs beside the last one. The pod's supervisor, {@code fusebox-run}, lets the command run only while
+ * the pod's Fusebox agent hears the other members, which renews the command's lease. Once the epoch ends or the pod is
+ * cut off, the command is killed within the fence time: a detection timeout plus the grace from SIGTERM to SIGKILL.
  *
- * <p>A command is tracked from the beginning of its epoch, because the report of its start can be lost. It is dropped
- * when its kubelet or its supervisor, {@code fusebox-run}, reports its end. Without such a report, the operator first
- * needs a witness: a member that the pod must keep hearing, and that has ended the epoch or dropped the pod. The
- * command may then run until the latest of three times: the end of the command's lease, after which the supervisor has
- * killed it; the end of the grace period in which a deleted pod may save; and shortly after the pod's agent last
- * reported it as running. In a group with a hard lease, {@link ConfirmedContacts} gives a time that replaces the first
- * two.
+ * <p>A command is tracked from the beginning of its epoch, because the report of its start can be lost, until its
+ * kubelet or supervisor reports its end. Without that report the operator needs a witness, because pods that are cut
+ * off together go on working. A witness is a member that has ended the epoch or dropped the pod, which the pod must
+ * notice. The command may then run until the latest of three times: the end of its lease; the end of the grace period
+ * in which a deleted pod may save; and shortly after its agent last reported it as running.
  *
- * <p>The argument is in docs/develop/fence.md. The state changes only with a {@link FenceInput}, and with the agents'
- * two messages about contacts. Not thread-safe; time is an argument.
+ * <p>A group that replaces lost pods also has a hard lease, which replaces the first two times: the command is killed a
+ * fixed time after its peers or the operator last answered the pod (confirmed a contact), whatever its grace. The
+ * argument is in docs/develop/fence.md. Not thread-safe; time is an argument.
  */
 public final class CommandDeadlines implements Fence {
     /** How long a report that a command runs stays valid. An agent repeats it every second after the epoch's end. */
@@ -59,10 +60,10 @@ public final class CommandDeadlines implements Fence {
     private Detection detection = Detection.getDefaultInstance();
     /** The hard lease that the spec asks for; 0 for none. */
     private int hardLeaseMilliseconds;
-    /** The newest revision of the current epoch that a pod reports. */
+    /** The newest revision of the current epoch's roster (list of members) that a pod reports. */
     private long reportedRevision;
 
-    /** How long a command of this epoch can run on after its pod has lost contact, by the supervisors' reports. */
+    /** The longest fence time that the supervisors of this epoch have reported. */
     private FenceTime fenceTime = FenceTime.NONE;
     /** Whether any supervisor of the group has reported, to this leader or the last. */
     private boolean supervised;
@@ -73,7 +74,7 @@ public final class CommandDeadlines implements Fence {
 
     private long nowNanos;
     private Map<String, Long> suspectedSinceNanos = new HashMap<>();
-    /** When the fence learnt that a failure or a leave had ended the current epoch, which is called its burn. */
+    /** When this class learnt that the current epoch had ended, which is called its burn. */
     private Optional<Long> burntNanos = Optional.empty();
 
     public CommandDeadlines(String group, Optional<StoredFence> stored, AgentStates agentStates, long nowNanos) {
@@ -85,8 +86,6 @@ public final class CommandDeadlines implements Fence {
         this.evidence = new CommandEvidence(group, agentStates);
         this.supervised = stored.isPresent();
     }
-
-    // ---- answers ----
 
     @Override
     public long mayRunUntilNanos(String uid) {
@@ -154,10 +153,7 @@ public final class CommandDeadlines implements Fence {
         return Math.max(Math.max(leaseEndNanos, saveEndNanos), reportedRunningUntilNanos(pod.uid()));
     }
 
-    /**
-     * Returns what the operator's next leader needs to continue the fence. It also names the pods whose supervisors
-     * only wait, because the next epoch may begin without another status write.
-     */
+    /** Returns what the operator's next leader needs to know of the commands that may still run. */
     public Optional<StoredFence> toStore(GroupPods pods) {
         if (!supervised) {
             return Optional.empty();
@@ -165,6 +161,7 @@ public final class CommandDeadlines implements Fence {
         List<Command> open = commands.values().stream()
                 .filter(command -> command.fenceStartNanos.isEmpty() || nowNanos < mayRunUntilNanos(command.uid()))
                 .toList();
+        // Pods whose supervisors only wait are stored too, because the next epoch may begin without a status write.
         return succession.toStore(
                 Stream.concat(
                                 open.stream().map(command -> command.pod),
@@ -180,13 +177,11 @@ public final class CommandDeadlines implements Fence {
                 awaitsUnseenPod());
     }
 
-    /**
-     * Returns the pods whose commands may still run, except the members of the next epoch. A member needs no deadline,
-     * because its agent acknowledges a new epoch only once the old command has ended.
-     */
+    /** Returns the pods whose commands may still run, except the members of the next epoch. */
     List<AwaitedPod> awaited(Set<String> next) {
         List<AwaitedPod> awaited = new ArrayList<>();
         commands.forEach((uid, command) -> {
+            // A member needs no deadline: its agent accepts a new epoch only once the old command has ended.
             if (!next.contains(uid) && nowNanos < mayRunUntilNanos(uid)) {
                 awaited.add(new AwaitedPod(command.pod.name(), whyItMayRun(command)));
             }
@@ -197,12 +192,10 @@ public final class CommandDeadlines implements Fence {
         return awaited;
     }
 
-    /**
-     * Returns whether a pod that only the last leader knew may still run its command. In a group with a hard lease, the
-     * time is also computed from the spec: the last leader may have deleted a pod by force at once, and if the workload
-     * has since replaced all other pods, no supervisor reports a fence time.
-     */
+    /** Returns whether a pod that only the last leader knew may still run its command. */
     private boolean awaitsUnseenPod() {
+        // Under a hard lease, the last leader may have deleted a running pod by force. When all other pods were
+        // replaced since, no supervisor reports a fence time, so the time is also computed from the spec.
         int lease = Math.max(hardLeaseMilliseconds, contacts.longestHeldMilliseconds());
         long assumedNanos = lease == 0 || !supervised
                 ? 0
@@ -235,12 +228,10 @@ public final class CommandDeadlines implements Fence {
         return Math.max(leaseEndNanos(command), command.saveEndNanos);
     }
 
-    /**
-     * Returns when the supervisor has killed the command because the command's lease was not renewed. When the witness
-     * came late, the fence time counts from half a detection timeout before the witness at the earliest, because the
-     * pod may have been working until then.
-     */
+    /** Returns when the supervisor has killed the command because the command's lease was not renewed. */
     private long leaseEndNanos(Command command) {
+        // When the witness came late, the fence time counts from half a detection timeout before the witness at the
+        // earliest, because the pod may have been working until then.
         long earliestNanos = command.witnessedNanos
                 .map(at -> at - fenceTime.timeoutNanos() / 2)
                 .orElse(PAST);
@@ -253,10 +244,7 @@ public final class CommandDeadlines implements Fence {
         return Math.max(fenceTime.nanos(), succession.fenceNanos());
     }
 
-    /**
-     * Returns when the hard lease has killed the command; empty if that is unknown. The last answers of a majority of
-     * the pod's witnesses give the earlier time. Without them, a single witness gives a later one.
-     */
+    /** Returns when the hard lease has killed the command, by {@link ConfirmedContacts}; empty if that is unknown. */
     private Optional<Long> hardLeaseEndNanos(Command command) {
         if (command.fenceStartNanos.isEmpty()) {
             return Optional.empty();
@@ -275,7 +263,7 @@ public final class CommandDeadlines implements Fence {
                 .orElse(PAST);
     }
 
-    /** Returns the time of the attached agent's last message, unless that came before the end of its epoch. */
+    /** Returns the time of the connected agent's last message, unless that came before the end of its epoch. */
     private Optional<Long> lastHeardNanos(String uid) {
         long fenceStartNanos = Optional.ofNullable(commands.get(uid))
                 .flatMap(c -> c.fenceStartNanos)
@@ -286,8 +274,6 @@ public final class CommandDeadlines implements Fence {
                 .map(AgentStates.Connection::lastMessageNanos)
                 .filter(at -> at >= fenceStartNanos);
     }
-
-    // ---- input ----
 
     /**
      * Returns whether the operator may confirm the pod's contact, which renews its hard lease, and if so records it.
@@ -304,7 +290,7 @@ public final class CommandDeadlines implements Fence {
         return confirms;
     }
 
-    /** Records a witness's report that it has confirmed a pod's contact for the last time. */
+    /** Records a member's report that it has confirmed a pod's contact for the last time. */
     public void onLastAnswer(String witness, LastAnswer last, long atNanos) {
         contacts.onLastAnswer(witness, last, atNanos);
     }
@@ -400,10 +386,7 @@ public final class CommandDeadlines implements Fence {
         }
     }
 
-    /**
-     * Gives the command of a terminating pod its grace period to save. When both the pod's agent and its node are out
-     * of contact, no save begins, because a pod learns of its deletion only from the operator or its kubelet.
-     */
+    /** Gives a terminating pod its grace period to save, if its agent or its kubelet can learn of the deletion. */
     private void followDeletion(Command command, FenceInput input) {
         PodFact pod = command.pod;
         pod.command()
@@ -443,16 +426,15 @@ public final class CommandDeadlines implements Fence {
         }
     }
 
-    /**
-     * Returns since when the pod is certain to end its command; empty while that is open. No witness is needed when the
-     * supervisor reports that it is idle, when the machine is off, or under fate None, where commands have no lease.
-     */
+    /** Returns since when the pod is certain to end its command; empty while that is open. */
     private Optional<Long> witnessedNanos(Command command, FenceInput input) {
         String uid = command.uid();
         Supervisor supervisor = evidence.supervisor(command.pod);
         boolean idle = supervisor != Supervisor.RUNNING
                 && supervisor != Supervisor.EXPECTED
                 && lastHeardNanos(uid).isPresent();
+        // No witness is needed when the supervisor reports that no command runs, when the machine is off, or under fate
+        // None, where a failure stops no other member and commands have no lease.
         if (idle || input.nodeOf(command.pod) == NodeState.OFF || input.spec().fate() == Fate.NONE) {
             return command.fenceStartNanos;
         }
@@ -469,17 +451,13 @@ public final class CommandDeadlines implements Fence {
         return evidence.supervisor(command.pod) == Supervisor.ENDED || nowNanos >= endNanos(command);
     }
 
-    /**
-     * Sets the deadlines of a command whose pod object has disappeared, as in a deletion by force.
-     *
-     * <p>When the supervisor hears of that deletion, it needs the fence time once more. When it does not, it takes the
-     * kubelet's SIGTERM for an ordinary deletion, and lets its command save for the pod's grace period. When the node
-     * is not ready, its kubelet is assumed to have missed the deletion, so only the fence time counts.
-     */
+    /** Sets the deadlines of a command whose pod object has disappeared, as in a deletion by force. */
     private void onPodGone(Command command, FenceInput input) {
         if (!command.podIsGone) {
             command.podIsGone = true;
             command.leftToKubernetes = true;
+            // When the supervisor hears of the forced deletion, it ends the command, which can take the whole fence
+            // time from now.
             if (command.fenceStartNanos.isEmpty()
                     || (nowNanos < command.saveEndNanos
                             && hardLeaseEndNanos(command).isEmpty())) {
@@ -487,6 +465,8 @@ public final class CommandDeadlines implements Fence {
                 suspectedSinceNanos.remove(command.uid());
             }
         }
+        // When the supervisor gets only the kubelet's SIGTERM, it lets its command save for the pod's grace period. A
+        // kubelet whose node is not ready is assumed to have missed the deletion.
         if (input.nodeOf(command.pod) != NodeState.READY
                 || command.pod.command().terminated()) {
             command.saveEndNanos = PAST;
@@ -496,11 +476,7 @@ public final class CommandDeadlines implements Fence {
         }
     }
 
-    /**
-     * Shortens the wait for an unreachable member: its fence time counts from when its peers first suspected it,
-     * because it had lost contact by then. The start moves back to at most half a detection timeout before the burn,
-     * because a silent member may still have heard of the burn, and then uses its whole grace.
-     */
+    /** Counts an unreachable member's fence time from its peers' first suspicion, when it had already lost contact. */
     private void countFromSuspicions(List<Suspicion> suspicions) {
         Map<String, Long> before = suspectedSinceNanos;
         suspectedSinceNanos = new HashMap<>();
@@ -509,6 +485,8 @@ public final class CommandDeadlines implements Fence {
             suspectedSinceNanos.put(suspicion.uid(), sinceNanos);
             Command command = commands.get(suspicion.uid());
             if (command != null && suspicion.verdict() == VerdictKind.UNREACHABLE && burntNanos.isPresent()) {
+                // The start moves back to at most half a detection timeout before the burn, because a silent member may
+                // still have heard of the burn, and then uses its whole grace.
                 long silentNanos = Math.max(sinceNanos, burntNanos.get() - fenceTime.timeoutNanos() / 2);
                 command.fenceStartNanos = command.fenceStartNanos.map(over -> Math.min(over, silentNanos));
             }

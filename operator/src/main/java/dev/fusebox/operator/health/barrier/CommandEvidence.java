@@ -44,9 +44,9 @@ record CommandEvidence(String group, AgentStates agentStates) {
     }
 
     /**
-     * Returns whether the pod's supervisors wait, and will start no command without the epoch's hard lease, by which
-     * they kill the command when the pod loses contact. Supervisors up to release 0.4.0 do not promise that; they are
-     * recognised by not stating {@code --on-join}.
+     * Returns whether the pod's supervisors wait, and will start no command without the epoch's hard lease: a fixed
+     * time after the pod's last contact at which they kill the command. Supervisors up to release 0.4.0 do not promise
+     * that. They are recognised by their reports, which lack the value of the option {@code --on-join}.
      */
     boolean waitsForHardLease(PodFact pod) {
         return supervisor(pod) == Supervisor.WAITING
@@ -61,9 +61,9 @@ record CommandEvidence(String group, AgentStates agentStates) {
      * Returns whether the supervisor or the kubelet has proved that the command ended. The pod's phase alone is no
      * proof, because Kubernetes' pod garbage collector also sets it while the container may run.
      *
-     * <p>An idle supervisor is proof only once its agent knows that the epoch is over, because it could otherwise still
-     * start the command. A terminated container is proof only if the kubelet cannot have restarted it unseen: it
-     * terminated after the epoch, or its pod has finished and does not restart it.
+     * <p>A supervisor that runs no command is proof only once its agent knows that the epoch is over, because it could
+     * otherwise still start the command. A terminated container is proof only if the kubelet cannot have restarted it
+     * unseen: it terminated after the epoch, or its pod has finished and does not restart it.
      */
     boolean hasEnded(Command command) {
         PodFact pod = command.pod;

@@ -15,14 +15,16 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Computes when the command of an unreachable pod must have been killed under the hard lease, so that a job can restart
- * without the pod after about 30 s instead of its whole grace period.
+ * Computes when the job's process (the command) in an unreachable pod must have been killed, in a group that replaces
+ * lost pods. The job can then restart without the pod after about 30 s, instead of after the pod's whole grace period.
  *
- * <p>Under the hard lease, the pod's supervisor, {@code fusebox-run}, kills the job's command a fixed time after the
- * pod's last confirmed contact. A contact is confirmed when the operator answers the pod's agent, or when half of the
- * pod's witnesses do, which are the members that it watches or is watched by. This class records the operator's own
- * answers, and the last answer that each witness reports once it has stopped answering. Together they give the latest
- * possible time of the last contact. The proof is in docs/develop/fence.md. Not thread-safe; time is an argument.
+ * <p>In such a group, the pod's supervisor, {@code fusebox-run}, kills the command a fixed time after the pod's last
+ * confirmed contact. That time is the hard lease. The pod's Fusebox agent keeps asking for confirmation, and has it
+ * when the operator answers, or half of the pod's witnesses do: the members with which it exchanges heartbeats. A
+ * witness stops answering once its epoch (the job's current attempt) has ended, or goes on without the pod. This class
+ * records the operator's own answers, and the last answer that each witness reports once it has stopped answering.
+ * Together they give the latest possible time of the last contact. The proof is in docs/develop/fence.md. Not
+ * thread-safe; time is an argument.
  */
 public final class ConfirmedContacts {
     /** The hard lease of a group whose detection timeouts are no longer than this. */
@@ -31,7 +33,10 @@ public final class ConfirmedContacts {
     private static final long MARGIN_NANOS = 1_000_000_000L;
 
     private final Map<String, Contacts> byPod = new HashMap<>();
-    /** When this leader began to track the group. No earlier leader or group of this name confirms a contact later. */
+    /**
+     * When this leader of the operator began to track the group. No earlier leader or group of this name confirms a
+     * contact later.
+     */
     private final long startNanos;
 
     private int longestHeldMilliseconds;
@@ -67,9 +72,10 @@ public final class ConfirmedContacts {
     }
 
     /**
-     * Returns the group's hard lease, or 0 unless the group enforces {@code remediation.replace} and its members share
-     * their fate. It is never shorter than a detection timeout, because the group tolerates an agent's absence for that
-     * long.
+     * Returns the group's hard lease, or 0 for none. A group has one if it enforces {@code remediation.replace}, and
+     * its {@code fate} is not None, so that one member's failure stops the others. The hard lease is at least as long
+     * as each detection timeout, because otherwise it would kill a command during a silence that the group still
+     * tolerates.
      */
     public static int hardLeaseMilliseconds(GroupSpec spec, Detection detection) {
         RemediationPolicy policy = spec.remediation();
@@ -87,8 +93,8 @@ public final class ConfirmedContacts {
 
     /**
      * Returns how long after a single witness has stopped answering a pod its command has been killed. Pods that are
-     * cut off together confirm each other's contacts for up to one hard lease, until they miss the witness and end
-     * their epoch. The last of those contacts lasts for a second hard lease.
+     * cut off together confirm each other's contacts for up to one hard lease, until the witness's silence makes them
+     * end their epoch. The last of those contacts lasts for a second hard lease.
      */
     static long afterWitnessNanos(int leaseMilliseconds) {
         return leaseMilliseconds * 1_000_000L + fenceNanos(leaseMilliseconds);

@@ -5,8 +5,8 @@ import java.util.Optional;
 
 /**
  * Answers until when a pod's command, the job's process under {@code fusebox-run}, may still run, even if the pod
- * cannot be reached. The operator asks before it restarts a job or deletes a pod by force, because two processes with
- * the same rank can overwrite each other's checkpoints.
+ * cannot be reached. The operator asks before it restarts a job or deletes a pod by force, because an old process and
+ * its replacement can overwrite each other's checkpoints. Making sure that the old one has stopped is called fencing.
  *
  * <p>An answer is possible because {@code fusebox-run} kills the command by itself when its pod loses contact with the
  * other members. docs/develop/fence.md has the argument. No call changes an answer. Times are monotonic.
@@ -19,9 +19,9 @@ public interface Fence {
     boolean mayHaveStarted(String uid);
 
     /**
-     * Returns whether the pod's command must end by itself once the group goes on without the pod, or has ended. That
-     * takes a witness: a member in contact with the operator that the pod must keep hearing. Without one, the pods may
-     * be cut off from the operator together, and still be working.
+     * Returns whether the pod's command is certain to end by itself once the job stops, or goes on without the pod.
+     * That takes a witness: a member that is in contact with the operator, and whose silence would make the pod end its
+     * command. Without one, the pods may be cut off from the operator together, and still be working.
      */
     boolean hasWitness(String uid);
 
@@ -32,7 +32,7 @@ public interface Fence {
     boolean coversForcedDeletion(String uid);
 
     /**
-     * Returns until when the program of a pod on a dead node may run, for {@code remediation.forceDelete}. This needs
+     * Returns until when the process of a pod on a dead node may run, for {@code remediation.forceDelete}. This needs
      * no witness, because a user who sets that field accepts the risk of an overlap.
      */
     long onDeadNodeUntilNanos(PodFact pod, Silence silence);
@@ -40,7 +40,7 @@ public interface Fence {
     /**
      * What is known of a pod that the other members cannot reach.
      *
-     * @param confirmedNanos when the failed peer probes of enough members confirmed that the pod is unreachable
+     * @param confirmedNanos when enough members had tried to reach the pod, and failed
      * @param toldNanos the latest time at which the pod can have learnt of its deletion; empty if it cannot know
      */
     record Silence(long confirmedNanos, Optional<Long> toldNanos) {}

@@ -16,8 +16,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The state of a group that {@link CommandDeadlines} needs in each evaluation, beside the agents' reports, to work out
- * until when the job's processes may still run.
+ * What {@link CommandDeadlines} reads each time it works out until when a job's old processes (commands) may still run.
+ * The job restarts only after that time, so that old and new processes never overlap, which is called fencing. The
+ * reports of the Fusebox agents in the pods come separately.
  *
  * @param now the group's pods and the time
  * @param sent the messages to agents since the last input, which show the rosters (member lists) that pods may have
@@ -34,14 +35,14 @@ public record FenceInput(
     /**
      * The group's current epoch, which is one attempt of the job to run.
      *
-     * @param life the epoch's number, and whether it is forming, intact or over
+     * @param life the epoch's number, and whether its members still connect (forming), run (intact), or have stopped
      * @param inherited whether another leader of the operator began it
      * @param members pod UIDs; empty while a new leader has yet to learn them, and once the epoch is over
      * @param hasJoinedLate whether the member with that UID joined after the epoch began
-     * @param mayBeExcused whether running members may have been told to go on without a pod, so that its silence no
-     *     longer stops them
-     * @param hardLeaseMilliseconds how long after a pod's last confirmed contact its command is to be killed; 0 for no
-     *     hard lease
+     * @param mayBeExcused whether the members may have been told that the pod left as planned. A member ends its
+     *     command when a peer falls silent, but not when that peer has left, so such a pod's silence proves nothing
+     * @param hardLeaseMilliseconds how long after a pod's last answer from its peers or the operator its command is to
+     *     be killed, even during its grace period; 0 for no such limit
      * @param suspicions gives the members that agents report as suspected or failed
      */
     public record Epoch(

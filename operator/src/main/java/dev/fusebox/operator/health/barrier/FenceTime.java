@@ -6,12 +6,13 @@ import dev.fusebox.proto.v1.SupervisorReport;
 /**
  * The longest time for which a job's process can run on in a pod that has lost contact with its peers. The pod needs a
  * detection timeout to notice the loss. Its supervisor, {@code fusebox-run}, then sends SIGTERM, and SIGKILL after its
- * grace. The operator waits for this fence time before it restarts the job without the pod.
+ * option {@code --grace}. The operator waits for this time, the fence time, before it restarts the job without the pod,
+ * so that old and new processes never run together.
  *
- * @param reportedNanos the longest detection timeout plus the longest grace
+ * @param reportedNanos the longest detection timeout plus the longest grace among the group's pods
  * @param graceNanos the longest grace alone
- * @param hidesSilence whether an agent is of release 0.3.0. That release does not tell its supervisor of a silence
- *     shorter than a quarter of the timeout, so the kill can come that much later
+ * @param hidesSilence whether any pod's Fusebox agent is of release 0.3.0. That agent tells the supervisor that its
+ *     peers are silent only after a quarter of the timeout, so the kill can come that much later
  */
 record FenceTime(long reportedNanos, long graceNanos, boolean hidesSilence) {
     static final FenceTime NONE = new FenceTime(0, 0, false);

@@ -8,8 +8,9 @@ import java.util.Set;
 
 /**
  * Finds out whether a job can no longer restart, because too many of its pods have completed their work. No controller
- * starts a completed pod again, so the group would never reach {@code minMembers}. {@link BarrierMessages} tells the
- * remaining pods, which would otherwise keep waiting for a next attempt (epoch). Not thread-safe.
+ * starts a completed pod again, so the group would never again have the {@code minMembers} pods that a restart needs.
+ * {@link BarrierMessages} tells the remaining pods, which would otherwise keep waiting for a next attempt (epoch). Not
+ * thread-safe.
  */
 final class FinishedMembers {
     private final AgentStates agentStates;
@@ -28,7 +29,8 @@ final class FinishedMembers {
     }
 
     /**
-     * Records which members have finished. A terminating pod keeps the state that it had before its deletion.
+     * Records which members have finished. A terminating pod keeps the state that it had before its deletion, so an
+     * exit after the deletion does not count as completed work.
      *
      * @param current the UIDs of the epoch's members; empty once the epoch is over
      */

@@ -17,8 +17,9 @@ import java.util.stream.Collectors;
  *
  * <p>So each leader writes the pods that may run a command into the group's status, as a {@link StoredFence}. When the
  * next leader finds all of those pods, it waits for no other. When one is missing, or no record fits the job's current
- * attempt (epoch), it waits until the unknown pod's {@code fusebox-run} must have killed its command. The times are in
- * docs/develop/fence.md, "A new leader". Not thread-safe; time is an argument.
+ * attempt (epoch), it waits until the unknown pod's {@code fusebox-run} must have killed its command, which that
+ * supervisor does by itself when the pod loses contact with the job. The times are in docs/develop/fence.md, "A new
+ * leader". Not thread-safe; time is an argument.
  */
 final class Succession {
     /** Caches the hash under which the status stores each pod, by pod UID. */
@@ -30,8 +31,8 @@ final class Succession {
     private final Set<String> unseen;
 
     /**
-     * When the wait for unknown pods began: from then on, no such pod gets its command's lease renewed. Empty in an
-     * epoch that this leader began.
+     * When the wait for unknown pods began: from then on, no such pod gets its permission to run its command renewed.
+     * Empty in an epoch that this leader began.
      */
     private Optional<Long> sinceNanos;
 
@@ -68,7 +69,10 @@ final class Succession {
         hashes.keySet().retainAll(input.now().byUid().keySet());
     }
 
-    /** Returns whether a pod whose agent has never connected may run a command that began under another leader. */
+    /**
+     * Returns whether a pod whose Fusebox agent has never connected to this leader may run a command that began under
+     * another leader.
+     */
     boolean mayHaveStarted(PodFact pod) {
         return takesOver
                 && (isStored(pod.uid())
@@ -76,8 +80,8 @@ final class Succession {
     }
 
     /**
-     * Returns the hard lease that the last leader knew the pod's command to hold, or 0. A command with a hard lease is
-     * killed that long after its pod's last confirmed contact.
+     * Returns the hard lease that the last leader stored for the pod's command; 0 for none. A hard lease is the time
+     * from the pod's last answer from its peers or the operator until its command is killed.
      */
     int heldMilliseconds(String uid) {
         return isStored(uid) ? stored.orElseThrow().hardLeaseMilliseconds() : 0;

@@ -15,18 +15,19 @@ import java.util.stream.Stream;
  * Finds proof that an unreachable pod will stop its part of a job, although the operator cannot tell it to. Silence
  * alone is no proof, because pods that are cut off together still hear each other and go on working.
  *
- * <p>The proof comes from a witness: a member that has never left the job's current attempt (epoch), so that every
- * other member expects to keep hearing it. Once a witness has ended the epoch ("burnt its fuse") or dropped a pod, that
- * pod either learns of it or stops hearing the witness. In both cases the pod ends its own epoch and its command. One
- * instance serves one epoch; see docs/develop/fence.md, "The witness". Not thread-safe.
+ * <p>A pod ends its part in the job's current attempt (epoch), and with it the job's process (its command), when
+ * another member falls silent without having announced that it leaves. So the proof comes from a witness: a member that
+ * has never left the epoch. Once a witness reports that it has ended the epoch (a burn) or dropped a pod, that pod
+ * either learns of it or stops hearing the witness, and ends its command in both cases. One instance serves one epoch;
+ * see docs/develop/fence.md, "The witness". Not thread-safe.
  */
 final class WorkingWitnesses {
     private final GroupEpoch epoch;
     private final AgentStates agentStates;
 
     /**
-     * The members that all others know: those of the epoch's first roster, and those that have run a command in it. A
-     * pod that is cut off may never have learnt of any other member, and so would not miss it.
+     * The members that all others know: those of the epoch's first member list, and those that have run a command in
+     * it. A pod that is cut off may never have learnt of any other member, and so would not miss it.
      */
     private final Set<String> known = new HashSet<>();
 
@@ -85,9 +86,11 @@ final class WorkingWitnesses {
     }
 
     /**
-     * Returns whether the member had never left the epoch when its fuse burnt. When the report does not say, as with an
-     * older agent, one of three signs is enough: the agent was connected to this leader at the burn, the burn has a
-     * cause that a member that has left does not report, or the member's command of this epoch still runs.
+     * Returns whether the member had never left the epoch when it reported the burn. When the report does not say, as
+     * from an older Fusebox agent, one of three signs is enough. The agent was connected to this leader of the operator
+     * at the burn, which has therefore seen it take part. Or the burn's cause is the member's own isolation, or a peer
+     * that several members found unreachable; a member that has left reports neither. Or the member's command of this
+     * epoch still runs.
      */
     private boolean tookPart(String uid, ReceivedBurn burn) {
         GroupReport report = burn.report();
@@ -101,7 +104,7 @@ final class WorkingWitnesses {
                 || (agentStates.supervisors(uid).isRunning(epoch.getGroup()) && hasRun(uid));
     }
 
-    /** Returns whether the pod has had a rank in the epoch. */
+    /** Returns whether the pod was in the epoch's first member list, or has run a command in the epoch. */
     boolean knows(String uid) {
         return known.contains(uid);
     }

@@ -15,7 +15,7 @@ import java.util.Optional;
  * decides nothing. Pure; keeps nothing between evaluations.
  *
  * @param tookOver whether the group had an epoch under another leader of the operator, to which an agent may have been
- *     connected
+ *     connected. The text then says only that it has not reached the current leader
  */
 record AbsenceReason(AgentStates agentStates, boolean tookOver) {
     /** The port of the operator's Service, which the chart does not let a user change. */
@@ -34,7 +34,7 @@ record AbsenceReason(AgentStates agentStates, boolean tookOver) {
         return beforeAttachment(pod).or(() -> ofApplication(pod)).orElseGet(() -> ofAttachedAgent(pod, group));
     }
 
-    /** Returns the pods, with an explanation attached to each that takes no part in the intact epoch. */
+    /** Returns the pods, with an explanation attached to each that takes no part in the running epoch. */
     List<PodFact> diagnosed(List<PodFact> pods, EpochReports reports) {
         return pods.stream()
                 .map(pod -> reports.isPresent(pod.uid())

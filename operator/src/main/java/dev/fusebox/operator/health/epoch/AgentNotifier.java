@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * Decides which messages the operator sends to the Fusebox agents in a group's pods, and adds them to the output of the
- * current evaluation.
+ * current evaluation, which is one pass of the operator over the group.
  *
  * <p>There are four kinds. A roster lists the members and settings of the group's current attempt to run (epoch). A
  * fact tells the members what only Kubernetes knows, such as that a pod was deleted. A readiness rule says when the
@@ -70,9 +70,11 @@ public final class AgentNotifier {
 
     /**
      * Tells all members of pods that have ended, containers that have restarted, and nodes that were deleted. While the
-     * epoch is still forming, a restart is not reported as a failure, because no member depends on another yet.
+     * epoch is still forming, that is, its members still connect to each other, a restart is not reported as a failure,
+     * because no member depends on another yet.
      */
     public void sendPodFacts(Evaluation now) {
+        // A new leader of the operator does not know the members until their agents have reported.
         if (!epoch.takeover().isDone()) {
             earlyLeaves.clear();
             return;
@@ -82,8 +84,8 @@ public final class AgentNotifier {
         List<EndedMembers.End> ends = ended.update(now);
         for (EndedMembers.End end : ends) {
             PodFact pod = now.byUid().get(end.uid());
-            // When a member has failed and its pod is then deleted, no event is emitted, because the event would
-            // present the exit as a planned one.
+            // When a member has failed and its pod is then deleted, no Kubernetes event is emitted, because the event
+            // would present the exit as a planned one.
             if (members.contains(end.uid()) && (pod == null || !pod.ending() || !cases.isOpen(end.uid()))) {
                 end.how().event().ifPresent(now.events()::add);
             }
@@ -102,9 +104,12 @@ public final class AgentNotifier {
     }
 
     /**
-     * Returns the messages about a changed pod that must go out now, when the hub wants to put off the group's next
-     * evaluation. Empty if the evaluation itself must not wait: a member's pod has failed, finished or restarted, the
-     * job cannot go on without it, or it leaves while the epoch is forming or being taken over by a new leader.
+     * Returns the messages about a changed pod that must go out now if the group's next evaluation is put off, as it is
+     * while many pods of a large group change. They tell of a planned deletion, which peers would otherwise take for a
+     * failure.
+     *
+     * @return empty if the evaluation must not be put off: a member's pod has failed, finished or restarted, the job
+     *     cannot go on without it, or it leaves while the epoch is forming or being taken over by a new leader
      */
     public Optional<List<AgentPush>> aheadOfEvaluation(PodFact pod) {
         if (!epoch.members().contains(pod.uid()) || ended.contains(pod.uid()) || ended.saves(pod)) {
@@ -155,10 +160,13 @@ public final class AgentNotifier {
         boolean needsRoster =
                 switch (epoch.fuse()) {
                     case FORMING, INTACT -> true;
-                    // When the epoch has ended, a roster is sent only to cancel the restarts that its end would cause.
+                    // When an epoch ends, agents may restart their pods' containers, if their roster allows it. When it
+                    // ended only because a member completed its work, they get one more roster, which forbids that.
                     case BURNT -> members.spared();
                     case NONE -> false;
                 };
+        // A new leader first learns the members from the agents. An epoch is normally stored in the status before it is
+        // sent, so that two leaders cannot each start a part of the group.
         if (needsRoster && epoch.takeover().isDone() && epoch.persisted().maySend(epoch.number(), now.nowNanos())) {
             members.supersedeOtherLeaders(epoch.reports()::of);
             now.pushes().addAll(members.rostersDue(agentStates::isAttached));

@@ -15,7 +15,8 @@ import java.util.List;
 /**
  * The operator's record of a group's current epoch, which is one attempt of the group's pods to run together. An epoch
  * has a number, members, and a state that is called its fuse: forming while the members connect, intact while they
- * watch each other, and burnt once a failure has ended it.
+ * watch each other, and burnt once a failure has ended it (a burn). The operator learns of that state from the Fusebox
+ * agent in each pod.
  *
  * <p>This class holds that state and offers its transitions. Other classes, such as {@link EpochFormation} and
  * {@link EpochTakeover}, decide when a transition happens. Not thread-safe; time is an argument.
@@ -34,7 +35,7 @@ public final class CurrentEpoch {
     private EpochMembers members;
     private long burntNanos;
     private boolean inherited;
-    /** The value that the group's resume annotation had at the last burn. */
+    /** The value of the group's resume annotation when the last epoch ended. See {@link #awaitsResume}. */
     private String resumeAtBurn;
 
     public CurrentEpoch(
@@ -48,7 +49,7 @@ public final class CurrentEpoch {
         this.inherited = number > 0;
         this.fuse = stored.fuse();
         this.members = new EpochMembers(number, spec);
-        // The time of a stored burn is unknown, so the delay between a burn and the next epoch counts as over.
+        // The status does not say when its burn happened, so the short pause before the next epoch counts as over.
         this.burntNanos = nowNanos - NextEpoch.REFORM_DELAY_NANOS;
         this.resumeAtBurn = spec.resume();
         this.ended = new EndedMembers(this, agentStates);
@@ -128,10 +129,12 @@ public final class CurrentEpoch {
         return takeover;
     }
 
+    /** Returns what the API server has stored of the epoch, which limits when the next one may begin. */
     public PersistedEpoch persisted() {
         return persisted;
     }
 
+    /** Returns the surviving pods that {@code fate: RestartPods} replaces after a burn. */
     public PodReplacements replacements() {
         return replacements;
     }
@@ -181,14 +184,18 @@ public final class CurrentEpoch {
     }
 
     /**
-     * Combines the members' reports about each other. When the members are unknown, all candidates count as members.
+     * Combines the members' reports about each other. When a new leader does not know the members, the
+     * {@code candidates}, all pods that could be members, stand in for them.
      */
     public SuspicionAggregator suspicions(List<PodFact> candidates) {
         return new SuspicionAggregator(
                 groupEpoch(), isBurntWithoutRoster() ? uids(candidates) : members.uids(), agentStates);
     }
 
-    /** Returns the number of members; if there are no members, or {@code pods} is empty, the number of {@code pods}. */
+    /**
+     * Returns the job's size, for the account of the time that failures cost. That is the number of members, or of
+     * {@code pods} while no members are known, and 0 without pods.
+     */
     public int size(List<PodFact> pods) {
         return (pods.isEmpty() || members.isEmpty() ? pods : members.uids()).size();
     }

@@ -24,15 +24,19 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The class tracks every agent that may still hold the group, from any of the group's attempts to run (epochs). When
  * a dismissed agent reconnects and names the group again, the dismissal is repeated. A live pod that the selector
- * matches is never dismissed, even if the current epoch leaves it out. Not thread-safe; time is an argument.
+ * matches is never dismissed, even if the current epoch leaves it out, because it may join later. Not thread-safe; time
+ * is an argument.
  */
 public final class Dismissals {
-    /** Maximum number of deleted pods remembered; the oldest is dropped, and then counts as unknown. */
+    /**
+     * Maximum number of deleted pods remembered; when the agent of a forgotten one reconnects, its dismissal is only
+     * delayed.
+     */
     private static final int MAX_DELETED = 128;
 
     private final AgentStates agentStates;
 
-    /** The agents that may hold the group, and the state of their pods at the last update. */
+    /** The agents that may still regard themselves as in the group, and the state of their pods at the last update. */
     private final Map<String, PodState> holders = new TreeMap<>();
 
     /** Since when each agent has named the group although its pod is unknown to the group. */

@@ -8,13 +8,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Keeps the planned deletion of a member's pod from looking like a failure while the operator puts off the evaluation
- * of a large group.
+ * Keeps the planned deletion of a member's pod, a leave, from looking like a failure. Normally the operator tells all
+ * members of it in its next pass over the group (evaluation). While many pods of a large group change, that pass is put
+ * off to save work, and the pod could stop before its peers know why.
  *
- * <p>The pod's own Fusebox agent is told of the deletion at once. It announces its leave to the members that watch it,
- * which would otherwise take its end for a failure. The next evaluation tells all members, before it sends them a
- * member list without the pod. When the group has an agent of an older release, all members are told at once instead.
- * Not thread-safe.
+ * <p>So the pod's own Fusebox agent is told of the deletion at once. It announces its leave to the members that watch
+ * it, which would otherwise take its end for a failure. The next evaluation tells all members, before it sends them a
+ * member list without the pod. When the group has an agent of an older release, which lacks a part of this protocol,
+ * all members are told at once instead. Not thread-safe.
  */
 final class EarlyLeaves {
     private final CurrentEpoch epoch;

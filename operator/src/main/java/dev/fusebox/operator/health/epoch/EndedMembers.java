@@ -23,16 +23,19 @@ import java.util.Set;
  * Decides when a member's pod has left the group's current attempt to run (epoch), and whether the others can go on
  * without it. Each end is kept, so that it can be repeated to an agent that reconnects.
  *
- * <p>A member normally ends as soon as its pod terminates, finishes or disappears. The exception is a rank, a pod
- * without which the job cannot go on. When a rank's pod terminates, it stays a member for as long as its agent says
- * that its command runs, so that the job can save a checkpoint. Its end then ends the epoch for all members. Not
- * thread-safe.
+ * <p>A member normally ends as soon as its pod terminates, finishes or disappears. The exception is a pod without which
+ * the job cannot go on, here called a rank, as in distributed training. When such a pod terminates, it stays a member
+ * for as long as its Fusebox agent says that its command, the job's process, runs, so that the job can save a
+ * checkpoint. When that command has exited, the epoch ends for all members. Not thread-safe.
  */
 public final class EndedMembers {
     private final CurrentEpoch epoch;
     private final AgentStates agentStates;
 
-    /** The ends by pod UID. When an agent has missed more ends than fit here, it judges the rest by itself. */
+    /**
+     * The ends by pod UID. When an agent has missed more ends than fit here, it is not told of the oldest, and must
+     * notice those itself.
+     */
     private final Map<String, End> ends = new BoundedMap<>(2 * GroupSpec.MAX_MEMBERS);
 
     /** The terminating ranks whose commands still run, by pod UID. */
@@ -129,7 +132,10 @@ public final class EndedMembers {
         return saving.size();
     }
 
-    /** Returns whether running members may have been told to go on without the pod, and so no longer miss it. */
+    /**
+     * Returns whether running members may have been told to go on without the pod, so that they no longer take its
+     * silence for a failure.
+     */
     public boolean mayBeExcused(PodFact pod) {
         End end = ends.get(pod.uid());
         return end == null
@@ -146,9 +152,9 @@ public final class EndedMembers {
     }
 
     /**
-     * Returns whether the pod terminates, and the epoch cannot go on without its rank. The rule does not apply when any
-     * leave ends the epoch anyway, or when the members share no fate. A pod that joined late counts only while it runs
-     * a command.
+     * Returns whether the pod terminates, and the epoch cannot go on without its rank. The rule does not apply when the
+     * spec lets every planned exit end the epoch anyway, or under {@code fate: None}, where no member's end stops the
+     * others. A pod that joined after the epoch began is part of the job only while it runs a command.
      */
     boolean isNeeded(PodFact pod) {
         GroupSpec spec = epoch.spec();
@@ -165,9 +171,10 @@ public final class EndedMembers {
     }
 
     /**
-     * Returns whether the pod has unfinished work in a job that restarts when its members change, which is
-     * {@code fusebox-run --on-join burn}. When the pod's {@code fusebox-run} has not reported that option, because it
-     * is of an older release or has never reached this leader, the command line in the pod's spec decides.
+     * Returns whether the pod has unfinished work in a job that restarts when its members change, which its supervisor
+     * {@code fusebox-run} states by the option {@code --on-join burn}. When the pod's {@code fusebox-run} has not
+     * reported that option, because it is of an older release or has never reached this leader, the command line in the
+     * pod's spec decides.
      */
     private boolean isRank(PodFact pod) {
         String group = epoch.spec().key();

@@ -15,9 +15,13 @@ import java.util.function.Supplier;
 
 /**
  * Starts a group's next attempt to run, an epoch, at first and after each failure. It waits until enough pods are
- * ready, no process of the last epoch can still run, and the group's status is stored. It then begins the epoch, and
- * marks it intact once all its first members report that it is. While the group waits, this class records the reason
- * for the status, and sends it to the pods. Not thread-safe.
+ * ready, and no process of the last epoch can still run; {@link CommandBarrier}, the barrier, judges the processes. It
+ * normally also waits until the group's status records the end of the last epoch, because otherwise an old and a new
+ * leader of the operator could each start a part of the group.
+ *
+ * <p>The new epoch is forming while its members connect to each other, and becomes intact once all the members with
+ * which it began report that they have. While the group waits, this class records the reason for the status, and sends
+ * it to the pods. Not thread-safe.
  */
 public final class EpochFormation {
     private final CurrentEpoch epoch;
@@ -52,7 +56,10 @@ public final class EpochFormation {
         barrierMessages.reattached(uid);
     }
 
-    /** Records that a failure has ended the epoch. Pods get a new period in which to become ready for the next one. */
+    /**
+     * Records that a failure has ended the epoch. This restarts the short wait for further pods to become ready, so
+     * that they begin the next epoch together.
+     */
     public void burnt(long nowNanos) {
         lastChangeNanos = nowNanos;
     }
@@ -84,14 +91,15 @@ public final class EpochFormation {
         GroupPods pods = now.pods();
         long nowNanos = now.nowNanos();
         if (pods.isIdle()) {
-            // When no pod is meant to run, the job has completed or is suspended, so the group stops showing its last
-            // failure as a burnt fuse.
+            // When no pod is meant to run, the job has completed or is suspended, so the group stops showing in its
+            // status that its last epoch has failed.
             epoch.giveUp();
         }
         int minMembers = pods.minMembers();
         NextEpoch next = NextEpoch.of(epoch.spec(), pods, epoch.eligibility(nowNanos), barrier);
         lacking = Math.max(minMembers - next.ready().size(), next.awaited().size());
         boolean settled = settle(next, pods, nowNanos);
+        // When the epoch leaves out too few pods for another leader's epoch, it need not wait for a slow status write.
         boolean tooFewOut = epoch.members().leavesTooFewOut(uids(pods.candidates()), uids(next.members()), minMembers);
         boolean mayBegin = epoch.persisted().mayBegin(epoch.life(), epoch.burntNanos(), tooFewOut, nowNanos);
         if (!next.awaited().isEmpty() || next.ready().size() < minMembers) {
@@ -109,7 +117,10 @@ public final class EpochFormation {
         now.pushes().addAll(barrierMessages.update(epoch.spec(), epoch.number(), waiting.what(), next.awaited(), now));
     }
 
-    /** Records which pods are ready, and returns whether the next epoch need not wait for the others. */
+    /**
+     * Records which pods are ready, and returns whether the next epoch need not wait for the others. It waits briefly
+     * for those that are likely to come, so that they begin together.
+     */
     private boolean settle(NextEpoch next, GroupPods pods, long nowNanos) {
         Set<String> ready = next.readyUids();
         if (!ready.equals(lastReady)) {

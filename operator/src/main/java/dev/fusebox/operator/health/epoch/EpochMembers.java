@@ -35,12 +35,16 @@ import java.util.stream.Collectors;
  *
  * <p>Each change raises the roster's revision, because an agent ignores a roster that is not newer than its own. The
  * class remembers which revision each agent was sent. The members of revision 1, the first members, must all
- * acknowledge the roster before the epoch is intact; other pods join in later revisions. Not thread-safe.
+ * acknowledge the roster before the epoch counts as running (intact); other pods join in later revisions. Not
+ * thread-safe.
  */
 public final class EpochMembers {
     static final int PROTOCOL_VERSION = 1;
 
-    /** A reported revision above this is ignored: it comes from a broken agent, and leaves no room for later ones. */
+    /**
+     * When an agent reports a revision above this, it is ignored: it comes from a broken agent, and leaves no room for
+     * later ones.
+     */
     private static final long MAX_ADOPTED_REVISION = 1L << 52;
 
     /** Up to this size, all agents of a group are connected to each other, so they need no {@link #RING_SEED}. */
@@ -71,15 +75,19 @@ public final class EpochMembers {
     /** The newest spec, for the settings that take effect during an epoch. */
     private GroupSpec newestSpec;
 
+    /** The members whose pods Fusebox must not restart, for example because they opted out. */
     private Set<String> withoutRestart = Set.of();
+
     private Optional<FirstError> firstError = Optional.empty();
-    /** Which members' commands caused the end of the previous epoch. */
+    /** Which members' processes caused the end of the previous epoch. */
     private Optional<Blame> previousCause = Optional.empty();
 
     private int longestGraceMilliseconds;
     private int hardLeaseMilliseconds;
     private long ringSeed;
-    /** Whether all restarts are forbidden, because the epoch ended by a member completing its work. */
+    /**
+     * Whether agents must not restart their pods' containers, because the epoch ended by a member completing its work.
+     */
     private boolean spared;
 
     private boolean controllerRanks;
@@ -117,8 +125,9 @@ public final class EpochMembers {
     }
 
     /**
-     * Restores an epoch with those candidates whose agents report it. Keeps the detection settings that most of these
-     * report, because the spec may have changed since the epoch began. Keeps the ring seed if all report it.
+     * Restores an epoch after a change of leader, with those pods whose agents report it. Keeps the detection settings
+     * that most of these report, because the spec may have changed since the epoch began. Keeps the {@link #RING_SEED}
+     * if all report it.
      */
     static EpochMembers reported(
             long epoch, GroupSpec spec, List<PodFact> candidates, Function<String, Optional<GroupReport>> report) {
@@ -152,8 +161,9 @@ public final class EpochMembers {
     }
 
     /**
-     * Returns whether the next epoch would leave out fewer than {@code minMembers} pods. A second leader could then
-     * form no rival epoch from them, so the next epoch is safe even before it is stored.
+     * Returns whether the next epoch would leave out fewer than {@code minMembers} pods. A second leader of the
+     * operator could then form no rival epoch from them, so the next epoch may begin before the group's status records
+     * it.
      */
     boolean leavesTooFewOut(Set<String> candidates, Set<String> ready, int minMembers) {
         Set<String> leftOut = new HashSet<>(candidates);
@@ -164,8 +174,8 @@ public final class EpochMembers {
 
     /**
      * Raises the revision above any that a member has from another leader, because its agent would otherwise ignore
-     * this leader's rosters. When such a member connected too late for the restoration, it becomes a first member, like
-     * those that were on time.
+     * this leader's rosters. When such a member connected only after this leader had rebuilt the member list, it
+     * becomes a first member, like those that were on time.
      */
     void supersedeOtherLeaders(Function<String, Optional<GroupReport>> report) {
         long next = revision;
@@ -185,11 +195,12 @@ public final class EpochMembers {
         revision = next;
     }
 
-    /** Returns the newest revision for each attached agent that lacks it, and marks it as sent. */
+    /** Returns the newest revision for each connected agent that lacks it, and marks it as sent. */
     List<AgentPush> rostersDue(Predicate<String> attached) {
         List<String> due =
                 uids().stream().filter(attached).filter(this::markSent).toList();
-        // Each of the two variants is built once and shared, because a roster of 1000 members is large.
+        // The two variants, with and without permission to restart, are each built once and shared, because a roster of
+        // 1000 members is large.
         Map<Boolean, OperatorMessage> variants = new HashMap<>();
         return due.stream()
                 .map(uid -> new AgentPush(uid, variants.computeIfAbsent(!mayRestart(uid), this::roster)))
@@ -216,7 +227,7 @@ public final class EpochMembers {
     /**
      * Numbers the members as their workload's controller does, if the spec asks for that. When any member has an older
      * agent that ignores those numbers, all keep the order of the pod names, because otherwise two members could take
-     * the same rank. Call before a roster is sent.
+     * the same number (rank) in the job. Call before a roster is sent.
      */
     void chooseRanks(Predicate<String> knowsRanks) {
         controllerRanks = spec.controllerRanks() && uids().stream().allMatch(knowsRanks);
@@ -236,12 +247,12 @@ public final class EpochMembers {
         return detection;
     }
 
-    /** Adds detection settings that the agents have learnt in earlier epochs. Call before a roster is sent. */
+    /** Adds the limits for detecting a hung job that were learnt in earlier epochs. Call before a roster is sent. */
     public void addLearntDetection(Detection learnt) {
         detection = detection.toBuilder().mergeFrom(learnt).build();
     }
 
-    /** Sets the longest time that any member's {@code fusebox-run} allows between SIGTERM and SIGKILL. */
+    /** Sets the longest time that any member's supervisor, {@code fusebox-run}, allows between SIGTERM and SIGKILL. */
     void longestGrace(int milliseconds) {
         longestGraceMilliseconds = milliseconds;
     }
@@ -287,8 +298,8 @@ public final class EpochMembers {
     }
 
     /**
-     * Applies the spec's settings for {@code fate}, planned leaves, hangs and restarts. Unlike other settings, they
-     * take effect during the epoch, through a new revision.
+     * Applies the spec's settings for {@code fate} (what a failure does to the other members), planned leaves, hangs
+     * and restarts. Unlike other settings, they take effect during the epoch, through a new revision.
      *
      * @param excluded members that Fusebox must not restart
      * @return whether anything changed
@@ -310,8 +321,8 @@ public final class EpochMembers {
     }
 
     /**
-     * Returns the hard lease that the spec asks for: how long after a pod's last confirmed contact its command is
-     * killed. When any member's agent is too old to confirm its peers' contacts, returns 0 for none.
+     * Returns the hard lease that the spec asks for: how long after a pod's last answer from its peers or the operator
+     * the job's process in it is killed. When any member's agent is too old to give those answers, returns 0 for none.
      */
     public int hardLeaseFor(GroupSpec current, Predicate<String> predatesHardLeases) {
         int length = ConfirmedContacts.hardLeaseMilliseconds(current, detection);
@@ -338,7 +349,10 @@ public final class EpochMembers {
         }
     }
 
-    /** Forbids all restarts, because the epoch ended only by a member completing its work. */
+    /**
+     * Forbids the agents to restart their pods' containers, because the epoch ended only by a member completing its
+     * work, which is no failure.
+     */
     public void spare() {
         if (!spared) {
             spared = true;
@@ -393,8 +407,8 @@ public final class EpochMembers {
 
     /**
      * Returns the minimum delay before an agent restarts its pod. When a member's container can complete, its agent
-     * sees the same closed connection for completion as for a crash. The restart then waits until the kubelet has
-     * reported which it was, because a restart cannot be undone.
+     * sees only that the application's connection closes, both at completion and in a crash. The restart then waits
+     * until the kubelet has reported which it was, because a restart cannot be undone.
      */
     private int untilEndIsKnownMilliseconds() {
         boolean mayFinish =

@@ -11,8 +11,9 @@ import java.util.stream.Stream;
 
 /**
  * A view of what the Fusebox agent in each pod has reported about its own part in one epoch, a group's attempt to run.
- * A report about any other epoch counts as no report, so that old state is never taken for an acknowledgement. Agents
- * are identified by their pod's UID.
+ * A report about any other epoch counts as no report, so that old state is never taken for an acknowledgement of this
+ * one. An epoch is forming while its members connect to each other, and then intact until a failure ends it. Agents are
+ * identified by their pod's UID.
  *
  * @param group the FailureGroup's key, as namespace/name
  * @param epoch the epoch's number
@@ -42,8 +43,9 @@ public record EpochReports(String group, long epoch, AgentStates agentStates) {
     }
 
     /**
-     * Returns the members that take no part: first those whose agents refused the group because it exceeds their
-     * limits, then the others that their peers have {@code reported} as missing.
+     * Returns the members that take no part: first those whose agents refused the group because they have no room for
+     * another group or so many members, then the others that their peers have {@code reported} as missing, that is, as
+     * never heard from.
      */
     public List<MissingMember> missing(Collection<String> members, List<MissingMember> reported) {
         return Stream.concat(

@@ -21,7 +21,7 @@ import java.util.function.LongFunction;
  * agents to connect, and restores the member list, the roster, from those that report the epoch. The rules are in
  * operator/DESIGN.md, "Taking over an epoch".
  *
- * @param barrier knows how long the members' commands get to end, which the roster states
+ * @param barrier knows how long the job's processes get between SIGTERM and SIGKILL, which the roster tells the agents
  * @param firstErrors gives the error that ended the epoch with a given number, which the next epoch's roster repeats
  */
 public record EpochTakeover(
@@ -53,10 +53,11 @@ public record EpochTakeover(
     /**
      * Returns whether the restored roster can stand in for the real one.
      *
-     * <p>An intact epoch goes on unless all agents have connected and none holds it. When the epoch is still forming
-     * and a pod lacks it, the epoch is given up: agents do not report who the first members were, so that pod may be
-     * one, and the epoch would become intact without it. That danger is over once any member reports the epoch as
-     * formed.
+     * <p>An epoch is forming until all the members with which it began have connected to each other, and then intact.
+     * An intact epoch goes on unless all agents have connected and none reports it. When the epoch is still forming and
+     * a pod does not report it, the epoch is given up for a new one: agents do not report with which members it began,
+     * so that pod may be one, and the job would start without it. That danger is over once any member reports that the
+     * epoch has formed.
      */
     private boolean canGoOn(List<PodFact> candidates) {
         Set<String> holders = epoch.members().uids();

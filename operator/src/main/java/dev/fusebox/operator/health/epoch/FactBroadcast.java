@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
  * Fusebox agent understands.
  *
  * @param groupEpoch the group and its current attempt to run (epoch)
- * @param fuse the state of that epoch
+ * @param fuse the state of that epoch: forming, intact, ended by a failure (burnt), or given up by the operator (none)
  * @param members the pod UIDs of the receivers
  */
 record FactBroadcast(GroupEpoch groupEpoch, Fuse fuse, Set<String> members, AgentStates agentStates) {
@@ -43,8 +43,8 @@ record FactBroadcast(GroupEpoch groupEpoch, Fuse fuse, Set<String> members, Agen
     }
 
     /**
-     * Returns the messages about these ended members. When a pod that the job needs has left, an agent that is too old
-     * to end its epoch for that reason is also told directly that the epoch is over.
+     * Returns the messages about these ended members. When a pod that the job needs has left as planned (a departure),
+     * the epoch must end. An agent that is too old to know that rule is told directly that the epoch is over.
      */
     List<AgentPush> ofEnds(List<EndedMembers.End> ends) {
         List<AgentPush> pushes = new ArrayList<>();
@@ -106,9 +106,10 @@ record FactBroadcast(GroupEpoch groupEpoch, Fuse fuse, Set<String> members, Agen
     /**
      * Returns whether the member may be told the fact about another pod. A pod is always told a fact about itself.
      *
-     * <p>When a failure has ended the epoch and the member does not know yet, it is not told of a planned leave: it
-     * must keep watching the leaving pod, whose silence then reveals the failure. When the epoch was given up, members
-     * are told nothing, because they would stop waiting for the pod, and the epoch could become intact without it.
+     * <p>When a failure has ended the epoch and the member does not know yet, it is not told that a pod leaves as
+     * planned: it must keep watching the leaving pod, whose silence then reveals the failure. When the operator has
+     * given up an epoch whose members were still connecting, they are told nothing, because they would stop waiting for
+     * the pod, and could start the job without it.
      */
     private boolean isFor(String member, Fact fact) {
         return switch (fuse) {

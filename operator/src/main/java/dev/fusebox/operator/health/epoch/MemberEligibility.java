@@ -15,15 +15,15 @@ import java.util.stream.Stream;
 
 /**
  * Decides which pods may be members of a group's attempt to run (epoch), and which absent pods are worth waiting for. A
- * pod that is frozen, cut off or still failing must stay out, because the epoch would never form with it, or would fail
- * again at once.
+ * pod that is frozen, cut off or still failing must stay out, because the epoch's members would never all connect to
+ * each other (form), or would fail again at once.
  *
  * <p>The evidence is what each pod's Fusebox agent reports, and whether it is attached, that is, connected to the
  * operator. A burn is the end of an epoch by a failure. Pure; keeps nothing between evaluations.
  *
  * @param group the FailureGroup's key, as namespace/name
  * @param epoch the number of the current epoch
- * @param fuse the state of that epoch
+ * @param fuse the state of that epoch: forming, running (intact), or burnt
  * @param burntNanos when the operator learnt of the last burn
  * @param cases the members that were declared failed, and are not back yet
  * @param nowNanos monotonic
@@ -42,15 +42,21 @@ record MemberEligibility(
     /** The longest time that a message is on its way. One that arrives this long after a burn was sent after it. */
     private static final long IN_FLIGHT_NANOS = 2_000_000_000L;
 
-    /** The stream of a killed agent closes within this time of the burn; that of a frozen or cut-off one, later. */
+    /**
+     * A killed agent's connection to the operator (its stream) closes within this time of the burn; that of a frozen or
+     * cut-off one, later.
+     */
     private static final long KILLED_STREAM_NANOS = 2_000_000_000L;
 
-    /** How long an epoch waits for a killed pod. The pod is back within this time, unless the kubelet backs off. */
+    /**
+     * How long an epoch waits for a pod whose containers were killed. The kubelet restarts them within this time,
+     * unless it backs off.
+     */
     private static final long RETURN_NANOS = 5_000_000_000L;
 
     /**
-     * Returns whether the pod may be among an epoch's first members: its agent is attached, knows of the last burn and
-     * is reachable, and its application has neither failed nor finished.
+     * Returns whether the pod may be among the members with which an epoch begins: its agent is attached, knows of the
+     * last burn and is reachable, and its application has neither failed nor finished.
      */
     boolean mayForm(PodFact pod) {
         return agentStates.isAttached(pod.uid()) && isEligible(pod.uid());
@@ -75,10 +81,11 @@ record MemberEligibility(
     }
 
     /**
-     * Returns whether a forming epoch should stop waiting for the member: its observers cannot reach it, or its agent
-     * detached before it took part and has not returned, so its node may be dead.
+     * Returns whether a forming epoch should stop waiting for the member: the members that watch it cannot reach it, or
+     * its agent detached before it took part and has not returned, so its node may be dead.
      *
-     * @param missed whether other members report it as missing, regardless of its own report
+     * @param missed whether other members report that they have never heard from it. It then counts as not having taken
+     *     part, whatever it reported itself
      */
     boolean isLost(String uid, boolean missed) {
         boolean inEpoch = agentStates.epochOf(uid, group) == epoch && !missed;
@@ -91,8 +98,9 @@ record MemberEligibility(
     }
 
     /**
-     * Returns whether an epoch need not wait for the pods that are not ready. A pod that its peers have found
-     * unreachable is not waited for, unless it was killed. Nor is one that has finished.
+     * Returns whether an epoch need not wait for the pods that are not ready. It waits briefly, so that the pods begin
+     * together. It does not wait for a pod that has finished, or that its peers have found unreachable, unless the
+     * kubelet is probably restarting that pod.
      *
      * @param changedNanos when the set of ready pods last changed
      */
@@ -134,8 +142,8 @@ record MemberEligibility(
     }
 
     /**
-     * Returns whether the members that voted the pod failed still cannot reach it: they have fresh peer probes, and all
-     * of them fail. An epoch with that pod would never form.
+     * Returns whether the members that declared the pod failed still cannot reach it: they have tried again recently,
+     * and every attempt has failed. An epoch with that pod would never form.
      */
     boolean outOfReach(String uid) {
         Stream<String> voters = cases.stream()
@@ -148,8 +156,8 @@ record MemberEligibility(
     /**
      * Returns false if the agent's latest report shows an epoch as running that is over, as with a frozen or cut-off
      * agent. When the agent has attached or sent a message since the burn, it counts as aware anyway: it is alive, and
-     * the next member list informs it. Its peers may be unable to, if they still use the address that it had before its
-     * pod was killed.
+     * the next member list informs it. Its peers may be unable to inform it, if they still use the address that it had
+     * before its pod was killed.
      */
     private boolean isAwareOfBurn(String uid) {
         return agentStates

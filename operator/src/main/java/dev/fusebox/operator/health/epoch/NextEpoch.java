@@ -14,13 +14,13 @@ import java.util.Set;
 
 /**
  * A preview of a group's next attempt to run (epoch): which pods would be its members if it began now, and which pods
- * hold it up. {@link EpochFormation} builds one in each evaluation while the group waits. Pure; keeps nothing between
- * evaluations.
+ * hold it up. {@link EpochFormation} builds one in each pass over the group while the group waits. Pure; keeps nothing
+ * between evaluations.
  *
- * @param eligibility judges whether a pod's agent and application are fit to take part
+ * @param eligibility judges whether a pod's Fusebox agent and application are fit to take part
  * @param barrier judges whether the job's old processes have ended, and its new ones can start
  * @param ready the pods that pass both checks
- * @param awaited the pods that the barrier waits for
+ * @param awaited the pods whose old processes may still run, or whose new ones cannot start yet
  */
 record NextEpoch(
         GroupSpec spec,
@@ -29,8 +29,8 @@ record NextEpoch(
         List<PodFact> ready,
         List<AwaitedPod> awaited) {
     /**
-     * The pause between a failure and the next epoch. In it, other applications fail as a consequence, or are restarted
-     * by the group's {@code fate}, which would otherwise end the new epoch too.
+     * The pause between a failure and the next epoch. A failure often takes other members' applications down too, or
+     * makes Fusebox restart them. Without the pause, those exits would end the new epoch as well.
      */
     static final long REFORM_DELAY_NANOS = 1_000_000_000L;
 
@@ -55,10 +55,10 @@ record NextEpoch(
     }
 
     /**
-     * Returns whether the pause after the failure has yet to pass. Under {@code fate: Notify}, the pause is skipped
-     * when every member's {@code fusebox-run} already waits for the next epoch, or when the failure was an unreachable
-     * member, because then no further application goes down. An unreachable member has the verdict Isolated if its own
-     * report arrived first.
+     * Returns whether the pause after the failure has yet to pass. Under {@code fate: Notify}, Fusebox only tells the
+     * other applications of a failure, and restarts none. The pause is then skipped if no further application will go
+     * down: each pod's supervisor, {@code fusebox-run}, already waits for the next epoch, or the failure was an
+     * unreachable member. Such a member is recorded as Isolated if its own report arrived before those of its peers.
      */
     boolean isTooSoon() {
         boolean unreachable = eligibility.cases().stream()

@@ -6,25 +6,27 @@ import dev.fusebox.operator.health.model.EpochState;
  * Decides when a group may start its next attempt to run (epoch), given what the API server has stored in the group's
  * status. It also infers an outage of the API server from a status write that stays pending.
  *
- * <p>Normally an epoch's number is stored before any agent receives it, and the epoch's end (its burn) before the next
- * epoch begins. Otherwise an old and a new leader of the operator could each begin an epoch with a part of the group.
- * There are two shortcuts. When an epoch leaves out fewer than {@code minMembers} pods, another leader has too few for
- * an epoch of its own, so the group need not wait for slow writes. When the burn's write is only queued behind those of
- * other groups, one write stores the burn and the next epoch together. Not thread-safe; time is an argument.
+ * <p>Normally an epoch's number is stored before the Fusebox agent in any pod receives it, and the epoch's end (its
+ * burn) before the next epoch begins. Otherwise an old and a new leader of the operator could each begin an epoch with
+ * a part of the group. There are two shortcuts. When an epoch leaves out fewer than {@code minMembers} pods, another
+ * leader has too few for an epoch of its own, so the group need not wait for slow writes. When the burn's write is only
+ * queued behind those of other groups, one write stores the burn and the next epoch together. Not thread-safe; time is
+ * an argument.
  */
 public final class PersistedEpoch {
     /**
-     * How long an epoch that is safe without a status write waits for it. A write normally takes a fraction of this.
+     * How long an epoch waits for the status write if it leaves out too few pods for another leader's epoch. A write
+     * normally takes a fraction of this.
      */
     private static final long WRITE_NANOS = 200_000_000L;
 
     /** When a write has been pending for this long, the API server counts as unavailable. */
     private static final long OUTAGE_NANOS = 2_000_000_000L;
 
-    /** The time that watches may need to reconnect after an outage. Until then, the operator's pods may be stale. */
+    /** The time that watches may need to reconnect after an outage. Until then, the cached pods may be stale. */
     static final long WATCH_RECONNECT_NANOS = 35_000_000_000L;
 
-    /** The epoch and fuse that the API server has stored. */
+    /** The epoch's number and state (its fuse), as the API server has stored them. */
     private EpochState stored;
     /** When the stored state was last seen to equal the current one. */
     private long upToDateNanos;
@@ -38,8 +40,8 @@ public final class PersistedEpoch {
         this.stored = stored;
         this.upToDateNanos = nowNanos;
         this.lastOutageNanos = nowNanos - WATCH_RECONNECT_NANOS;
-        // This must equal the time that CurrentEpoch assumes for a stored burn, so that no write counts as later than
-        // that burn until one has happened.
+        // CurrentEpoch dates a burn from the stored status at this same time. The two must be equal, so that mayBegin
+        // sees no write after that burn until one has happened.
         this.otherStoredNanos = nowNanos - NextEpoch.REFORM_DELAY_NANOS;
     }
 
@@ -95,7 +97,7 @@ public final class PersistedEpoch {
         return stored.epoch() == epoch;
     }
 
-    /** Returns whether the pending status write has taken longer than a safe epoch waits for it. */
+    /** Returns whether the pending status write has taken longer than {@link #WRITE_NANOS}. */
     boolean isOverdue(long nowNanos) {
         return nowNanos - upToDateNanos >= WRITE_NANOS;
     }

@@ -9,9 +9,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the end of a member's pod is reported to the other members of its group, and to the user. The members' agents
- * cannot see the pod's object, but must know whether it left as planned, so that they go on, or failed, so that they
- * end the group's current attempt to run (epoch).
+ * How the end of a member's pod is reported to the other members of its group, and to the user. The Fusebox agents in
+ * the members' pods cannot see the pod's object, but must know whether it left as planned, so that they go on, or
+ * failed, so that they end the group's current attempt to run (epoch).
  *
  * @param facts what the agents are told, in order
  * @param event the Kubernetes event to emit; empty if the pod is only known to be gone
@@ -41,7 +41,7 @@ record PodEnd(List<Fact> facts, Optional<HealthEvent> event) {
             Fact fact = pod.ending() ? leave(uid) : new Fact(uid, ReportedFact.Kind.POD_LEFT, "pod has finished");
             return new PodEnd(List.of(fact), Optional.of(new HealthEvent.Left(pod.name())));
         }
-        // A failed pod is reported twice, because older agents know only POD_GONE.
+        // A failed pod is reported twice, because agents of older releases know only POD_GONE.
         String how = "its pod failed: " + pod.failure();
         return new PodEnd(
                 List.of(

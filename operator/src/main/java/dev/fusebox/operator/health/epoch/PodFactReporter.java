@@ -21,8 +21,8 @@ import java.util.function.Predicate;
  *
  * <p>The kubelet reports a restart seconds late. So a restart is ignored when it appears soon after the member joined,
  * its agent reconnected, or the API server recovered. Otherwise a restart that followed the last failure, or that
- * Fusebox ordered, would end the next epoch too. A restart is also ignored while the agent is disconnected, because the
- * agent's peers detect that failure themselves.
+ * Fusebox ordered, would end the next epoch too. A restart is also ignored while the agent is not connected (attached)
+ * to the operator, because the agent's peers detect that failure themselves.
  */
 final class PodFactReporter {
     /** How long restarts are ignored. This is well above the time from a restart to the pod status that shows it. */
@@ -66,7 +66,7 @@ final class PodFactReporter {
         withoutNode.clear();
     }
 
-    /** Records that the member's agent has a new stream. */
+    /** Records that the member's agent has reconnected to the operator. */
     void reattached(String uid) {
         reattached.add(uid);
     }

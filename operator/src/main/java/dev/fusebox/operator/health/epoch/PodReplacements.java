@@ -15,15 +15,19 @@ import java.util.stream.Collectors;
 
 /**
  * Chooses the pods to replace under {@code fate: RestartPods}, where the failure of one member gives all the others new
- * pods too. These are the surviving pods whose agents have reported the end (burn) of the group's attempt to run
- * (epoch). The repair planner does the replacing.
+ * pods too. These are the surviving pods whose Fusebox agents have reported that the failure ended the group's attempt
+ * to run (epoch), which is called a burn. The operator's repair planner does the replacing, within the group's budget
+ * for repairs.
  *
- * <p>The next epoch waits while there are pods to replace. When the planner has abandoned them all, or no pod has gone
- * for {@link #PATIENCE_NANOS}, the group goes on with its old pods, as under {@code fate: Notify}. Not thread-safe;
- * time is an argument.
+ * <p>The next epoch waits while there are pods to replace. When the planner will replace none of them, or no pod has
+ * gone for {@link #PATIENCE_NANOS}, the group goes on with its old pods, whose applications have only been told of the
+ * failure. Not thread-safe; time is an argument.
  */
 public final class PodReplacements {
-    /** How long the group waits for the next pod to go. It outlasts the period in which a new leader only observes. */
+    /**
+     * How long the group waits for the next pod to go. A new leader of the operator makes no repairs at first, and this
+     * time outlasts that period.
+     */
     public static final long PATIENCE_NANOS = 90_000_000_000L;
 
     /** The most pods that are handed to the planner at a time; the others follow later. */
@@ -46,14 +50,17 @@ public final class PodReplacements {
         return begun;
     }
 
-    /** Starts replacing. Called when the fuse burns, or when a new leader finds the replacements unfinished. */
+    /** Starts replacing. Called at a burn, or when a new leader finds the replacements unfinished. */
     public void begin(long nowNanos) {
         begun = true;
         openedNanos = nowNanos;
         lastProgressNanos = nowNanos;
     }
 
-    /** Stops replacing, for example because the fuse is not burnt or was never intact. */
+    /**
+     * Stops replacing, for example because the next epoch has begun, or the last one ended before its members had all
+     * connected.
+     */
     public void end() {
         begun = false;
         waiting = Set.of();
@@ -101,7 +108,10 @@ public final class PodReplacements {
                 .toList();
     }
 
-    /** Returns whether the spec asks for replacements. Like every action, they need Enforce or DryRun, and no pause. */
+    /**
+     * Returns whether the spec asks for replacements. Like every repair, they need the remediation mode Enforce or
+     * DryRun, and that repairs are not paused.
+     */
     private static boolean wanted(GroupSpec spec) {
         return spec.fate() == Fate.RESTART_PODS
                 && spec.remediation().mode() != RemediationPolicy.Mode.OBSERVE

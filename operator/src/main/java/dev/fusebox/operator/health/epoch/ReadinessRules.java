@@ -16,11 +16,11 @@ import java.util.Map;
 
 /**
  * Lets a group keep its pods unready until enough of them run together. Each pod's Fusebox agent serves a readiness
- * probe, and this class sends the agent its rule: the number of members that the intact group must have for the
- * readiness probe to pass, or 0 if the group asks nothing.
+ * probe, and this class sends the agent its rule: the number of members that must be running together, without a
+ * failure, for the probe to pass. The number is 0 if the group's spec does not ask for this.
  *
- * <p>Rules are sent whether or not the group is running. A group that asks nothing says so too, because an agent's
- * readiness probe may fail until its pod has a group. Not thread-safe.
+ * <p>Rules are sent whether or not the group is running. The rule 0 is sent too, because an agent may fail its
+ * readiness probe until it has heard from a group. Not thread-safe.
  */
 final class ReadinessRules {
     private final AgentStates agentStates;
@@ -39,7 +39,8 @@ final class ReadinessRules {
     /**
      * Returns the rules that are due. A pod that terminates keeps its rule, so that it does not become ready again.
      *
-     * @param saving the number of members whose pods terminate while their commands still run
+     * @param saving the number of members whose pods terminate while the job's process in them still runs, to save its
+     *     work
      */
     List<AgentPush> update(GroupSpec spec, GroupPods pods, int saving) {
         List<String> unselected = sent.keySet().stream()
@@ -49,8 +50,8 @@ final class ReadinessRules {
                 })
                 .toList();
         List<AgentPush> due = new ArrayList<>(withdraw(spec.key(), unselected));
-        // Agents still count a terminating member, so the size is raised by those, which would otherwise keep the group
-        // ready.
+        // Agents still count those terminating members. The required number is raised by as many, because otherwise
+        // they would keep the group ready.
         int fullSize = spec.groupReadiness() ? Math.min(GroupSpec.MAX_MEMBERS, spec.minMembers() + saving) : 0;
         for (PodFact pod : pods.selected()) {
             String uid = pod.uid();
@@ -60,6 +61,8 @@ final class ReadinessRules {
                 sent.put(uid, fullSize);
                 ReadinessRule.Builder rule =
                         ReadinessRule.newBuilder().setGroup(spec.key()).setFullSize(fullSize);
+                // When Fusebox restarts a server inside its container, the kubelet keeps the last success of the
+                // server's own probe for a while. So the agent is told of that probe, and can repeat it.
                 pod.command().wrapped().flatMap(WrappedCommand::readinessProbe).ifPresent(rule::setServerProbe);
                 due.add(push(uid, rule));
             }

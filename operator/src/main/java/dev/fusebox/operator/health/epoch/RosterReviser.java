@@ -14,18 +14,26 @@ import java.util.Set;
 
 /**
  * Adds and removes the members of a group's running attempt (epoch) as its pods come and go. The list of members is the
- * roster, and each change of it is a revision. When an epoch loses members that it needs before it has formed, this
- * class gives it up, so that the group gathers its pods again.
+ * roster, and each change of it is a revision.
  *
- * @param barrier knows whether a pod's {@code fusebox-run} waits for the epoch, or may have started its command
+ * <p>An epoch is forming until its first members, those with which it began, have all connected to each other. When it
+ * loses one that it needs in that time, this class gives it up, so that the group begins a new epoch.
+ *
+ * @param barrier knows whether a pod's supervisor, {@code fusebox-run}, waits for the epoch, or may have started the
+ *     job's process (its command)
  */
 public record RosterReviser(CurrentEpoch epoch, CommandBarrier barrier) {
     /**
-     * Gives up a forming epoch that cannot start with its first members: fewer than {@code minMembers} of them remain,
-     * one that leaves may already have started its command, or one has lost its {@code fusebox-run}, as in a restart of
-     * its pod. When any member reports that the epoch has formed, it goes on, and the agents judge the loss.
+     * Gives up a forming epoch that cannot start with its first members, in three cases. Fewer than {@code minMembers}
+     * of them remain. Or one that leaves may already have started its command: a member's number in the job is its
+     * place among the first members, so another could take the same number while that command runs. Or one has lost its
+     * supervisor, as in a restart of its pod: all commands must start together, and only a new epoch waits for that
+     * supervisor.
      *
-     * @param missing the members that were missing at the last evaluation
+     * <p>When any member reports that the epoch has formed, it goes on, and the Fusebox agents in the pods decide
+     * whether the loss is a failure.
+     *
+     * @param missing the members that have never answered their peers
      */
     public void giveUpIfIncomplete(Evaluation now, List<MissingMember> missing) {
         EpochMembers members = epoch.members();
@@ -44,7 +52,7 @@ public record RosterReviser(CurrentEpoch epoch, CommandBarrier barrier) {
     /**
      * Lets pods join and leave. Gives up an epoch that has no member left.
      *
-     * @param missing the members that were missing at the last evaluation
+     * @param missing the members that have never answered their peers
      */
     public void revise(Evaluation now, List<MissingMember> missing) {
         if (!epoch.phase().hasEpoch()) {
@@ -63,7 +71,9 @@ public record RosterReviser(CurrentEpoch epoch, CommandBarrier barrier) {
     }
 
     /**
-     * Returns the members to drop: their pods have ended or are no longer selected, or a forming epoch has lost them.
+     * Returns the members to drop: their pods have ended or are no longer selected, or they are lost while the epoch
+     * forms. A member is lost when its peers cannot reach it, or its agent disconnected before it took part. A
+     * terminating member stays while the job needs it and its command still saves.
      */
     private Set<String> leaving(Evaluation now, List<MissingMember> missing) {
         GroupSpec spec = epoch.spec();

@@ -20,12 +20,12 @@ final class TakeoverWait {
 
     private final AgentStates agentStates;
     private long startNanos;
-    /** Whether enough agents of a running epoch have connected for the timeout to begin. */
+    /** Whether {@link #WAIT_NANOS} has begun to count for a running epoch; see {@link #tryEnd}. */
     private boolean timeoutBegun;
 
     private boolean done;
 
-    /** Pods with no attached agent when this operator took over the epoch. */
+    /** The pods whose agents had not connected when this leader took over the epoch. */
     private Set<String> absentAtTakeover = Set.of();
 
     TakeoverWait(AgentStates agentStates, long nowNanos) {
@@ -42,7 +42,7 @@ final class TakeoverWait {
         done = false;
     }
 
-    /** Returns whether the wait has ended without an agent that may still hold the epoch. */
+    /** Returns whether the wait has ended although an agent, which may still be in the epoch, has not connected. */
     boolean missedAnAgent() {
         return !absentAtTakeover.isEmpty();
     }
@@ -84,8 +84,8 @@ final class TakeoverWait {
     }
 
     /**
-     * Returns the pod with TLS off if its agent has not attached since the takeover. The member may have joined in
-     * plain text, before it had a certificate, and would seem unreachable if its peers switched to TLS.
+     * Returns the pod with TLS off if its agent has not connected to this leader. The member may have joined in plain
+     * text, before it had a certificate, and would seem unreachable if its peers switched to TLS.
      */
     PodFact asMembersKnowIt(PodFact pod) {
         boolean known = !absentAtTakeover.contains(pod.uid())

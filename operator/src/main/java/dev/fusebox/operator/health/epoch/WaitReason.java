@@ -26,11 +26,11 @@ import java.util.stream.Collectors;
  * members connect.
  *
  * <p>Waiting is no failure. When it takes long, this class also produces an event that names the pods. When it looks
- * like a deadlock that only a person can end, it produces a stall, which sets the condition Stalled. Not thread-safe;
- * time is an argument.
+ * like a deadlock that only a person can end, it produces a stall, the reason for the group's condition Stalled. Not
+ * thread-safe; time is an argument.
  */
 public final class WaitReason {
-    /** An epoch normally forms within this time, so no member is named as late before it has passed. */
+    /** An epoch's members normally connect within this time, so no member is named as late before it has passed. */
     private static final long QUIET_NANOS = 2_000_000_000L;
 
     /** How long a workload's first pod may stay unready, with the others not created, before the group is stalled. */
@@ -82,7 +82,7 @@ public final class WaitReason {
                 + " a new value");
     }
 
-    /** Returns the pods, with the reason for each that takes no part in the epoch, if that is intact. */
+    /** Returns the pods, with the reason for each that takes no part in a running (intact) epoch. */
     public List<PodFact> diagnosed(List<PodFact> selected, Fuse fuse, EpochReports reports) {
         return fuse == Fuse.INTACT ? absence.diagnosed(selected, reports) : selected;
     }
@@ -93,8 +93,8 @@ public final class WaitReason {
     }
 
     /**
-     * Records that no epoch can begin, because too few pods are ready, or because the barrier waits for pods to end
-     * their old commands or to get ready for new ones.
+     * Records that no epoch can begin, because too few pods are ready, or because pods have yet to end the job's old
+     * processes or to get ready for new ones. The second wait is called the barrier.
      *
      * @param selected the existing pods
      */
@@ -148,11 +148,12 @@ public final class WaitReason {
     }
 
     /**
-     * Records that an epoch has begun, and waits for its first members to acknowledge it and connect to each other.
+     * Records that an epoch has begun, and waits for the members with which it began to acknowledge it and connect to
+     * each other.
      *
      * @param silent UIDs of the members that have not reported the epoch
-     * @param missing members that others report as missing
-     * @param members the size of the roster
+     * @param missing the members that have never answered their peers
+     * @param members the number of the epoch's members
      */
     public void onFirstMembers(
             EpochReports reports,

@@ -26,8 +26,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Works out which of a group's pods are still starting, and how many pods the group lacks since a failure. The
- * condition Ready and the repair rules use the result, so that a pod does not count as healthy before it works.
+ * Works out which of a group's pods are still starting, and how many pods the group lacks since a failure. The group's
+ * condition Ready and the rules for repairing failed pods use the result, so that a pod does not count as healthy
+ * before it works.
  *
  * <p>The tracker remembers a failure until the group has as many healthy members as it should. Without that memory, the
  * eviction of a failed pod would look like a scale-down, and its replacement like a scale-up. It learns of most
@@ -43,7 +44,10 @@ public final class AvailabilityTracker {
     private Map<String, MemberStart> starts = Map.of();
     /** Whether a member has failed since the group last had all its pods healthy. */
     private boolean afterFailure;
-    /** Whether the stored status showed a failure, and this leader has yet to read how many replicas are wanted. */
+    /**
+     * Whether the stored status showed a failure, and this leader of the operator has yet to read how many replicas are
+     * wanted.
+     */
     private boolean inheritedFailure;
     /** The epoch of the newest incident that was caused by a pod; 0 for none. */
     private long lastIncident;
@@ -60,7 +64,8 @@ public final class AvailabilityTracker {
     /**
      * Continues from a stored status.
      *
-     * @param degraded whether its condition Ready was False for another reason than a planned start
+     * @param degraded whether its condition Ready was False because something was wrong, and not only because pods were
+     *     starting as planned
      * @param incidents its incidents, newest first
      */
     public AvailabilityTracker(AgentStates agents, boolean degraded, List<Incident> incidents) {
@@ -100,9 +105,9 @@ public final class AvailabilityTracker {
         boolean oneByOne = selected.size() < Math.min(wanted.orElse(0), spec.minMembers());
         Map<String, Startup> startups = new HashMap<>();
         starts.forEach((uid, start) -> {
-            // Checks begin only with a pod's first epoch, so until then its readiness shows the end of its start. When
-            // the application is already connected to its agent, readiness is not awaited, because the application may
-            // itself be waiting for the group.
+            // An agent runs its checks only from the pod's first epoch on. Until then, the pod's readiness must show
+            // the end of its start. When the application is already connected to its agent, readiness is not awaited,
+            // because the application may itself be waiting for the group.
             boolean unchecked = oneByOne || spec.application().isPresent();
             boolean awaitsReadiness = recovers || (unchecked && !agents.applicationHealthy(uid));
             PodFact pod = Objects.requireNonNull(now.byUid().get(uid));
@@ -117,12 +122,14 @@ public final class AvailabilityTracker {
 
         // When a restarted agent finds a failing check outside an epoch, no incident records that either.
         afterFailure |= startups.values().stream().anyMatch(startup -> startup.phase() == Startup.Phase.FAILS_CHECK);
-        // When a new leader finds all existing pods healthy, it drops the stored failure. So the failure is restored
-        // once the leader has read how many pods there should be.
+        // A new leader of the operator does not know at first how many pods there should be, and drops the stored
+        // failure if all existing pods are healthy. So the failure is restored once it has read that number.
         afterFailure |= inheritedFailure && wanted.isPresent();
         inheritedFailure &= wanted.isEmpty();
 
         List<PodFact> failedLeft = failedPodsLeft(now.pods(), spec, incidents);
+        // The group should have the wanted replicas. When these are unknown, it should keep its earlier size while a
+        // failed pod terminates. A StatefulSet also wants back each failed pod below its highest live ordinal.
         int before = size == 0 ? selected.size() + failedLeft.size() : size;
         int expected = Math.max(
                 wanted.orElse(failedLeft.isEmpty() ? selected.size() : before),
@@ -141,8 +148,9 @@ public final class AvailabilityTracker {
         starts = new LinkedHashMap<>();
         boolean crash = false;
         for (PodFact pod : now.pods().selected()) {
-            // When a command runs under fusebox-run, it starts only with its epoch, so the group must not wait for that
-            // start. Its pod counts as starting only while the kubelet reruns all its containers.
+            // The supervisor fusebox-run starts its application only once the group has begun an epoch, so the group
+            // must not wait for that start. Such a pod counts as starting only while the kubelet reruns all its
+            // containers (a restart in place).
             boolean supervised = agents.supervisors(pod.uid()).supervise(pod, spec.key());
             if (pod.injected() && (!supervised || isRestartingInPlace(pod))) {
                 MemberStart start = Optional.ofNullable(before.get(pod.uid()))
@@ -189,7 +197,10 @@ public final class AvailabilityTracker {
                 .toList();
     }
 
-    /** Returns the epoch of the newest incident that a pod caused and that still stands; 0 if there is none. */
+    /**
+     * Returns the epoch of the newest incident that a pod caused and that was not withdrawn as a planned stop of the
+     * whole job; 0 if there is none.
+     */
     private static long newestFailure(List<Incident> incidents) {
         return incidents.stream()
                 .filter(incident ->

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /**
  * Tracks whether one pod's application is still starting. A member that is starting does not count as healthy, and the
- * repair rules leave it time, so that Fusebox does not evict a server that is only loading.
+ * rules for repairing failed pods leave it time, so that Fusebox does not evict a server that is only loading.
  *
  * <p>A start begins with each run of the application's container. It lasts until the container has passed its startup
  * probe and the application check has passed, if the pod has them. The check is a health check that the pod's Fusebox
@@ -23,22 +23,26 @@ import java.util.Optional;
  * Not thread-safe; time is an argument.
  */
 final class MemberStart {
-    /** How long a pod may take to pull its images and run its init containers before the group is stalled. */
+    /**
+     * How long a pod may take to pull its images and run its init containers before the group gets the condition
+     * Stalled, which calls for a person.
+     */
     private static final Duration LONGEST_INIT = Duration.ofMinutes(30);
 
     /**
-     * How long a start without a startup probe may outlast {@code patienceSeconds} before the group is stalled. From
-     * outside, an application that hangs before it listens looks like a long start, so a person has to decide.
+     * How long a start without a startup probe may outlast {@code patienceSeconds}, the time that a failed member gets
+     * ahead of a repair, before the group is Stalled. From outside, an application that hangs before it listens looks
+     * like a long start, so a person has to decide.
      */
     private static final int EXTRA_START_SECONDS = 600;
 
     /**
-     * A container that has run for this long counts as working even if it is not ready. The kubelet forgets a
-     * container's crashes after the same time.
+     * When a container has run for this long, its earlier restarts no longer count towards a crash loop, even if it is
+     * not ready. The kubelet forgets a container's crashes after the same time.
      */
     private static final Duration STEADY_RUN = Duration.ofMinutes(10);
 
-    /** This many restarts without a working run in between are a crash loop. */
+    /** This many restarts without a run in between that became ready or lasted {@link #STEADY_RUN} are a crash loop. */
     private static final int CRASH_LOOP_RESTARTS = 3;
 
     /** How long a check that had passed in this run has been pending again, as after a restart of the agent. */
@@ -179,8 +183,8 @@ final class MemberStart {
             return isInThisRun(checks.lastPass().get());
         }
         if (checks.failed()) {
-            // When the check fails and the agent names no earlier pass, a new leader needs another sign that the start
-            // had ended: the pod has been ready, or the time for a start is over.
+            // When the check fails and the agent names no earlier pass, a new leader of the operator needs another sign
+            // that the start had ended: the pod has been ready, or the time for a start is over.
             return inherited && (start().lostReadiness() || isPastLimit(nowNanos));
         }
         return age(nowNanos).compareTo(checks.window()) >= 0;
@@ -202,7 +206,8 @@ final class MemberStart {
 
     /**
      * Returns the phase of a container that has passed its startup probe, or has none. While it waits for its check or
-     * its readiness, it is protected from repairs for as long as the startup probe would have allowed.
+     * its readiness, it is protected from repairs for as long as the startup probe would have allowed. When a check had
+     * passed and a restarted agent finds it pending, it counts as failing once that agent has had the time to run it.
      */
     private Phase afterStartupProbe(Checks checks, boolean awaitsReadiness, long nowNanos) {
         if (passedNanos.isPresent() && !checks.pending()) {

@@ -13,12 +13,12 @@ import java.util.stream.Collectors;
 
 /**
  * A pod that the operator has listed as a member of a group, but that has never taken part. Either it did not answer
- * its peers within {@code startupGraceSeconds}, or its Fusebox agent refused the group. The group's status names these
- * pods with the likely cause, such as a blocked port.
+ * its peers within {@code startupGraceSeconds}, or the Fusebox agent in the pod refused the group. The group's status
+ * names these pods with the likely cause, such as a blocked port.
  *
  * @param uid the pod's UID
  * @param unconnected whether other members tried to connect to its agent and never succeeded
- * @param refused whether the group exceeds the limits of its agent
+ * @param refused whether its agent has no room for the group, because the pod is in too many or too large groups
  */
 public record MissingMember(String uid, boolean unconnected, boolean refused) {
     /** Creates a member that others report as missing. */

@@ -18,9 +18,11 @@ import java.util.stream.Collectors;
 /**
  * The list of a group's failed members, from which the operator decides about repairs. Each entry is a {@link Case}.
  *
- * <p>A case opens when the agents in the pods declare a member failed, which is a verdict. The agents' reports expire
- * with the group's attempt to run (epoch), but a repair may come later, so the case keeps the evidence. It closes when
- * the member is back in an intact group, or its pod is gone or ending. Not thread-safe; time is an argument.
+ * <p>The Fusebox agent in each pod watches a few other members, as their observer, and votes against one that it cannot
+ * reach, which is then suspected. A case opens when the agents declare a member failed, which is a verdict. The agents'
+ * reports expire with the group's attempt to run (epoch), but a repair may come later, so the case keeps the evidence.
+ * It closes when the member is back in a running epoch, or its pod is gone or ending. Not thread-safe; time is an
+ * argument.
  */
 public final class OpenFailureCases {
 
@@ -62,7 +64,7 @@ public final class OpenFailureCases {
      * Opens and closes cases, and returns the resulting events.
      *
      * @param suspicions those of the current epoch; older evidence does not count
-     * @param back members that take part in the current epoch, if it is intact
+     * @param back members that take part in the current epoch, if that is running
      */
     public List<HealthEvent> update(
             long currentEpoch,
@@ -139,8 +141,8 @@ public final class OpenFailureCases {
     }
 
     /**
-     * Returns the votes against a member. A vote does not count when its voter is under suspicion too, or gave it the
-     * weight 0 because it was starved of CPU.
+     * Returns the votes against a member. A vote does not count when the fault may be the voter's own: it is suspected
+     * too, or gave its vote the weight 0 because it was starved of CPU.
      */
     private static List<Vote> voters(Suspicion suspicion, Map<String, PodFact> pods, Set<String> underSuspicion) {
         return suspicion.standing().stream()

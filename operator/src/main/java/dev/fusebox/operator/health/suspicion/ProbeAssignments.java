@@ -23,9 +23,9 @@ import java.util.function.Predicate;
  * Tells the Fusebox agents in the pods which failed members they must keep trying to reach. The results of these peer
  * probes show the operator whether a failure lasts, before it repairs the pod or lets it back into its group.
  *
- * <p>A failed member, the subject, is assigned to the members that voted it unreachable, and to any others that the
- * repair planner asks for. An agent has one list of subjects for all its groups, which is sent when it changes or the
- * agent reconnects. Not thread-safe.
+ * <p>A failed member, the subject, is assigned to the members that reported it as unreachable, its voters, and to any
+ * others whose probes the operator wants as evidence for a repair. An agent has one list of subjects for all its
+ * groups, which is sent when it changes or the agent reconnects. Not thread-safe.
  */
 public final class ProbeAssignments {
     private final Map<String, CaseWatch> sent = new HashMap<>();
@@ -36,7 +36,7 @@ public final class ProbeAssignments {
     /** The voters whose list may differ from the one sent. */
     private final Set<String> changed = new LinkedHashSet<>();
 
-    /** Forgets the list sent to the agent, because it was lost with the old stream. */
+    /** Forgets the list sent to the agent, because the agent has reconnected, and may have lost it. */
     public void reattached(String uid) {
         sent.remove(uid);
         changed.add(uid);
@@ -85,7 +85,7 @@ public final class ProbeAssignments {
         wanted.remove(group);
     }
 
-    /** Returns the changed lists of attached agents, and records them as sent. */
+    /** Returns the changed lists of the agents that are connected to the operator, and records them as sent. */
     public List<AgentPush> due(Predicate<String> attached) {
         List<AgentPush> due = new ArrayList<>();
         for (String uid : changed) {

@@ -22,15 +22,17 @@ import java.util.stream.Collectors;
  * Works out which members of a group are suspected or have failed, from the possibly conflicting reports of the Fusebox
  * agents in its pods. An instance is a snapshot for one epoch, the group's current attempt to run.
  *
- * <p>In a report, one member (the reporter) says that another (the subject) is suspected, missing, or has failed, which
- * is a verdict. A member that was cut off reports all others as failed when it reconnects. So a report counts only if
- * there are no more reports against its reporter than against its subject. The cost is linear in the number of reports
- * and votes.
+ * <p>In a report, one member (the reporter) says that another (the subject) is suspected because it does not answer, is
+ * missing because it has never answered, or has failed. The last is called a verdict. A member that was cut off reports
+ * all others as failed when it reconnects. So a report counts only if there are no more reports against its reporter
+ * than against its subject. The summary also lists the votes: each is one member's own observation that it cannot reach
+ * the subject. The cost is linear in the number of reports and votes.
  */
 public final class SuspicionAggregator {
     /** The reports of suspicions and verdicts, by subject and then by reporter. */
     private final Map<String, Map<String, MemberReport>> bySubject = new TreeMap<>();
 
+    /** By subject, the members that should watch it but cannot see it. */
     private final Map<String, Set<String>> blind = new TreeMap<>();
     /** By subject, the reporters that have never heard from it. */
     private final Map<String, Set<String>> missedBy = new TreeMap<>();
@@ -120,7 +122,10 @@ public final class SuspicionAggregator {
         return links;
     }
 
-    /** Returns the missing members. If A cannot connect to B, each reports the other, but only B counts as missing. */
+    /**
+     * Returns the missing members. If A cannot connect to B, each reports the other. Only B counts as missing, because
+     * B is the one that cannot be reached.
+     */
     public List<MissingMember> missing() {
         return missedBy.entrySet().stream()
                 .filter(missed -> missed.getValue().stream()
