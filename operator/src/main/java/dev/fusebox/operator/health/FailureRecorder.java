@@ -21,7 +21,8 @@ import java.util.Set;
 /**
  * Turns the failures that the Fusebox agents in a group's pods report into the operator's own records. The agents
  * detect a failure and end the group's attempt to run (epoch) by themselves, which is called burning the fuse. This
- * class follows their reports, and under {@code fate: RestartPods} marks the surviving pods for replacement.
+ * class follows their reports, and lists each failed member as a case. When the group's spec has
+ * {@code fate: RestartPods}, it also marks the surviving pods for replacement.
  *
  * @param epoch the group's current epoch, which is marked as burnt
  * @param cases the list of failed members, from which repairs are decided
@@ -41,15 +42,18 @@ record FailureRecorder(CurrentEpoch epoch, OpenFailureCases cases, IncidentTrack
         if (burnsNow) {
             epoch.burn(now.nowNanos());
         }
-        // Agents of release 0.1.0 also burn an epoch that does not form. No pod is replaced then, because the group was
-        // never intact.
+        // Agents of release 0.1.0 also burn an epoch that does not form. No pod is replaced then, because the group
+        // never ran with all its members connected.
         if (burns.stream().anyMatch(b -> b.getCause().getKind() == Cause.Kind.NOT_FORMED)) {
             epoch.replacements().end();
         }
         return burnsNow;
     }
 
-    /** Brings the list of failed members up to date, and returns the agents' combined reports on which it rests. */
+    /**
+     * Brings the list of failed members up to date, and returns the agents' combined reports on which it rests. A
+     * member is taken off the list when the agents that reported it turn out to have been cut off themselves.
+     */
     SuspicionAggregator updateCases(Evaluation now) {
         SuspicionAggregator suspicions = epoch.suspicions(now.candidates());
 
@@ -61,10 +65,12 @@ record FailureRecorder(CurrentEpoch epoch, OpenFailureCases cases, IncidentTrack
     }
 
     /**
-     * Finds the surviving pods that {@code fate: RestartPods} replaces after a burn. When the burn came from a member
-     * that completed its work, nothing has failed, so no pod is replaced or restarted.
+     * Finds the surviving pods that {@code fate: RestartPods} replaces after a burn. An agent can mistake the exit of
+     * an application that has completed its work for a crash. When that caused the burn, nothing has failed, so no pod
+     * is replaced or restarted.
      *
-     * @param abandoned pods that will not be replaced, because of a dry run or an exhausted budget
+     * @param abandoned pods that will not be replaced, because repairs are in dry-run mode, or the group has used up
+     *     its allowed number of them
      */
     void updateReplacements(Evaluation now, Set<String> abandoned) {
         PodReplacements replacements = epoch.replacements();
@@ -91,7 +97,7 @@ record FailureRecorder(CurrentEpoch epoch, OpenFailureCases cases, IncidentTrack
                 since);
     }
 
-    /** Returns the members that take part in the intact group. */
+    /** Returns the members that run normally in an epoch without a failure, so that their cases can be closed. */
     private Set<String> recovered() {
         EpochReports reports = epoch.reports();
         return epoch.fuse() == Fuse.INTACT

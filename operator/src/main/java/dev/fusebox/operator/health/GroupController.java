@@ -54,10 +54,14 @@ import java.util.stream.Collectors;
  * what has failed, and starts them again.
  *
  * <p>A group runs in numbered attempts, called epochs. The operator begins one by sending a roster, the list of its
- * members, to the Fusebox agent in each pod. The epoch's state is its fuse: forming, then intact, and burnt after the
- * first failure. The agents detect a failure and burn the fuse by themselves. The operator records that as an incident,
- * and opens a case for each failed member. The next epoch waits at a barrier until all earlier commands have ended. For
- * a pod that does not answer, the fence computes by when its command must have been killed.
+ * members, to the Fusebox agent in each pod. The epoch's state is its fuse: forming while the agents connect to each
+ * other, then intact, and burnt after the first failure. The agents detect a failure and burn the fuse by themselves.
+ * The operator records that as an incident in the status, and opens a case, from which repairs are decided, for each
+ * failed member.
+ *
+ * <p>Two copies of a job must not run at once, so the next epoch waits until the job's command has ended in every pod.
+ * That wait is the barrier. A command is killed when its pod has been out of contact for too long. So for a pod that
+ * does not answer, the operator computes by when that must have happened, and this computation is the fence.
  *
  * <p>The controller is level-triggered: each {@linkplain #evaluate evaluation} starts from all current pods and
  * reports, so their order of arrival does not matter. This class only fixes the order of the work, and the subpackages
@@ -84,7 +88,10 @@ public final class GroupController {
     private Function<String, NodeState> nodes = node -> NodeState.NOT_READY;
     private OptionalInt wanted = OptionalInt.empty();
     private boolean leading = true;
-    /** The messages of the last evaluation, until the fence has been told that they were sent. */
+    /**
+     * The messages of the last evaluation, until the fence has seen them. It needs them because a roster may let a pod
+     * start its command.
+     */
     private List<AgentPush> sentSinceFenceUpdate = List.of();
 
     private Optional<GroupState> state = Optional.empty();
@@ -141,10 +148,12 @@ public final class GroupController {
 
     /** Phase 1: finds out which epoch is current, and who its members are. */
     private void identifyEpoch(Evaluation now) {
-        // This precedes any change of the epoch or fuse, so that the wait for a status write counts from that change.
+        // A new epoch or fuse has to be stored in the status, and the wait for that write is timed. This call precedes
+        // any such change, so that the time counts from the change.
         epoch.persisted().update(epoch.life(), now.nowNanos());
         incidents.observeRun(now.pods());
-        // A stored incident is added to the job's attempts now, because a new burn in phase 2 would replace it.
+        // An incident that was read back from the status is added to the job's history of runs now, because only the
+        // newest incident is kept, and a new burn in phase 2 would replace it.
         recovery.recordIncident(now);
         takeover.update(now);
     }
@@ -159,15 +168,17 @@ public final class GroupController {
             formation.burnt(now.nowNanos());
         }
         if (epoch.isBurntWithoutRoster()) {
-            // When the epoch burnt before this leader knew its members, the next one may begin in this evaluation.
-            // The cases are opened now, because the agents' verdicts on failed members expire with their epoch.
+            // When the epoch burnt before this replica became the leader and learnt its members, the next one may begin
+            // in this evaluation. The cases are opened now, because the agents' reports of failed members are dropped
+            // with their epoch.
             failures.updateCases(now);
         }
         // This follows the recording of burns, which opens the incident that is explained here.
         incidents.weigh(now, workload, recovery.attempts());
         recovery.recordIncident(now);
 
-        // When the last command has just ended, phase 3 may begin the next epoch, so the timeline notes that end first.
+        // When the last command has just ended, phase 3 may begin the next epoch, so the incident's timeline notes that
+        // end first.
         timeline.observe(now, remediation);
     }
 
@@ -178,15 +189,15 @@ public final class GroupController {
     private void advanceEpoch(Evaluation now) {
         failures.updateReplacements(now, remediation.abandoned());
         roster.revise(now, lastMissing());
-        // The next epoch is considered last, because pending replacements of pods hold it up, and the barrier has to
-        // track the commands of the revised roster.
+        // The next epoch is considered last, because pending replacements of pods hold it up, and the fence has to know
+        // which pods may run a command under the revised roster.
         long before = epoch.number();
         updateFence(now);
         formation.advance(now, () -> recovery.decide(now, nodes, leading));
         if (epoch.number() > before) {
             notifier.epochBegins();
-            // The fence is updated again, so that the status write that stores the new epoch also stores which pods may
-            // run its commands.
+            // The fence is updated again, so that the status write that stores the new epoch also tells a later leader
+            // which pods may run its commands.
             updateFence(now);
             recovery.epochBegins(before, now);
         }
@@ -225,11 +236,12 @@ public final class GroupController {
     }
 
     /**
-     * Phase 4: sends the agents their rosters. These follow the facts about pods that phase 2 has sent, so that a
+     * Phase 4: sends the agents their rosters. These follow phase 2's messages about pods that have ended, so that a
      * member already knows why a pod leaves the roster.
      */
     private void notifyAgents(Evaluation now) {
-        // The rules for readiness go first, because an agent that has a roster and no such rule reports ready.
+        // A group can ask that its pods be Ready only while its epoch is intact. That rule goes first, because an agent
+        // that has a roster and no such rule passes its readiness probe.
         notifier.sendReadinessRules(now);
         notifier.sendDismissals(now);
         notifier.repeatEnds(now);
@@ -254,7 +266,7 @@ public final class GroupController {
         return epoch.spec();
     }
 
-    /** Updates the spec. Detection settings take effect with the next epoch, all others at once. */
+    /** Updates the spec. The settings for detecting failures take effect with the next epoch, all others at once. */
     public void spec(GroupSpec newer) {
         epoch.spec(newer);
     }
@@ -280,8 +292,9 @@ public final class GroupController {
     }
 
     /**
-     * Returns, by pod UID, the last evaluation's {@link RunAdvice} for each supervisor ({@code fusebox-run}) that a
-     * label has put in front of a command. The message says how the workload behaves, and when to exit.
+     * Returns, by pod UID, the last evaluation's {@link RunAdvice} for {@code fusebox-run}, the wrapper that starts and
+     * ends the job's command, in the pods that got it through the label {@code fusebox.dev/run}. The message tells the
+     * wrapper how the workload behaves, and when to exit.
      */
     public Map<String, RunAdvice> advice() {
         return runAdvice;
@@ -301,7 +314,10 @@ public final class GroupController {
         epoch.persisted().confirmed(life);
     }
 
-    /** Records when the API server last stored a new epoch or fuse of any group. */
+    /**
+     * Records when the API server last stored a new epoch or fuse of any group. Such a write shows that the API server
+     * works, so that this group's pending write is only queued.
+     */
     public void apiServerStored(long atNanos) {
         epoch.persisted().apiServerStored(atNanos);
     }
@@ -340,19 +356,24 @@ public final class GroupController {
     }
 
     /**
-     * Returns whether the operator confirms that the pod is in contact, which renews the command's lease (its
-     * permission to run). See {@link CommandDeadlines#confirm}.
+     * Answers an agent that asks the operator to confirm that its pod is still in contact. True lets the pod's command
+     * run on for a limited time. See {@link CommandDeadlines#confirm}.
      */
     public boolean confirm(String uid, boolean podExists, ContactRequest request, long nowNanos) {
         return fence.confirm(uid, podExists, request, nowNanos);
     }
 
-    /** Records a member's report that it has confirmed another pod's contact for the last time. */
+    /**
+     * Records the report of a member, the witness, that it has stopped confirming that another pod is in contact. The
+     * fence uses this to work out when that pod's command must have been killed.
+     */
     public void onLastAnswer(String witness, LastAnswer last, long nowNanos) {
         fence.onLastAnswer(witness, last, nowNanos);
     }
 
-    /** Returns the tracker that has the recovery table's latest actions, and takes their results. */
+    /**
+     * Returns the tracker that says what was last chosen to recover the job, such as a new pod, and takes the results.
+     */
     public RecoveryTracker recovery() {
         return recovery;
     }
@@ -364,8 +385,9 @@ public final class GroupController {
     }
 
     /**
-     * Returns the messages about a changed pod that must go out now if the group's evaluation is put off; empty if the
-     * evaluation must not be put off. See {@link AgentNotifier#aheadOfEvaluation}.
+     * Returns the messages about a changed pod that cannot wait. While many pods of a large group change, the caller
+     * puts off the evaluation and sends only these. The result is empty if the evaluation must not be put off. See
+     * {@link AgentNotifier#aheadOfEvaluation}.
      */
     public Optional<List<AgentPush>> aheadOfEvaluation(PodFact pod) {
         return notifier.aheadOfEvaluation(pod);

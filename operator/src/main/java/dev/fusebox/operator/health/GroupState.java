@@ -24,10 +24,12 @@ import java.util.stream.Stream;
 
 /**
  * An immutable snapshot of one FailureGroup, which its {@link GroupController} makes at the end of each evaluation. The
- * group's status, conditions and events are written from it, and the repair planner decides by it.
+ * group's status, conditions and events are written from it, and the repair planner decides by it which pods to evict
+ * and which nodes to cordon.
  *
  * <p>A group's pods are its members. They run together in numbered attempts, called epochs, and the first failure ends
- * (burns) an epoch. A Fusebox agent in each pod watches some of the others, and reports to the operator.
+ * (burns) an epoch. An epoch is intact from when its members have connected to each other until that failure. A Fusebox
+ * agent in each pod watches some of the others, and reports to the operator.
  *
  * @param key the group's {@code namespace/name}
  * @param generation the generation of the spec that was evaluated
@@ -39,22 +41,26 @@ import java.util.stream.Stream;
  * @param present the UIDs of those members whose agents are connected to the operator, are in this epoch, and report no
  *     failed application
  * @param reporting the number of selected pods whose agents are connected to the operator
- * @param missing the members that never answered their peers within the startup grace period
- * @param suspicions the agents' combined reports about each suspected member, ordered by pod UID
+ * @param missing the members that never answered their peers within {@code startupGraceSeconds}
+ * @param suspicions the agents' combined reports about each member that seems to have failed, ordered by pod UID
  * @param blindLinks by a member's UID, the UIDs of the members that watch it and cannot reach it
  * @param incidents the records of burns, newest first
  * @param cases the failed members that are not yet back, replaced or gone, ordered by pod UID
- * @param replacements one case for each surviving member that the group's {@code fate} replaces after a burn
+ * @param replacements the members that survived a burn and that {@code fate: RestartPods} replaces all the same, each
+ *     in the form of a case
  * @param waitingFor why no epoch is intact, for users; empty if one is
  * @param remediation the repairs that are planned, blocked or done, and why the group needs a person, if it does
  * @param failedToStart the matching pods that have ended because their command needs an agent that they lack
- * @param unreplaced the terminating pods whose replacements the group lacks
+ * @param unreplaced the terminating pods that the group needs, and for which their controller has created no
+ *     replacement
  * @param timeLost how much time failures have cost the job
  * @param progress whether the application makes progress; an empty report if that is unknown
  * @param protection the forecast of what Fusebox would do after each kind of fault
- * @param fence which pods may run the job's command, and for how long, for the operator's next leader
+ * @param fence which pods may run the job's command, and for how long, so that the operator's next leader starts no
+ *     second copy of the job beside them
  * @param attempts the job's latest runs, from which the rules for recovery count repeated failures
- * @param availability the members that are starting, and the pods that a failure has cost
+ * @param availability the members whose applications are still starting, and how many pods the group lacks since a
+ *     failure
  */
 public record GroupState(
         String key,
@@ -83,12 +89,12 @@ public record GroupState(
         Attempts attempts,
         Availability availability) {
 
-    /** Returns a copy with that progress. */
+    /** Returns a copy with the given report about the application's progress. */
     public GroupState with(ProgressReport known) {
         return with(known, protection, fence, attempts);
     }
 
-    /** Returns a copy with that protection. */
+    /** Returns a copy with the given forecast of what Fusebox would do after each kind of fault. */
     public GroupState with(Protection forecast) {
         return with(progress, forecast, fence, attempts);
     }

@@ -38,7 +38,8 @@ import java.util.function.LongPredicate;
 /**
  * Assembles the {@link GroupState} at the end of each evaluation of a FailureGroup, from the parts of the
  * {@link GroupController} that each know one aspect: the current attempt to run (epoch), the failed members (cases),
- * the records of failures (incidents), and the job's recovery. The status and the repair planner read the result.
+ * the records of failures (incidents), and the job's recovery. The status is written from the result, and repairs of
+ * pods and nodes are decided by it.
  *
  * <p>Building also advances the trackers of what the group waits for, of pods that are starting, unschedulable or not
  * replaced, and of the time that failures have cost. So it is done once for each evaluation. Not thread-safe.
@@ -70,8 +71,8 @@ final class GroupStateBuilder {
     }
 
     /**
-     * Updates the trackers, and returns the group's state. Its progress, protection, fence and attempts are
-     * placeholders, which the callers fill in.
+     * Updates the trackers, and returns the group's state. The components {@code progress}, {@code protection},
+     * {@code fence} and {@code attempts} are placeholders, because other classes know them and fill them in.
      *
      * @param suspicions the agents' combined reports about members that do not answer or have failed
      * @param remediation what the repair planner has decided and done
@@ -85,7 +86,8 @@ final class GroupStateBuilder {
             Function<String, NodeState> nodes) {
         GroupSpec spec = epoch.spec();
         EpochReports reports = epoch.reports();
-        // When a terminating pod's command still runs to save its work, the pod is not shown as a member.
+        // A terminating pod stays in the epoch while its command saves its work. It is leaving all the same, so the
+        // status does not show it as a member.
         List<String> members = epoch.members().uids().stream()
                 .filter(uid -> !epoch.ended().isSaving(uid))
                 .toList();
@@ -130,8 +132,9 @@ final class GroupStateBuilder {
     }
 
     /**
-     * Collects the reasons why the group needs a person, of which the condition Stalled shows one. While a member is
-     * starting, the wait for pods is no such reason, because a start has a time limit of its own.
+     * Collects the reasons why the group needs a person, of which the condition Stalled shows one. One reason is that
+     * the workload creates no further pod until an existing one is Ready. That is ignored while a member's application
+     * is still starting, because a start has a time limit of its own.
      */
     private Stalls stalls(
             Optional<RemediationView.Stall> unschedulable, Availability memberAvailability, Evaluation now) {
@@ -142,7 +145,10 @@ final class GroupStateBuilder {
                 .with(Source.LONG_START, () -> availability.stall(now.nowNanos()));
     }
 
-    /** Notes which members a forming epoch waits for, and emits an event when a wait outlasts the startup grace. */
+    /**
+     * Notes which members have yet to join a new epoch, and emits an event when the group has waited for longer than
+     * {@code startupGraceSeconds}.
+     */
     private void updateWait(Evaluation now, List<MissingMember> missing) {
         if (epoch.phase() == GroupPhase.FORMING) {
             EpochReports reports = epoch.reports();
@@ -161,7 +167,10 @@ final class GroupStateBuilder {
         waiting.event(graceNanos, now.nowNanos()).ifPresent(now.events()::add);
     }
 
-    /** Updates the time lost. An epoch that ended by a completion, or by a stop of the whole job, has cost none. */
+    /**
+     * Updates the time lost. When an epoch ended because a member completed its work, or the whole job was suspended or
+     * deleted, nothing failed, so no time counts.
+     */
     private TimeLost updateTimeLost(Evaluation now, List<PodFact> unreplaced) {
         // When no pod is left to run, the terminating pods give the job's size, because a controller that restarts the
         // whole job creates no pod until the last one has gone.
@@ -178,8 +187,8 @@ final class GroupStateBuilder {
     }
 
     /**
-     * Returns the surviving members that the group's {@code fate} replaces after a failure. When one of them has failed
-     * itself since, it is left out, because it has a case of its own.
+     * Returns the surviving members that are replaced after another member's failure, under {@code fate: RestartPods}.
+     * When one of them has failed itself since, it is left out, because it has a case of its own.
      */
     private List<Case> survivorsToReplace() {
         return epoch.replacements().due().stream()

@@ -19,10 +19,12 @@ import java.util.Optional;
  * @param incidents the records of the latest failures, newest first
  * @param cases the failed members that are not yet back, replaced or gone
  * @param timeLost how much time failures have cost the job
- * @param hasStep whether the application had reported a training step in the stored epoch
+ * @param hasStep whether the application had reported a training step in the stored epoch. If so, the time lost to its
+ *     next failure is measured up to its next step
  * @param fence which pods may still run the job's command, and for how long, so that no restart overlaps with them
  * @param attempts the job's latest runs, from which the rules for recovery count repeated failures
- * @param degraded whether the condition Ready was False for another reason than a planned start
+ * @param degraded whether the condition Ready was False for another reason than a planned start of pods, as in a
+ *     rollout
  */
 public record RestoredStatus(
         EpochState life,
@@ -33,7 +35,7 @@ public record RestoredStatus(
         Optional<StoredFence> fence,
         Attempts attempts,
         boolean degraded) {
-    /** Creates the status of a group that was not degraded. */
+    /** Creates a status in which {@code degraded} is false. */
     public RestoredStatus(
             EpochState life,
             List<Incident> incidents,

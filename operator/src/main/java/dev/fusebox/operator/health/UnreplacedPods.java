@@ -22,15 +22,15 @@ import java.util.stream.Collectors;
  * group's other pods: a terminating pod is missed when the group is incomplete without it. Not thread-safe.
  */
 final class UnreplacedPods {
-    /** UIDs of the terminating pods without which the group has already run, complete and intact. */
+    /** UIDs of the terminating pods without which the group has already run with enough members and no failure. */
     private final Set<String> replaced = new HashSet<>();
 
     /**
      * Returns the terminating pods that the group misses, sorted by name.
      *
-     * <p>When the workload is suspended or has finished, and no pod is meant to run, none is missed. When a job has
-     * recovered without a pod and then loses all its other pods, it may only have been suspended, so that pod is missed
-     * again only after another failure.
+     * <p>When the workload is suspended or has finished, and no pod is meant to run, none is missed. A job may also
+     * recover while an old pod is still terminating, and later lose all its other pods. The old pod is then missed only
+     * if there was another failure, because otherwise the job may just have been suspended.
      *
      * @param fuse the state of the group's current attempt to run
      * @param interrupted whether the job has not resumed since a failure
@@ -57,14 +57,15 @@ final class UnreplacedPods {
 
     /** Returns the terminating pods that the other pods do not make up for. */
     private static List<PodFact> withoutReplacement(List<PodFact> terminating, GroupPods pods, GroupSpec spec) {
-        // A pod that has succeeded counts only if it belongs to the same run of the workload as a terminating pod,
-        // because a group outlives its workload.
+        // A pod that has succeeded counts only if it belongs to the same job as a terminating pod, because a group can
+        // still select the pods of an earlier job of the same name.
         Set<String> runs = terminating.stream().map(WorkloadRun::idOf).collect(Collectors.toSet());
         List<PodFact> others = pods.all().stream()
                 .filter(spec::selects)
                 .filter(pod -> pod.live() || (pod.hasSucceeded() && runs.contains(WorkloadRun.idOf(pod))))
                 .toList();
-        // When the workload has all its replicas, only a gap in a StatefulSet's ordinals needs a replacement.
+        // When the workload has all its replicas, only a gap in a StatefulSet's ordinals needs a replacement. A
+        // StatefulSet shrinks from its highest ordinal, so it wants a lower one back.
         if (others.size() >= pods.wanted().orElse(Integer.MAX_VALUE)) {
             return RankOrder.gaps(terminating, others);
         }
@@ -72,7 +73,8 @@ final class UnreplacedPods {
             return terminating;
         }
         // A minMembers above the default declares that so many pods are enough. At the default the group needs all its
-        // pods, so a pod is missed while no other has its index.
+        // pods, so a pod is missed while no other has the index that its controller gave it, such as a Job's completion
+        // index.
         if (spec.minMembers() > GroupSpec.DEFAULT_MIN_MEMBERS) {
             return List.of();
         }

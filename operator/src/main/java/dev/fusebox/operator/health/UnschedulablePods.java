@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Notices that a group cannot reach {@code minMembers} because some of its pods fit no node. When that lasts, it
- * produces a stall: the reason and message of the group's condition Stalled, which asks a person to act, and quotes the
- * scheduler. Not thread-safe; time is an argument.
+ * Notices that a group cannot reach {@code minMembers}, the number of pods that it needs to run, because some of its
+ * pods fit no node. When that lasts, it produces a stall: the reason and message of the group's condition Stalled,
+ * which asks a person to act, and quotes the scheduler. Not thread-safe; time is an argument.
  */
 final class UnschedulablePods {
     /** The wait before the stall, in which the scheduler can preempt other pods, or an autoscaler can add a node. */

@@ -21,9 +21,10 @@ import java.util.stream.Stream;
  * Writes down each run of a job's commands, so that the rules for recovery can tell a job that gets further from one
  * that keeps failing, and a bad pod or node from a bad program.
  *
- * <p>A job runs in numbered epochs, and the failure that ends one leaves an incident. This class condenses the newest
- * incident into an {@link Attempt}: how long the run took, which training step it reached, which error ended it, and
- * its suspect, which is the pod that alone caused the failure. Not thread-safe; time is an argument.
+ * <p>Each run is a numbered epoch, and the failure that ends one leaves a record, called an incident. This class
+ * condenses the newest incident into an {@link Attempt}: how long the run took, which training step it reached, which
+ * error ended it, and its suspect, which is the pod that alone caused the failure. Not thread-safe; time is an
+ * argument.
  */
 public final class AttemptRecorder {
     /** The most UIDs of the pods' owners that are stored to recognise the job. */
@@ -54,7 +55,8 @@ public final class AttemptRecorder {
     /**
      * Returns the attempts with the newest incident, as far as it is known now. When the pods belong to a new job of
      * the same name, the record begins anew, so that the old job's failures do not count against it. When no command
-     * runs under the supervisor {@code fusebox-run}, nothing is recorded.
+     * runs under {@code fusebox-run}, the wrapper through which Fusebox restarts commands, there is no recovery to
+     * decide, and nothing is recorded.
      */
     public Attempts update(Attempts known, Evaluation now) {
         List<PodFact> selected = now.pods().selected();
@@ -117,8 +119,10 @@ public final class AttemptRecorder {
     }
 
     /**
-     * Prepares the record for one more attempt. The commands have run, so the counts of their wait for a start and of
-     * the hand-overs during that wait return to 0. The owners are read again, because the pods may have new ones.
+     * Prepares the record for one more attempt. The commands have run, so two counts about a job that does not start
+     * return to 0: the minutes for which it has waited, and how often Fusebox has made the commands exit so that the
+     * workload's controller would act. The UIDs of the pods' owners, which identify the job, are read again, because
+     * the pods may have new ones.
      */
     private static Attempts beforeNewAttempt(Attempts attempts, Evaluation now) {
         List<String> owners = WorkloadRun.of(now.pods().all()).ids().stream()
@@ -138,7 +142,8 @@ public final class AttemptRecorder {
 
     /**
      * Returns the length of the current run. When this leader has not seen its start, the run counts from the end of
-     * the last attempt. Without an earlier attempt, it counts as long enough to have saved some work.
+     * the last attempt. Without an earlier attempt, its length is unknown, and it counts as
+     * {@link Attempts#LONG_RUN_SECONDS}, after which the rules assume that a program has saved some work.
      */
     private long ranSeconds(Attempts attempts, long untilNanos, Instant until) {
         return Math.max(
@@ -152,7 +157,10 @@ public final class AttemptRecorder {
                         .orElse(Attempts.LONG_RUN_SECONDS));
     }
 
-    /** Returns the UIDs of the pods that hung, failed their application check, or had the error that came first. */
+    /**
+     * Returns the UIDs of the pods that hung, failed their application's health check, or had the error that made the
+     * other pods fail.
+     */
     private static List<String> causes(OpenIncident incident) {
         Explanation explained = incident.explanation;
         return explained.how() == FailureKind.UNHEALTHY || explained.how() == FailureKind.HUNG
@@ -179,8 +187,9 @@ public final class AttemptRecorder {
 
     /**
      * Returns the one pod that stands for the given causes, if there is one. When several pods on one node caused the
-     * failure, the first by name stands for that node, unless the whole job runs there and so no other node has done
-     * better. When one of the pods is gone, the suspect that was found while it existed stays.
+     * failure, the first by name stands for that node, so that the node can be recognised as bad. When the whole job
+     * runs on that node, there is no suspect, because nothing shows that another node would do better. When one of the
+     * pods is gone, the suspect that was found while it existed stays.
      */
     private Optional<PodFact> soleCause(List<String> causes, Evaluation now) {
         List<PodFact> pods = causes.stream()

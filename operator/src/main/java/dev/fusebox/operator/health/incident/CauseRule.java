@@ -17,17 +17,19 @@ import java.util.stream.Stream;
 /**
  * Finds the pod that caused a distributed job's failure, when the commands of several pods have failed in one epoch
  * (one attempt of the job to run). Users see the result as the cause of the incident, and only the pod at fault uses up
- * one of its {@code --restarts}. Pure; the order of its input does not matter.
+ * one of the restarts that its command is allowed ({@code fusebox-run --restarts}). Pure; the order of its input does
+ * not matter.
  *
- * <p>When one rank dies, the others soon fail with errors such as "connection closed by peer". They are called victims.
- * The earliest error is often not the cause: a victim can end sooner than the rank that took it down, and a healthy
- * rank may print a harmless traceback at any time. So the first of these that exists is the cause:
+ * <p>When one of the job's processes (ranks) dies, the others soon fail with errors such as "connection closed by
+ * peer". They are called victims. The earliest error is often not the cause: a victim can end sooner than the rank that
+ * took it down, and a healthy rank may print a harmless traceback at any time. So the first of these that exists is the
+ * cause:
  *
  * <ol>
  *   <li>a process that was killed by a signal, unless its pod had just been lost (deleted, evicted, failed, or declared
  *       failed by its peers);
  *   <li>a pod that was lost shortly before the first command failed;
- *   <li>a member that was still reported as hung when a rank that waited for it failed;
+ *   <li>a member that the Fusebox agents in the pods still reported as hung when a rank that waited for it failed;
  *   <li>a process that ended, and is no victim;
  *   <li>a pod whose loss the operator saw just after the first command failed;
  *   <li>the pod to which the addresses in the victims' errors lead;
@@ -45,7 +47,10 @@ final class CauseRule {
      */
     private static final long GRACE_NANOS = 30 * SECOND_NANOS;
 
-    /** The peers' votes or the watch of pods may show a pod's loss this long after the errors that the loss caused. */
+    /**
+     * The peers' failure detection or the operator's watch of pods may show a pod's loss this long after the errors
+     * that the loss caused.
+     */
     private static final long LATE_LOSS_NANOS = 5 * SECOND_NANOS;
 
     /**
@@ -68,7 +73,7 @@ final class CauseRule {
      */
     private static final long DYING_NANOS = 2 * SECOND_NANOS;
 
-    /** The most pods that the message {@code Blame} can name to the agents. */
+    /** The most pods at fault that fit into the message that tells the agents the cause. */
     private static final int MAX_PODS_AT_FAULT = 32;
 
     /** A member of the epoch, whose pod may be gone. */
@@ -88,7 +93,10 @@ final class CauseRule {
     /** The pod to which the addresses in the victims' errors lead, if there is one. */
     private final Optional<Member> lostPeer;
 
-    /** The first failure of a command. A traceback that a command survived is used only if there is nothing else. */
+    /**
+     * The first failure of a command. A traceback that a command survived may be harmless, so it is used only if there
+     * is nothing else.
+     */
     private final CommandReport earliest;
 
     private CauseRule(Collection<CommandReport> unordered, Collection<PodLoss> anyLosses, Collection<Member> members) {
@@ -142,7 +150,7 @@ final class CauseRule {
 
     private boolean isJustBefore(PodLoss loss) {
         // When peers have declared the pod failed, the loss counts as earlier even if it was seen just after the first
-        // error, because their votes take seconds.
+        // error, because the peers need seconds to agree.
         boolean byVerdict = loss.kind() == PodLoss.Kind.DECLARED_FAILED;
         return isNear(loss) && (byVerdict || loss.seenNanos() - earliest.beganNanos() <= 0);
     }
@@ -162,8 +170,9 @@ final class CauseRule {
 
     /**
      * When a command fails while a member is reported as hung, the hung member is the cause, whatever the error says.
-     * So a timeout need not have a text that Fusebox knows. The exception is a slow member whose own command failed
-     * first, as in a save: it is judged like any other failed process.
+     * So a timeout need not have a text that Fusebox knows. The exception is a member that only seemed hung, as while
+     * it saved a checkpoint, and whose own command failed first. Its error is then judged like that of any other failed
+     * process.
      */
     private Optional<Finding> ofHang(NamedHang hang) {
         boolean reported = earliest.beganNanos() - hang.fromNanos() >= 0
@@ -181,8 +190,8 @@ final class CauseRule {
 
     /**
      * Chooses among the processes that ended and are no victims. The one that the victims' errors name is the cause,
-     * unless another ended clearly before it. Otherwise the earliest is, unless a {@link #rival} makes the cause
-     * unclear.
+     * unless another ended at least {@link #DYING_NANOS} before it, too early to be its consequence. Otherwise the
+     * earliest is, unless a {@link #rival} makes the cause unclear.
      */
     private Optional<Finding> failedProcess() {
         return first(report -> report.isFatal() && isLostPeer(report.uid()))
@@ -216,7 +225,7 @@ final class CauseRule {
 
     /**
      * When the pod that the victims name was lost, its loss is the cause. Otherwise its own error, if it has reported
-     * one, is shown as the first error.
+     * one, is shown as the error that caused the others.
      */
     private Finding ofLostPeer(Member peer) {
         Optional<PodLoss> loss = losses.stream()
@@ -269,8 +278,9 @@ final class CauseRule {
      * the peer that it lost. The search follows these addresses from the earliest victim to a pod that names no further
      * pod. A pod names itself if one of its own ranks has died.
      *
-     * <p>When the last pod is itself a victim that names no known peer, as after a timeout, there is no result. An
-     * address that several pods share, as on the host's network, is ignored, because it does not identify a pod.
+     * <p>When the last pod is itself a victim that names no known peer, as after a timeout, there is no result, because
+     * the chain may go on to an unknown pod. An address that several pods share, as on the host's network, is ignored,
+     * because it does not identify a pod.
      */
     private static Optional<Member> lostPeer(List<CommandReport> reports, Collection<Member> members) {
         Map<String, List<Member>> byAddress = members.stream().collect(Collectors.groupingBy(Member::address));

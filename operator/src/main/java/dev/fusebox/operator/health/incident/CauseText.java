@@ -13,13 +13,16 @@ import java.util.stream.Stream;
  * incident is the status's record of one failure of a group. The sentence has a keyword, the names of the pods
  * concerned, and details in brackets. The cause has already been decided by {@link Explanation}. Pure.
  *
- * @param known the evidence about the failed epoch, which supplies pod names, errors and the ends of containers
+ * @param known the evidence about the group's failed attempt to run, which supplies pod names, errors and the kubelet's
+ *     descriptions of terminated containers
  */
 record CauseText(EpochEvidence known) {
-    /** The longest cause that the message {@code Blame} can carry to the agents. */
+    /**
+     * The sentence is also sent to the Fusebox agents in the pods, in a message that has room for this many characters.
+     */
     private static final int MAX_LENGTH = 300;
 
-    /** Describes a cause in the form in which agents report a burn, which is the end of an epoch. */
+    /** Describes the cause that the agents have reported for a burn, which is the end of the group's attempt to run. */
     String of(Cause burn) {
         String word =
                 switch (burn.getKind()) {

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The failure of one pod's command, as its supervisor {@code fusebox-run} has reported it. {@link CauseRule} compares
- * the reports of all pods to find out which failure caused the others.
+ * The failure of one pod's command, as reported by its supervisor {@code fusebox-run}, the wrapper that starts and
+ * restarts the command. {@link CauseRule} compares the reports of all pods to find out which failure caused the others.
  *
  * @param uid the pod's UID
  * @param name the pod's name
@@ -42,7 +42,10 @@ record CommandReport(
                 failure.hasTraits() ? failure.getTraits() : ErrorLines.traits(lines));
     }
 
-    /** When the report has no symptom that this release knows, as from an older agent, guesses one from the error. */
+    /**
+     * When the report has no symptom that this release knows, as from an older Fusebox in the pod, guesses one from the
+     * error.
+     */
     private static Symptom symptom(CommandFailure failure, String headline) {
         if (isKnown(failure.getSymptom())) {
             return failure.getSymptom();
@@ -73,15 +76,15 @@ record CommandReport(
     }
 
     /**
-     * Returns whether the supervisor will count this failure against its {@code --restarts} if the operator names its
-     * pod as the cause. A supervisor of release 0.2.0, which sends no symptom, does so only if its own failure ended
-     * the epoch.
+     * Returns whether the supervisor will count this failure against its limit of restarts ({@code --restarts}) if the
+     * operator names its pod as the cause. A supervisor of release 0.2.0, which sends no symptom, does so only if this
+     * failure was the one that stopped the other pods' commands.
      */
     boolean canUseUpRestart() {
         return isKnown(failure.getSymptom()) || failure.getBurntFuse();
     }
 
-    /** Returns whether both have raised the same exception, apart from numbers such as ranks and sizes. */
+    /** Returns whether both have raised the same exception, apart from numbers such as process ranks and sizes. */
     boolean raisedSameAs(CommandReport other) {
         return symptom == Symptom.RAISED
                 && other.symptom == Symptom.RAISED
@@ -89,8 +92,8 @@ record CommandReport(
     }
 
     /**
-     * Describes the failure in a few words for an incident's cause. PyTorch's library gloo begins its errors with a
-     * source path in brackets, which is left out.
+     * Describes the failure in a few words for the FailureGroup's status. PyTorch's library gloo begins its errors with
+     * a source path in brackets, which is left out.
      */
     String describe() {
         int code = failure.getError().getExitCode();

@@ -39,23 +39,28 @@ final class EpochEvidence {
     final Map<String, IncidentDetails.Member> names = new HashMap<>();
 
     final Map<String, CommandReport> reports = new HashMap<>();
-    /** The members about which their peers have reached a verdict, such as that they are unreachable. */
+    /**
+     * The members that their peers have declared failed, for example as unreachable. Such a conclusion is a verdict.
+     */
     final Map<String, PodLoss> verdicts = new HashMap<>();
     /** The members whose pods were deleted, evicted or have failed, in the order in which the operator saw it. */
     final Map<String, PodLoss> endedPods = new LinkedHashMap<>();
     /**
      * Each member's report of the burn. Reports that arrive after the next epoch has begun are left out, because their
-     * senders were not among the survivors.
+     * senders were out of contact, and would distort the times at which the surviving members learnt of the burn.
      */
     final Map<String, ReceivedBurn> burns = new HashMap<>();
-    /** How contact with an unreachable member failed, such as by refused connections: by member, then by observer. */
+    /**
+     * How contact with an unreachable member failed, such as by refused connections: by member, then by the peer that
+     * saw it.
+     */
     final Map<String, Map<String, LostContact.Symptom>> symptoms = new HashMap<>();
 
     final EpochVotes votes = new EpochVotes();
 
     /** The members that have reported that they were cut off from their peers. */
     final Set<String> isolated = new HashSet<>();
-    /** The times of the job's current hang, for the incident's timeline. */
+    /** The times of the job's current hang, for the timeline of the failure in the status. */
     Optional<Hang> hang = Optional.empty();
     /** The latest hang for which the agents have named the members that the job waited for. */
     Optional<CauseRule.NamedHang> namedHang = Optional.empty();
@@ -66,7 +71,7 @@ final class EpochEvidence {
     /** By member, and then by the kubelet's description of a container's end, when the operator first saw that end. */
     private final Map<String, Map<String, Long>> endsSeenNanos = new HashMap<>();
 
-    /** The first rank that began to leave before the burn, although the job needed it. */
+    /** The first pod that began to terminate before the burn, although the job needed it. */
     Optional<String> firstToLeave = Optional.empty();
 
     /** Whether the program has begun to count its training steps anew, as in another stage of its work. */
@@ -95,8 +100,8 @@ final class EpochEvidence {
     }
 
     /**
-     * Adds a member's report of the burn. A report that is not {@code inTime} is still used to learn that its sender
-     * was cut off, which a member can say only once it is back.
+     * Adds a member's report of the burn. A report that is not {@code inTime} came too late for {@link #burns}. It is
+     * still used to learn that its sender was cut off, which a member can say only once it is back.
      */
     void add(String uid, ReceivedBurn burn, boolean inTime) {
         changed |= inTime && burns.putIfAbsent(uid, burn) == null;
@@ -150,7 +155,8 @@ final class EpochEvidence {
             case NO_TRAFFIC, LEARNING, PROGRESSING, NO_MEMBER_NAMED ->
                 open.ifPresent(known -> namedHang = Optional.of(new CauseRule.NamedHang(
                         known.uids(), known.because(), known.fromNanos(), Optional.of(nowNanos))));
-            // The other states say only that some member cannot read its connections, which does not end a hang.
+            // The other states say only that some member cannot measure its pod's traffic, which does not show that the
+            // hang has ended.
             default -> {}
         }
     }
@@ -203,7 +209,10 @@ final class EpochEvidence {
         });
     }
 
-    /** Adds the peers' verdicts about members, and removes the verdicts that have been discredited since. */
+    /**
+     * Adds the peers' verdicts about members, and removes those that came from peers which turned out to be cut off
+     * themselves.
+     */
     void addVerdicts(SuspicionAggregator suspicions, long nowNanos) {
         changed |= verdicts.keySet().removeAll(suspicions.discredited());
         for (Suspicion one : suspicions.all()) {
@@ -221,9 +230,10 @@ final class EpochEvidence {
     }
 
     /**
-     * Returns whether {@code member} has reported the burn while it was connected to the operator, and {@code other}
-     * has reported it much later, only on reconnecting, or not at all. When {@code other} has not reported it, any
-     * report of {@code member} is enough.
+     * Returns whether {@code other}, rather than {@code member}, seems to have lost its network. That is so when
+     * {@code member} has reported the burn while it was connected to the operator, and {@code other} has reported it
+     * much later, only on reconnecting, or not at all. When {@code other} has not reported it, any report of
+     * {@code member} is enough.
      */
     boolean reportedBurnWellBefore(String member, String other) {
         ReceivedBurn first = burns.get(member);
@@ -237,7 +247,10 @@ final class EpochEvidence {
         return !first.inHello() && (second.inHello() || lagNanos > LATE_BURN_NANOS);
     }
 
-    /** Returns whether the pods of all members with work left were deleted, and none was evicted or has failed. */
+    /**
+     * Returns whether the pods of all members with work left were deleted, and none was evicted or has failed. That
+     * suggests a stop of the whole job.
+     */
     boolean allWereDeleted() {
         return !endedPods.isEmpty()
                 && verdicts.isEmpty()

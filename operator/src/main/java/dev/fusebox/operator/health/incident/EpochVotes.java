@@ -9,21 +9,27 @@ import java.util.Map;
 
 /**
  * Remembers the votes by which members were declared failed in one epoch (one attempt of the group to run), so that the
- * incident in the status can show them. A vote is the statement of one pod's agent, the observer, that it cannot reach
- * another pod, the subject. The operator needs its own copy, because agents withdraw votes, and forget them when the
- * epoch is over. Not thread-safe.
+ * status's record of the failure (the incident) can show them. A vote is the statement of one pod's agent, the
+ * observer, that it cannot reach another pod, the subject. The operator needs its own copy, because agents withdraw
+ * votes, and forget them when the epoch is over. Not thread-safe.
  */
 final class EpochVotes {
     /** The most votes that the CustomResourceDefinition allows in an incident. No member has more observers. */
     private static final int MAX_VOTES = 16;
 
-    /** The highest level of suspicion (phi, in thousandths) that the CustomResourceDefinition allows. */
+    /**
+     * The highest level of suspicion that the CustomResourceDefinition allows. The level is the value of the observer's
+     * phi accrual failure detector, in thousandths.
+     */
     private static final int MAX_PHI_MILLI = 300_000;
 
     /** The level of suspicion at each observer's first vote: by the subject's UID, then by the observer's. */
     private final Map<String, Map<String, Integer>> levels = new HashMap<>();
 
-    /** Adds a vote. A vote without weight is left out, because it does not count towards declaring a member failed. */
+    /**
+     * Adds a vote. An observer that is starved of CPU gives its vote no weight. Such a vote is left out, because it
+     * does not count towards declaring a member failed.
+     */
     void add(String observer, Evidence vote) {
         Map<String, Integer> against = levels.computeIfAbsent(vote.getSubject(), subject -> new HashMap<>());
         if (vote.getVote().getWeight() > 0 && against.size() < MAX_VOTES) {

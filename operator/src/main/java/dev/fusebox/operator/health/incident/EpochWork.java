@@ -6,13 +6,13 @@ import dev.fusebox.proto.v1.ProgressReport;
 import java.util.Optional;
 
 /**
- * Works out from the agents' progress reports when a job began to work in one epoch (one attempt to run), and when it
- * last made progress. {@link TimeLostTracker} measures the time lost to a failure from the last progress of one epoch
- * to the first progress of a later one.
+ * Works out from the reports of the Fusebox agents in its pods when a job began to work in one epoch (one attempt to
+ * run), and when it last made progress. {@link TimeLostTracker} measures the time lost to a failure from the last
+ * progress of one epoch to the first progress of a later one.
  *
  * <p>Progress shows in one of three ways: the program reports its training steps, Fusebox watches the collective
- * operations of its PyTorch ranks, or the agents see network traffic between its pods. Times are on the operator's
- * monotonic clock. Not thread-safe.
+ * operations of its PyTorch processes (ranks), or the agents see network traffic between its pods. Times are on the
+ * operator's monotonic clock. Not thread-safe.
  */
 final class EpochWork {
     /**
@@ -21,7 +21,7 @@ final class EpochWork {
      */
     private static final long SAME_STEP_NANOS = 9_000_000_000L;
 
-    /** The longest hang that is believed. It limits what one wrong report can add to the time lost. */
+    /** A reported hang counts for at most this long. It limits what one wrong report can add to the time lost. */
     private static final long MAX_HANG_MILLIS = 30 * 86_400_000L;
 
     /**
@@ -61,7 +61,7 @@ final class EpochWork {
         }
         boolean works = progresses || report.getState() == ProgressReport.State.LEARNING || report.hasStep();
         // When the waiting ranks of a hung job time out, the reports stop showing a hang, although the job has not
-        // moved. A report whose last progress is still that before the hang is ignored, so that the hang goes on.
+        // moved. So a report that shows no progress since the hang began is ignored, and the hang goes on.
         boolean sameHang = report.getIdleMilliseconds() > 0
                 && ReportedValues.before(nowNanos, report.getIdleMilliseconds())
                         .flatMap(last -> hangNanos().filter(hang -> last - hang < SAMPLE_LAG_NANOS))
@@ -115,8 +115,8 @@ final class EpochWork {
 
     /** If the latest report shows a hang, returns when the job last made progress before it. */
     Optional<Long> hangNanos() {
-        // When the agents go on reporting a hang whose evidence has gone, the hang's duration stops growing. So the
-        // longer of that duration and the idle time counts.
+        // When the agents no longer see the signs of a hang but still report it, the reported duration stops growing.
+        // So the longer of that duration and the time since the last progress (the idle time) counts.
         long millis = Math.max(latest.getHangMilliseconds(), latest.getIdleMilliseconds());
         return ReportedValues.before(latestNanos, Math.min(millis, MAX_HANG_MILLIS))
                 .filter(unused -> ProgressTracker.showsHang(latest));
@@ -127,8 +127,8 @@ final class EpochWork {
         if (latest.hasStep() && latestNanos - stepNanos >= SAME_STEP_NANOS) {
             return hangNanos().filter(hang -> hang - stepNanos < 0).or(() -> Optional.of(stepNanos));
         }
-        // Agents do not report the end of an ordinary pause at once. So a reported pause is taken to go on only while
-        // the report's age is less than the time for which the pause had already lasted.
+        // A pause that is no hang may have ended since the last report, because agents do not report that at once. So a
+        // pause that had lasted for N seconds at the report is taken to go on for at most N more.
         return hangNanos().or(() -> lastProgressNanos().filter(last -> latestNanos - last > nowNanos - latestNanos));
     }
 

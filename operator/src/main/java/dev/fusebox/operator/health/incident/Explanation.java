@@ -17,17 +17,18 @@ import java.util.Optional;
 
 /**
  * The operator's answer to why an epoch, which is one attempt of a group of pods to run, has ended: which pods failed,
- * how, and when. The incident in the FailureGroup's status is written from it.
+ * how, and when. The record of the failure in the FailureGroup's status (the incident) is written from it.
  *
  * <p>The agents in the pods report an epoch's end as a burn, with the cause that they saw first. That cause often names
- * the wrong pod, for example a rank that failed only because its peer was deleted. So {@link #of} checks it against all
- * other evidence, and revises it if necessary. That method is pure, and parses no text.
+ * the wrong pod, for example one whose command failed only because its peer was deleted. So {@link #of} checks it
+ * against all other evidence, and revises it if necessary. That method is pure, and parses no text.
  *
  * @param cause the cause that the agents reported, or the revised one
  * @param revises whether {@code cause} replaces the one that the agents reported
  * @param members the UIDs of the pods that failed or left
- * @param finding the pods at fault and the first error; present if failures of commands have ended the epoch
- * @param times the monotonic times of the timeline's events, up to the last member's notification of the burn
+ * @param finding the pods at fault, and the error that caused the others; present if failures of commands have ended
+ *     the epoch
+ * @param times the monotonic times of the failure's stages, up to when the last agent told its application of the burn
  * @param lastStep the last training step before the burn, if the job reports steps
  */
 record Explanation(
@@ -56,8 +57,8 @@ record Explanation(
         FailureKind how = command.filter(failed -> !unclear)
                 .map(failed -> failed.symptom() == Symptom.KILLED ? FailureKind.KILLED : FailureKind.CRASHED)
                 .orElseGet(() -> how(cause, known));
-        // With the trigger OTHER_DEPARTS, the cause names the survivor that noticed the departure, so the pod that has
-        // ended is named instead.
+        // The trigger OTHER_DEPARTS means that a member ended the epoch because another member's pod is terminating.
+        // The cause names the member that noticed this, so the terminating pod is named instead.
         List<String> members = cause.getTrigger() == Cause.Trigger.OTHER_DEPARTS
                 ? known.endedPods.keySet().stream().limit(1).toList()
                 : cause.getSubjectsList();
@@ -72,9 +73,10 @@ record Explanation(
     }
 
     /**
-     * When a rank began to leave before the burn, and the burn does not name it, makes that rank the cause. This
-     * happens in three ways: the replacement pod joins while the old one still saves, an agent learns only that the
-     * epoch is over (a tombstone), or the other member of a pair finds itself cut off.
+     * When a pod that the job needs began to terminate before the burn, and the burn does not name it, makes that pod
+     * the cause. This happens in three ways: its replacement joins, which ends the epoch, while the old pod still saves
+     * its work, an agent learns only that the epoch is over (a tombstone), or, in a group of two, the remaining member
+     * hears no peer and takes itself for cut off.
      */
     private static Optional<Cause> ofEndedPod(Cause burn, EpochEvidence known) {
         boolean survivor = isIsolationInPair(burn, known);
@@ -96,8 +98,8 @@ record Explanation(
     }
 
     /**
-     * When the two members of a pair lose contact, each reports that it is cut off itself. If only one of them could
-     * tell the operator in time, that one still has a network, so its peer is made the cause.
+     * When the members of a group of two lose contact, each reports that it is cut off itself. If only one of them
+     * could tell the operator in time, that one still has a network, so its peer is made the cause.
      */
     private static Optional<Cause> ofSilentPeerInPair(Cause burn, EpochEvidence known) {
         if (!isIsolationInPair(burn, known)) {
@@ -128,8 +130,9 @@ record Explanation(
             return Optional.empty();
         }
         Map<String, PodLoss> losses = new HashMap<>(known.verdicts);
-        // When a pod's own command has failed, a verdict about the pod is no separate loss. It follows from the
-        // failure: a supervisor that gives up closes its connection to the agent, and its pod ends.
+        // When a pod's own command has failed, the peers' conclusion that the pod has failed (a verdict) is no separate
+        // loss of the pod. It follows from the command's failure: when fusebox-run, the command's wrapper, stops
+        // restarting it, it closes its connection to the agent, and the pod ends.
         losses.values()
                 .removeIf(loss -> known.reports.get(loss.uid()) instanceof CommandReport own
                         && (own.isFatal() || loss.verdict() == VerdictKind.APPLICATION_FAILED));
@@ -154,8 +157,8 @@ record Explanation(
 
     /**
      * Returns whether a command's failure has ended the epoch. A program may hold a connection to its agent (a
-     * lifeline), which closes at a crash before the supervisor can report. So the verdict "application failed" counts
-     * too, if the same pod's command has failed. Any other verdict about a member is itself the cause.
+     * lifeline), which closes at a crash before {@code fusebox-run} can report the failure. So the verdict "application
+     * failed" counts too, if the same pod's command has failed. Any other verdict about a member is itself the cause.
      */
     private static boolean isByCommand(Cause burn, Map<String, CommandReport> reports) {
         if (burn.getVerdict() == VerdictKind.APPLICATION_FAILED) {
@@ -189,7 +192,8 @@ record Explanation(
 
     /**
      * Adds the times from the members' reports of the burn to {@code times}. Returns the last training step that a
-     * survivor has reported, or that of any member if no survivor has one.
+     * survivor has reported, or that of any member if no survivor has one. Survivors are defined by
+     * {@link #isSurvivor}.
      */
     private static Optional<Long> addBurns(Cause cause, EpochEvidence known, Map<TimelineEvent, Long> times) {
         List<Long> steps = new ArrayList<>();

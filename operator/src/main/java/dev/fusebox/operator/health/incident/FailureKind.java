@@ -9,24 +9,25 @@ import java.util.Collections;
 
 /**
  * How the pods of an incident failed, as the status shows it in the field {@code how}. An incident is the record of one
- * failure that ended a group's attempt to run.
+ * failure that ended a group's attempt to run. Several kinds are told apart by what the other pods (the peers) see when
+ * they try to reach the failed pod's agent, which is the Fusebox container in it.
  */
 enum FailureKind {
-    /** A signal killed a process, or the agent's host refuses connections. */
+    /** A signal killed a process, or connections to the agent's port are refused. */
     KILLED,
     /** A command, a container or the pod has failed. */
     CRASHED,
-    /** The host accepts connections, but the pod's agent does not answer. */
+    /** The pod's kernel accepts connections, but its agent does not answer. */
     FROZEN,
-    /** Neither the agent nor its host answers. */
+    /** Not even the pod's kernel answers, as after a power loss or a cut network. */
     SILENT,
     /** The pod kept running, and has reported that it heard too few of its peers. */
     CUT_OFF,
-    /** The pod does not answer, and no peer says more. */
+    /** The pod does not answer, and no peer has reported how its connections fail. */
     UNREACHABLE,
     /** The job made no progress. */
     HUNG,
-    /** The agent's check of the application failed. */
+    /** The application has failed the health check that the group's spec tells the agent to run against it. */
     UNHEALTHY,
     /** Only some of its peers reached the pod. */
     LINK_BROKEN,
@@ -68,8 +69,8 @@ enum FailureKind {
     }
 
     /**
-     * When the observers disagree, the pod is silent only if most of them got no answer from its host. A majority is
-     * enough, because a lossy link may let one peer probe through. In a tie, the host's answer counts.
+     * When the peers disagree, the pod is silent only if most of them got no answer from its kernel. They need not all
+     * agree, because a lossy link may let one attempt through. In a tie, the peers that got an answer decide.
      */
     private static FailureKind ofSymptoms(Collection<LostContact.Symptom> symptoms) {
         int refused = Collections.frequency(symptoms, LostContact.Symptom.REFUSED);
@@ -85,7 +86,7 @@ enum FailureKind {
 
     /**
      * When a pod that seemed silent or unreachable reports later that it was cut off, returns {@link #CUT_OFF}, because
-     * the report shows that its host kept running.
+     * the report shows that the pod kept running.
      */
     FailureKind afterIsolation(Cause cause, EpochEvidence known) {
         boolean isolated = !Collections.disjoint(known.isolated, cause.getSubjectsList());

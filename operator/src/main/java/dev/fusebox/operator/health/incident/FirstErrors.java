@@ -44,9 +44,9 @@ final class FirstErrors {
     }
 
     /**
-     * Returns the count to store with the attempt, from which the next equal error goes on. When the job was given up,
-     * the count begins anew. When the error has no training step, it does not count, because nothing shows that the job
-     * is stuck at one place.
+     * Returns the count to store with the attempt, from which the next equal error goes on. When the limit was reached
+     * and the job was ended, the count begins anew. When the error has no training step, it does not count, because
+     * nothing shows that the job is stuck at one place.
      */
     static int carried(FirstError first) {
         return first.getGivenUp() || !first.getError().hasStep() ? 0 : first.getRepeats();

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public record Hangs(long count, long seconds, List<Span> recent, Optional<Span> ongoing) {
     public static final Hangs NONE = new Hangs(0, 0, List.of(), Optional.empty());
 
-    /** The most recent hangs that the CustomResourceDefinition allows in the status. */
+    /** How many recent hangs the CustomResourceDefinition allows in the status. */
     private static final int MAX_RECENT = 10;
 
     /** One hang. It begins at the job's last progress, on the wall clock. */

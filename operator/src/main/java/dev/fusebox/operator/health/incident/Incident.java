@@ -15,14 +15,17 @@ import java.util.Optional;
  * @param cause the cause as a sentence for users
  * @param typedCause the same cause in the form that code reads
  * @param notifiedMembers the number of members whose agents notified their application
- * @param detectionMilliseconds the median time from a member's first suspicion of the failure to that notification
+ * @param detectionMilliseconds the median time from when an agent first suspected the failure to that notification
  * @param at the wall-clock time at which the operator learnt of the burn
- * @param replacingPods whether the surviving pods are being replaced, under {@code fate: RestartPods}. A new leader
- *     continues their evictions only if this is set
+ * @param replacingPods whether the surviving pods are being replaced, under {@code fate: RestartPods}. A new leader of
+ *     the operator reads this to know whether to continue their evictions
  * @param firstError the error that caused the others; present if the failure of a command ended the epoch
- * @param withdrawn whether the burn turned out to be part of a stop of the whole job, so that the status omits it
- * @param details the failed pods, votes and timeline; absent if the incident was stored without them
- * @param rule the sentence that names the recovery rule behind a new pod, a move or a hand-over; empty if none is known
+ * @param withdrawn whether the burn turned out to be part of a suspension or deletion of the whole job. That is no
+ *     failure, so the status omits the incident
+ * @param details the failed pods, the peers that could not reach them, and the timeline; absent if the incident was
+ *     stored without them
+ * @param rule the sentence that says why Fusebox did more than restart the commands: it replaced a pod, moved one to
+ *     another node, or left the job to its workload's controller; empty if none is known
  */
 public record Incident(
         long epoch,

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The part of an {@link Incident} that tells users how a failure came about, and how the job recovered. No repair
- * depends on it. Kinds of failure and events are strings instead of enums, so that values which a later release has
- * stored survive a rollback of the operator.
+ * The part of an {@link Incident}, the status's record of a group's failure, that tells users how a failure came about,
+ * and how the job recovered. No repair depends on it. Kinds of failure and events are strings instead of enums, so that
+ * values which a later release has stored survive a rollback of the operator.
  *
  * @param how the name of a {@link FailureKind}, such as "Frozen"
  * @param members the pods that failed or left
@@ -30,7 +30,7 @@ public record IncidentDetails(
      *
      * @param member the name of the pod that did not answer
      * @param observer the peer that voted
-     * @param phiMilli the peer's level of suspicion (phi) when it voted, in thousandths
+     * @param phiMilli the value of the peer's phi accrual failure detector when it voted, in thousandths
      */
     public record Vote(String member, Member observer, int phiMilli) {}
 

@@ -35,12 +35,12 @@ import java.util.stream.Stream;
  *
  * <p>A group of pods runs in numbered attempts, called epochs. The first failure ends, or burns, the epoch, and the
  * Fusebox agent in each pod reports that to the operator. This class opens an {@link OpenIncident} at the first report,
- * and revises its cause as more evidence arrives, because the pod that reports first is often only a victim of another.
- * Earlier incidents are kept only in the FailureGroup's status.
+ * and revises its cause as more evidence arrives, because the pod that reports first has often failed only because
+ * another did. Earlier incidents are kept only in the FailureGroup's status.
  *
  * <p>Two kinds of incident must not affect a job. When the burn was only part of a suspension or deletion of the whole
- * job, the incident is withdrawn. When the job has been created again under the same name, the incident belongs to an
- * earlier {@link WorkloadRun}, and the new commands are told nothing of it. Not thread-safe.
+ * job, the incident is withdrawn, so that the status omits it. When the job has been created again under the same name,
+ * the incident belongs to an earlier {@link WorkloadRun}, and the new commands are told nothing of it. Not thread-safe.
  */
 public final class IncidentTracker {
     /**
@@ -49,12 +49,15 @@ public final class IncidentTracker {
      */
     private static final long JOB_STOP_NANOS = 10_000_000_000L;
 
-    /** Each group is evaluated at least this often, so the rest of a longer gap is a stall of the operator. */
+    /**
+     * Each group is evaluated at least this often, so the rest of a longer gap is time in which the operator did not
+     * run (a stall).
+     */
     private static final long MAX_EVALUATION_GAP_NANOS = 5_000_000_000L;
 
     /**
-     * A container's end that was seen up to this long before a burn may have caused it. The epoch has survived an
-     * earlier end, such as that of an agent that was killed and came back.
+     * A container's end that was seen up to this long before a burn may have caused it. An earlier end is not the
+     * cause, because the epoch went on after it, as when an agent was killed and came back.
      */
     private static final long CONTAINER_END_BEFORE_BURN_NANOS = 10_000_000_000L;
 
@@ -75,15 +78,18 @@ public final class IncidentTracker {
     /** By epoch number, the evidence about the current epoch and about the epoch of the newest incident. */
     private final Map<Long, EpochEvidence> evidence = new TreeMap<>();
 
-    /** The workload's run in which the newest incident happened; empty until the first evaluation. */
+    /**
+     * The job in which the newest incident happened, as opposed to a later one of the same name; empty until the first
+     * evaluation.
+     */
     private Optional<WorkloadRun> run = Optional.empty();
 
     /** Whether the job has been created again since the newest incident. */
     private boolean runIsOver;
 
     /**
-     * Whether the first error that an earlier leader stored may belong to an earlier run of the workload. The error is
-     * then ignored, so that a new job is not given up for the failures of the old one.
+     * Whether the command's error in the stored incident may belong to an earlier job of the same name. The error is
+     * then ignored, so that a new job is not ended for the failures of the old one.
      */
     private boolean errorMayBeInherited;
 
@@ -147,7 +153,10 @@ public final class IncidentTracker {
                 .toList();
     }
 
-    /** Opens the incident of an epoch, and dates the lost time from the last sign of progress or life before it. */
+    /**
+     * Opens the incident of an epoch, and lets the time that the failure has cost begin at the job's last progress, or
+     * when the failed pod was last heard.
+     */
     private void open(long number, List<GroupReport> burns, Evaluation now) {
         if (burns.isEmpty()) {
             return;
@@ -207,8 +216,8 @@ public final class IncidentTracker {
                     .forEach(vote -> current.votes.add(uid, vote)));
         }
         newest.ifPresent(incident -> addBurns(incident, now));
-        // When the recovery has gone beyond a restart of the commands, to a new pod or a hand-over to the workload's
-        // controller, the cause is final. The exits that follow are caused by Fusebox itself.
+        // When the recovery has gone beyond a restart of the commands, by replacing a pod or by leaving the job to its
+        // workload's controller, the cause is final, because the exits that follow are caused by Fusebox itself.
         newest.filter(incident -> incident.evidence.changed
                         && attempts.of(incident.epoch)
                                         .flatMap(Attempts.Entry::next)
@@ -229,7 +238,8 @@ public final class IncidentTracker {
                 last -> stalledNanos += Math.max(0, now.nowNanos() - last - MAX_EVALUATION_GAP_NANOS));
         lastEvaluationNanos = Optional.of(now.nowNanos());
         // When the whole job turns out to have been stopped, the burn was no failure, and its incident is withdrawn.
-        // Under reform Manual it stays, because the group waits for a person, who needs to know why.
+        // Under reform: Manual it stays, because a person then has to start the group again, and needs to know why it
+        // stopped.
         if (epoch.spec().reformsAutomatically()
                 && now.nowNanos() - epoch.burntNanos() - stalledNanos <= JOB_STOP_NANOS) {
             of(epoch.number())
@@ -256,8 +266,9 @@ public final class IncidentTracker {
     /** Notices when the job has been created again, so that its pods are of another run than the newest incident. */
     public void observeRun(GroupPods pods) {
         if (run.isEmpty()) {
-            // A new leader takes the present pods for the run of the stored incident. When the stored fuse is NONE, the
-            // group has been without pods since, so the present ones may belong to any run.
+            // A new leader assumes that the present pods belong to the job that had the stored incident. When the
+            // status shows no epoch under way (NONE), the group has been without pods since, so the present ones may
+            // belong to another job.
             run = Optional.of(WorkloadRun.of(epoch.fuse() == Fuse.NONE ? List.of() : pods.all()));
             // The job may also have been created again between two leaders. So the stored error counts only when a pod
             // that the incident names still exists, and belongs to the same run as a live pod.
@@ -293,8 +304,8 @@ public final class IncidentTracker {
     }
 
     /**
-     * Lets the current epoch's incident name the recovery rule that has matched. When several rules match over time, it
-     * keeps the first of those with the strongest action.
+     * Lets the current epoch's incident say how the job is recovered, such as by a new pod, and by which rule. When
+     * several rules match over time, it keeps the first of those with the most disruptive action.
      */
     public void remedyChosen(Remedy remedy) {
         of(epoch.number())
@@ -332,8 +343,8 @@ public final class IncidentTracker {
     }
 
     /**
-     * Returns the message that tells each pod's supervisor, {@code fusebox-run}, what caused the newest incident and
-     * which pods are at fault. Empty unless failures of commands ended that epoch.
+     * Returns the message that tells each pod's supervisor, the wrapper {@code fusebox-run} that restarts its command,
+     * what caused the newest incident and which pods are at fault. Empty unless failures of commands ended that epoch.
      *
      * @param usesUpRestarts false if no supervisor shall count the failure against its {@code --restarts}
      */

@@ -14,12 +14,15 @@ import java.util.Optional;
 import java.util.SequencedSet;
 
 /**
- * Keeps what agents have learnt about a job's healthy pauses, and passes it on to each new epoch. Agents end an epoch in
- * which no process shows a sign of life for some time, and raise that limit when the pause may have been healthy. New
- * pods would otherwise begin with the low limit again, and end the job's next checkpoint. Not thread-safe.
+ * Remembers how long a job may pause before it counts as hung, so that this knowledge outlives the job's pods.
+ *
+ * <p>When no process of a job shows a sign of life for a certain time, the Fusebox agents in its pods end its attempt
+ * to run (epoch), and the job restarts. The pause may have been healthy, such as a long checkpoint, so the agents raise
+ * that time limit, and note where in the program the job stood. This class passes both on to each new epoch. New pods
+ * would otherwise begin with the low limit again, and interrupt the next checkpoint too. Not thread-safe.
  */
 public final class LearntLimits {
-    /** Agents refuse a roster beyond these bounds. */
+    /** The highest limit. Agents refuse an epoch's settings if they exceed this bound or the next two. */
     static final int MAX_SECONDS = 86_400;
 
     private static final int MAX_PLACES = 8;
@@ -28,7 +31,10 @@ public final class LearntLimits {
     private final CurrentEpoch epoch;
     private final IncidentTracker incidents;
 
-    /** The places in the program at which a pause has ended an epoch, oldest first. */
+    /**
+     * The places in the program (file and line) at which a pause has ended an epoch, oldest first. Agents allow a pause
+     * at one of them twice the time.
+     */
     private final SequencedSet<String> places = new LinkedHashSet<>();
 
     private int seconds;
@@ -44,8 +50,9 @@ public final class LearntLimits {
     }
 
     /**
-     * Takes over what an earlier leader has passed to the agents. When the pods belong to another job of the same name,
-     * the old job's limits are dropped first, and the result is true.
+     * Takes over the limit and places that the agents already have, because an earlier leader of the operator may have
+     * sent them. When the pods belong to another job of the same name, the old job's values are dropped first. Returns
+     * whether that was so.
      */
     public boolean update(Evaluation now) {
         List<PodFact> selected = now.pods().selected();
@@ -67,7 +74,7 @@ public final class LearntLimits {
         return anotherJob;
     }
 
-    /** Puts the limits into the roster of the epoch that has just begun. */
+    /** Puts the limit and places into the settings that the agents get for the epoch that has just begun. */
     public void epochBegins() {
         incidents.ofThisRun().ifPresent(last -> add(last.burn));
         epoch.members()

@@ -23,13 +23,13 @@ import java.util.stream.Stream;
  * burn and its present {@link Explanation}, and turns both into the immutable {@link Incident} that the status shows.
  *
  * <p>When another replica of the operator becomes the leader, it restores the incident from the status. It keeps the
- * stored text and details unless new evidence changes the cause, because the last leader had more reports, and so that
- * a change of leader causes no status write. Not thread-safe.
+ * stored text and details unless new evidence changes the cause, because the last leader had more reports. A change of
+ * leader then also causes no status write. Not thread-safe.
  */
 final class OpenIncident {
     /** The most failed pods that an incident lists. */
     private static final int MAX_NAMED = 8;
-    /** The verdicts that peers reach by voting that a member does not answer them. */
+    /** The kinds of failure (verdicts) that peers conclude by voting that a member does not answer them. */
     private static final Set<VerdictKind> BY_SILENCE =
             Set.of(VerdictKind.UNREACHABLE, VerdictKind.LINK_DEGRADED, VerdictKind.ISOLATED);
 
@@ -45,8 +45,9 @@ final class OpenIncident {
     /** The command's error that caused those of the other pods, as users see it. */
     Optional<FirstError> firstError;
     /**
-     * The error that is compared with earlier ones for {@code --give-up-after}. Unlike {@link #firstError}, it may be
-     * that of a victim, which is a command that failed only because of another pod.
+     * The error that is compared with earlier ones for {@code --give-up-after}, the option that ends a job which keeps
+     * failing in the same way. Unlike {@link #firstError}, it may be that of a victim, which is a command that failed
+     * only because of another pod.
      */
     Optional<FirstError> countedError;
 
@@ -55,7 +56,10 @@ final class OpenIncident {
     /** Whether the burn was only part of a stop of the whole job, so that the status omits the incident. */
     boolean withdrawn;
 
-    /** The new pod, move or hand-over to the workload's controller that was chosen after this incident. */
+    /**
+     * What was chosen after this incident beyond a restart of the commands: to replace a pod, to move it to another
+     * node, or to leave the job to its workload's controller.
+     */
     Optional<Remedy> remedy = Optional.empty();
 
     /** The latest state of the workload that was read since the burn. */
@@ -111,8 +115,8 @@ final class OpenIncident {
     }
 
     /**
-     * Counts the members whose agents have notified their application of the burn, and takes the median of their
-     * detection times. The count only grows, because a member's report disappears with its pod.
+     * Counts the members whose agents have notified their application of the burn, and takes the median of the times
+     * that they needed to detect the failure. The count only grows, because a member's report disappears with its pod.
      */
     void count(List<GroupReport> burns) {
         if (burns.size() > notified) {
@@ -127,9 +131,10 @@ final class OpenIncident {
     }
 
     /**
-     * Adds one member's report of the burn to the evidence. When the next epoch has begun, a report only shows whether
-     * its sender was cut off. When the incident was restored, only the reports of surviving members count in full,
-     * because their times tie the stored timeline to this leader's clock.
+     * Adds one member's report of the burn to the evidence. When the next epoch has begun, the report is too late for
+     * the timeline, and only shows whether its sender was cut off. When the incident was restored, only the times of
+     * members that did not fail are used. The stored timeline has only offsets, and these times tie it to this leader's
+     * clock.
      */
     void add(String uid, ReceivedBurn report) {
         evidence.add(
@@ -150,8 +155,8 @@ final class OpenIncident {
                 .filter(any -> stored.flatMap(Incident::firstError).isEmpty())
                 .ifPresent(found -> {
                     countedError = found.error().map(report -> FirstErrors.count(epoch, report, attempts));
-                    // When the job is given up, even a victim's error becomes the first error, because the first error
-                    // is the message that tells the supervisors (fusebox-run) to end the job.
+                    // When the error has repeated too often, even a victim's error becomes the first error, because
+                    // that message also tells fusebox-run, the wrapper of each command, to end the job.
                     firstError = countedError.filter(first -> found.namesError() || first.getGivenUp());
                 });
     }
@@ -188,7 +193,8 @@ final class OpenIncident {
 
     /**
      * Withdraws the incident when the workload was suspended, has finished or was deleted, because a stop of the whole
-     * job is no failure. When the workload's state is unknown, the deletion of all its pods counts as such a stop.
+     * job is no failure. When the operator cannot read the workload's state, the deletion of all its pods counts as
+     * such a stop.
      */
     void withdrawIfStopped(WorkloadState latest) {
         workload = latest == WorkloadState.UNKNOWN ? workload : latest;

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A failure that a job's own program has caused: it exited, was killed by a signal, hung, failed its application check,
- * or asked for a restart. The rules for recovery count such failures, and end a job that keeps having them. They tell
- * them from interruptions, such as a drain or a lost node, which say nothing about the program.
+ * A failure that a job's own program has caused: it exited, was killed by a signal, hung, failed the health check that
+ * Fusebox runs against it, or asked for a restart. The rules for recovery count such failures, and end a job that keeps
+ * having them. They tell them from interruptions, such as a drain or a lost node, which say nothing about the program.
  *
  * @param podName the pod whose command caused the failure; empty if none is known
  * @param exitCode the exit code of that command; 0 if it did not exit by itself
@@ -25,11 +25,12 @@ public record ProgramFailure(String podName, int exitCode, boolean killed, boole
             Set.of(FailureKind.HUNG, FailureKind.REQUESTED, FailureKind.UNHEALTHY);
 
     /**
-     * Returns the program's failure that an incident records; empty if something else has interrupted the job.
+     * Returns the program's failure that an incident (the record of why the job stopped) shows; empty if something else
+     * has interrupted the job.
      *
      * <p>When Fusebox has restarted the job because it showed no sign of life for some time, that is no failure: the
-     * pause may have been healthy, such as a silent checkpoint, and the time allowed doubles so that it passes in the
-     * end. Once that time has reached its maximum, the pause counts as a hang.
+     * pause may have been healthy, such as a silent checkpoint, and Fusebox doubles the time allowed, so that a healthy
+     * pause fits in the end. Once the time allowed has reached its maximum, the pause counts as a hang.
      */
     static Optional<ProgramFailure> of(OpenIncident incident) {
         FailureKind how = incident.explanation.how();
@@ -42,8 +43,9 @@ public record ProgramFailure(String podName, int exitCode, boolean killed, boole
         // When the command only lost a peer, or printed an error and ran on, its pod and exit code are not the cause.
         Optional<FirstError> cause = incident.firstError.filter(
                 first -> report.map(CommandReport::isFatal).orElse(true));
-        // When there is no report, the traits come from these lines. A new leader of the operator has only the error's
-        // stored lines, and a failure without an error is recognised by the name of its kind.
+        // The traits normally come with the command's report, and otherwise from these lines. A new leader of the
+        // operator has no report, only the error's stored lines. When there is no error at all, as in a hang, the name
+        // of the failure's kind serves as its text, so that a repetition has the same fingerprint.
         List<String> lines = incident.countedError
                 .<List<String>>map(first -> first.getError().getLinesList())
                 .orElse(List.of(how.word() + (how == FailureKind.REQUESTED ? incident.burn.getDetail() : "")));

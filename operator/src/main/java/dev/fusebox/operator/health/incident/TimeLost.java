@@ -14,10 +14,12 @@ import java.util.Optional;
  * @param memberSeconds the sum of each interruption's duration times its number of pods
  * @param lastSeconds the duration of the latest interruption
  * @param ongoing the interruption that has not ended
- * @param measured the number of interruptions of which the job's progress showed both ends. The others are counted as
- *     shorter than they were
- * @param remainder present when an interruption was closed because the group's last pod had gone. If the job gets new
- *     pods, the same interruption goes on from there
+ * @param measured the number of interruptions whose start and end were both seen in the job's progress. The others last
+ *     only from the first sign of the failure until the pods have regrouped, and so are counted as shorter than they
+ *     were
+ * @param remainder the possible continuation of an interruption. When the group's last pod has gone, the interruption
+ *     is added to the sums, because the job may never return. If it does get new pods, the same interruption goes on
+ *     from there
  * @param hangs the pauses that ended without a failure, which have sums of their own
  */
 public record TimeLost(
@@ -36,7 +38,7 @@ public record TimeLost(
     public enum End {
         /** The program reports a training step. */
         STEP,
-        /** The program reports no steps, but its PyTorch ranks or its network traffic show that it works. */
+        /** The program reports no steps, but its PyTorch processes or its network traffic show that it works. */
         PROGRESS,
         /** The job's progress cannot be seen, so it counts as working once all members have joined its next attempt. */
         INTACT_EPOCH
@@ -55,6 +57,7 @@ public record TimeLost(
             return new Interruption(other, epoch, members, awaits);
         }
 
+        /** Returns a copy that does not count as measured, because the job's progress has not shown its end. */
         Interruption unmeasured() {
             return new Interruption(since, epoch, members, End.INTACT_EPOCH);
         }

@@ -19,12 +19,14 @@ import java.util.function.LongPredicate;
  * Measures how much time failures and hangs cost one group's job, for {@code status.timeLost}.
  *
  * <p>It measures each gap from the job's last progress to its next. If a failure ends the job's current attempt in that
- * gap (the epoch "burns"), the gap is an interruption. Otherwise it is a hang, provided that the agents have reported
- * one. No time counts twice. When the job's progress cannot be seen, an interruption lasts from the first sign of the
- * failure until a later epoch is intact, which means that all its members have joined.
+ * gap (the epoch "burns"), the gap is an interruption. Otherwise it is a hang, provided that the Fusebox agents in the
+ * pods have reported one. Progress is seen in the training steps that the program reports, in its PyTorch processes
+ * (ranks) if Fusebox watches them, or in its network traffic. No time counts twice. When the job's progress cannot be
+ * seen, an interruption lasts from the first sign of the failure until a later epoch is intact, which means that all
+ * its members have joined.
  *
- * <p>The result holds no running clock, so a job that works causes no status write. Not thread-safe; time is an
- * argument.
+ * <p>The result has start times instead of growing durations, so a job that works causes no status write. Not
+ * thread-safe; time is an argument.
  */
 public final class TimeLostTracker {
     /**
@@ -34,8 +36,8 @@ public final class TimeLostTracker {
     private static final Duration PODS_RETURN_WITHIN = Duration.ofMinutes(10);
 
     /**
-     * When a restarted job shows neither progress nor a wait for this long, its interruption ends without this time,
-     * because the job may be working unseen, as a server without requests does.
+     * When a restarted job shows no progress for this long, and no sign of being stuck either, it may be working
+     * unseen, as a server without requests does. Its interruption then ends, and this waiting time is not counted.
      */
     private static final long UNSEEN_NANOS = Duration.ofMinutes(30).toNanos();
 
@@ -53,7 +55,8 @@ public final class TimeLostTracker {
 
     /**
      * The timer for {@link #UNSEEN_NANOS}. It starts when the epoch becomes intact, and starts again at each report
-     * which shows that the job is not working unseen.
+     * which rules out unseen work: the ranks are watched, so that work would show, or the job hangs or shows no sign of
+     * life.
      */
     private final Since unseen = new Since();
 
@@ -174,7 +177,8 @@ public final class TimeLostTracker {
                 lost = lost.with(Optional.empty()).withRemainder(Optional.empty());
                 burntHang.ifPresent(this::count);
             } else if (members == 0) {
-                // The job may never get new pods, so the time up to now is counted, and the rest is kept aside.
+                // The job may never get new pods, so the time up to now is counted, and a remainder is stored from
+                // which the interruption goes on if pods do return.
                 end(ongoing, 0, now.nowNanos(), now);
                 lost = lost.withRemainder(Optional.of(ongoing.from(countedUntil)));
             } else if (intact) {

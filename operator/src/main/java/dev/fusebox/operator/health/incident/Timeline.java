@@ -12,12 +12,13 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Collects when each stage of one failure and its recovery happened, for the {@code timeline} of an incident in the
- * FailureGroup's status.
+ * Collects when each stage of one failure and its recovery happened, for the {@code timeline} of an incident, the
+ * record of that failure in the FailureGroup's status.
  *
- * <p>Times are taken on the monotonic clock of the operator's leader. Agents report how long ago something happened, so
- * no wall clocks are compared. The status stores only the offsets between the points. So when a new leader continues a
- * stored timeline, it can add no points until {@link #align} has tied the offsets to its own clock. Not thread-safe.
+ * <p>Times are taken on the monotonic clock of the operator's leader. The Fusebox agents in the pods report how long
+ * ago something happened, so no wall clocks are compared. The status stores only the offsets between the points. So
+ * when a new leader continues a stored timeline, it can add no points until {@link #align} has tied the offsets to its
+ * own clock. Not thread-safe.
  */
 final class Timeline {
     /** The most points that the CustomResourceDefinition allows in a timeline. */
@@ -29,7 +30,7 @@ final class Timeline {
 
     /** Milliseconds since {@link #originNanos}, by the event's name in the status. */
     private final Map<String, Long> offsets = new LinkedHashMap<>();
-    /** The events of which this leader has seen that they had not happened yet. */
+    /** The events that this leader has seen to be still outstanding. Only these can be timed when they happen. */
     private final Set<TimelineEvent> awaited = EnumSet.noneOf(TimelineEvent.class);
 
     /** The monotonic time of offset 0; empty for a stored timeline that has not been aligned. */

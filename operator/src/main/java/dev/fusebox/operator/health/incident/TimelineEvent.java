@@ -14,7 +14,7 @@ public enum TimelineEvent {
     LAST_HEARD,
     /** The command whose error caused the others began to fail. */
     COMMAND_FAILED,
-    /** The first peer voted that it could not reach the member. */
+    /** Another pod's agent first stated that it could not reach the failed member. */
     SUSPECTED,
     /** The operator learnt that the job hangs. */
     HANG_REPORTED,
@@ -32,9 +32,9 @@ public enum TimelineEvent {
     NEXT_EPOCH,
     /** All members had joined the new epoch. */
     INTACT,
-    /** The supervisor {@code fusebox-run} ran its command again in every pod. */
+    /** The wrapper {@code fusebox-run} ran its command again in every pod. */
     COMMANDS_STARTED,
-    /** PyTorch ranks or network traffic showed that a job which reports no steps works again. */
+    /** A job that reports no training steps worked again, as its PyTorch processes or its network traffic showed. */
     FIRST_PROGRESS,
     /** A member reported its first training step of the new epoch. */
     FIRST_STEP;

@@ -39,7 +39,7 @@ public record WorkloadRun(Set<String> ids) {
     private boolean includes(PodFact pod) {
         // A JobSet recreates its Jobs at a restart, so only its own UID can be compared. When that is not possible,
         // because an earlier release of JobSet does not label pods with it or this run's ids are unknown, a pod of a
-        // restarted JobSet counts as part of this run.
+        // restarted JobSet counts as part of this run, since a newly created JobSet would begin at attempt 0.
         boolean comparable = !ids.isEmpty() && pod.labels().containsKey(JOB_SET_UID);
         boolean restarted = !pod.labels().getOrDefault(JOB_SET_ATTEMPT, "0").equals("0");
         return ids.contains(idOf(pod)) || (restarted && !comparable);

@@ -23,8 +23,8 @@ import java.util.regex.Pattern;
 
 /**
  * The operator's memory of what each agent has reported, by pod UID. An agent is the Fusebox container in a pod. It
- * watches the other members of its groups, and reports over one stream to the operator; it is "attached" while that
- * stream is open.
+ * watches the other pods (members) of its FailureGroups, and reports over one stream to the operator; it is "attached"
+ * while that stream is open.
  *
  * <p>Most reports are about one epoch, a group's attempt to run, which the first failure ends ("burns"). Newer reports
  * replace older ones. An agent sends its whole state in the first message of a stream, the hello, so a restarted
@@ -32,23 +32,20 @@ import java.util.regex.Pattern;
  * agent. Not thread-safe.
  */
 public final class AgentStates {
-    /** An agent that restarts, or switches to TLS, attaches again within this time. */
+    /** An agent that restarts, or switches to TLS, attaches again within this time, so it is not gone yet. */
     public static final long REATTACH_NANOS = 10_000_000_000L;
 
-    /** Maximum number of groups kept per agent. */
     static final int MAX_GROUPS = 64;
 
     /** Maximum number of member reports kept per agent, over all its groups. */
     static final int MAX_MEMBERS = 4_096;
 
-    /**
-     * A reported epoch above this is ignored: it comes from a broken agent, and leaves no room below the CRD's bound.
-     */
+    /** A higher epoch comes from a broken agent. It is ignored, because counting on could exceed the CRD's limit. */
     private static final long MAX_ADOPTED_EPOCH = 1L << 52;
 
     /** The size of the largest report that {@link #shared} keeps. */
     private static final int MAX_SHARED_BYTES = 512;
-    /** The longest time for which an agent can claim that its peer probes have had the same result. */
+    /** The longest time for which an agent can claim that a failed member has been reachable, or unreachable. */
     private static final long MAX_AGE_MILLISECONDS = 86_400_000;
 
     /** Maximum number of burn reports kept per agent; the oldest are dropped. */
@@ -62,8 +59,8 @@ public final class AgentStates {
     private final Map<String, AgentState> agents = new HashMap<>();
 
     /**
-     * The last reports about {@code fusebox-run} in deleted pods. When a pod is deleted by force, its command outlives
-     * it, and the agent still reports the command's end.
+     * The last reports about the supervisors ({@code fusebox-run}, which starts and ends the job's command) of deleted
+     * pods. When a pod is deleted by force, its command outlives it, and the agent still reports the command's end.
      */
     private final Map<String, ReportedSupervisors> ofDeletedPods = new BoundedMap<>(MAX_DELETED_PODS);
 
@@ -75,7 +72,6 @@ public final class AgentStates {
 
     private int attachedCount;
 
-    /** The state of one agent. */
     static final class AgentState {
         boolean attached;
         long changedAtNanos;
@@ -126,10 +122,7 @@ public final class AgentStates {
             return latest == null ? 0 : epoch(latest);
         }
 
-        /**
-         * Stores a report. An agent reports both its current epoch and epochs that have ended. The newest epoch is its
-         * state, and invalidates the evidence of earlier ones.
-         */
+        /** Stores a report, which may be about a past epoch. A newer epoch voids what the agent said about others. */
         void put(GroupReport report, boolean inHello) {
             String group = report.getGroupEpoch().getGroup();
             long before = epochOf(group);
@@ -210,8 +203,8 @@ public final class AgentStates {
         hello.getGroupsList().stream()
                 .filter(report -> report.getGroupEpoch().getGroup().startsWith(own))
                 .forEach(report -> agent.put(report, true));
-        // A report without a revision only recalls an epoch that has ended. The agent no longer holds that group, so it
-        // does not count as an arrival.
+        // The revision is that of the agent's list of members. A report without one only recalls an epoch that has
+        // ended. The agent is no longer in that group, so it does not count as an arrival.
         agent.groups.forEach((group, report) -> {
             if (report.getRevision() > 0) {
                 arrivals.computeIfAbsent(group, g -> new HashSet<>()).add(hello.getMember());
@@ -219,7 +212,7 @@ public final class AgentStates {
         });
     }
 
-    /** Returns the agents that have attached since the last call, and hold a member list of the group. */
+    /** Returns the agents that have attached since the last call, and take themselves for members of the group. */
     public Set<String> drainArrivals(String group) {
         return Objects.requireNonNullElse(arrivals.remove(group), Set.of());
     }
@@ -228,22 +221,22 @@ public final class AgentStates {
         arrivals.values().removeIf(uids -> uids.remove(uid) && uids.isEmpty());
     }
 
-    /** Returns whether the agent understands readiness rules and the controller's ranks, unlike older ones. */
+    /** Returns whether the agent can tie its pod's readiness to the group, and order members by pod index. */
     public boolean knowsReadinessAndRanks(String uid) {
         return agent(uid).filter(agent -> agent.readinessAndRanks).isPresent();
     }
 
-    /** Returns whether the agent is known to be too old to confirm a peer's contact, which a hard lease needs. */
+    /** Returns whether the agent is too old for hard leases, which kill a command whose pod gets no answers. */
     public boolean predatesHardLeases(String uid) {
         return agent(uid).filter(agent -> !agent.hardLeases).isPresent();
     }
 
-    /** Returns whether the agent is known to be too old to choose the peers that it watches by {@code ring_seed}. */
+    /** Returns whether the agent is known to be too old to pick the peers to watch by the operator's seed. */
     public boolean predatesRingSeeds(String uid) {
         return agent(uid).filter(agent -> !agent.ringSeeds).isPresent();
     }
 
-    /** Returns whether the agent is known to be of a release that needs a message for each pod that leaves. */
+    /** Returns whether the agent is known to be too old to accept one message for several pods that leave. */
     public boolean predatesLeaveLists(String uid) {
         return agent(uid).filter(agent -> !agent.leaveLists).isPresent();
     }
@@ -253,17 +246,16 @@ public final class AgentStates {
         return agent(uid).filter(agent -> !agent.departures).isPresent();
     }
 
-    /** Returns the version that the agent has named in its latest hello. */
     public Optional<String> version(String uid) {
         return agent(uid).map(agent -> agent.version).filter(version -> !version.isEmpty());
     }
 
-    /** Returns whether the agent is attached, and understands the message {@code RunAdvice}. */
+    /** Returns whether the agent is attached, and can pass the operator's advice on to its supervisors. */
     public boolean acceptsRunAdvice(String uid) {
         return agent(uid).filter(agent -> agent.attached && agent.runAdvice).isPresent();
     }
 
-    /** Returns the pod with the peer endpoint that its agent reported, if any. */
+    /** Returns the pod with the address and port at which its agent listens for peers, if it has reported them. */
     public PodFact addressed(PodFact pod) {
         return agent(pod.uid())
                 .filter(agent -> agent.peerPort > 0)
@@ -271,7 +263,6 @@ public final class AgentStates {
                 .orElse(pod);
     }
 
-    /** Records that the agent's stream closed. */
     public void detached(String uid, long nowNanos) {
         forgetArrival(uid);
         agent(uid).filter(agent -> agent.attached).ifPresent(agent -> {
@@ -281,7 +272,6 @@ public final class AgentStates {
         });
     }
 
-    /** Records that a message arrived from the agent. */
     public void onContact(String uid, long nowNanos) {
         agent(uid).ifPresent(agent -> agent.lastMessageNanos = nowNanos);
     }
@@ -314,8 +304,9 @@ public final class AgentStates {
         boolean well =
                 report.getState() == MemberReport.State.HEALTHY || report.getState() == MemberReport.State.HAS_LEFT;
         if (well && report.getBlindObserversCount() == 0) {
-            // When a member is well, its report is not stored, because older agents report every healthy member, which
-            // makes a million reports in a group of 1000.
+            // When a member is well, and none of the peers that watch it is unable to reach it (blind), its report is
+            // not stored, because older agents report every healthy member, which makes a million reports in a group of
+            // 1000.
             agent.ifPresent(a -> a.members.remove(about));
         } else {
             agent.ifPresent(a -> a.members.put(about, report));
@@ -350,7 +341,7 @@ public final class AgentStates {
         agent(uid).ifPresent(a -> a.probed.put(report.getSubject(), result));
     }
 
-    /** Stores the groups that exceed the agent's limits. The next evaluation of each group shows them. */
+    /** Stores the groups that the agent has refused to join because they exceed its limits, for their status. */
     public void refusedGroups(String uid, List<String> groups) {
         agent(uid).ifPresent(a -> a.refusedGroups = Set.copyOf(groups));
     }
@@ -389,12 +380,10 @@ public final class AgentStates {
         agents.remove(uid);
     }
 
-    /** Returns the number of attached agents. */
     public int attachedCount() {
         return attachedCount;
     }
 
-    /** Returns whether the agent is attached. */
     public boolean isAttached(String uid) {
         return agent(uid).filter(a -> a.attached).isPresent();
     }
@@ -405,7 +394,7 @@ public final class AgentStates {
                 .isPresent();
     }
 
-    /** Returns whether the application has passed a check, or holds a lifeline: an open connection to its agent. */
+    /** Returns whether the application has passed a health check, or keeps a connection to its agent open. */
     public boolean applicationHealthy(String uid) {
         return agent(uid)
                 .filter(a -> a.application == ApplicationState.APPLICATION_HEALTHY)
@@ -419,8 +408,8 @@ public final class AgentStates {
     }
 
     /**
-     * Returns whether the pod's command is known to be done. The answer is valid only until the epoch burns, because a
-     * supervisor also pauses after a failure.
+     * Returns whether the pod's command is known to be done. A supervisor whose command is done reports that it is
+     * paused. It does so after a failure too, so the answer is valid only until the epoch burns.
      */
     public boolean hasFinished(PodFact pod, String group) {
         return pod.hasSucceeded()
@@ -464,7 +453,7 @@ public final class AgentStates {
                 .orElse(0);
     }
 
-    /** Removes all reports about a deleted group. Returns the highest epoch reported, or 0 if there was none. */
+    /** Forgets a deleted group. Returns its highest epoch or 0, from which a new group of that name counts on. */
     public long forgetGroup(String group) {
         long highest = 0;
         for (AgentState agent : agents.values()) {
@@ -476,7 +465,6 @@ public final class AgentStates {
         return highest;
     }
 
-    /** Returns the agent's current votes in that epoch. */
     public List<Evidence> votes(String uid, GroupEpoch groupEpoch) {
         AgentState agent = agents.get(uid);
         return agent == null || agent.votes.isEmpty()

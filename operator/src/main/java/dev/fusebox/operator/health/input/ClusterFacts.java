@@ -49,8 +49,8 @@ public final class ClusterFacts {
 
     /**
      * Carries over two things that a pod's object does not show, and that an update from the watch would otherwise
-     * erase: the rules derived from its workload, and that its command has stepped aside, that is, runs without
-     * {@code fusebox-run}.
+     * erase: what its workload (such as its Job) allows Fusebox to do with its command, and that the command has
+     * stepped aside. The latter means that the wrapper {@code fusebox-run} has stopped supervising it.
      */
     private static PodFact keepLearnt(PodFact known, PodFact read) {
         CommandFact command = read.command().with(known.command().rules());
@@ -64,7 +64,10 @@ public final class ClusterFacts {
                 && !before.equals(pods.merge(uid, before, (pod, same) -> pod.with(change.apply(pod.command()))));
     }
 
-    /** Returns the node's state. When the node's Lease is stale, its condition Ready is ignored. */
+    /**
+     * Returns the node's state. When the kubelet has stopped renewing the node's Lease, the condition Ready is ignored,
+     * because it may be out of date.
+     */
     public NodeState nodeState(String name, long nowNanos) {
         Optional<NodeFact> node = node(name);
         if (leases().freshness(name, nowNanos).isStale()) {
@@ -163,7 +166,10 @@ public final class ClusterFacts {
         return leases;
     }
 
-    /** Adds what the pod's node says about it. Only a pod that uses TLS gets the warning about the clock. */
+    /**
+     * Adds what the pod's node says about it. Only a pod that uses TLS gets the warning about the clock, because the
+     * harm of a wrong clock is that certificates are rejected.
+     */
     private PodFact withNodeFacts(PodFact pod) {
         return node(pod.node())
                 .map(n -> pod.withZone(n.zone()))

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param byUid the same pods, by UID
  * @param selected the pods that the selector matches and that are neither terminating nor finished, sorted by name
  * @param candidates the selected pods that could be members, which takes a Fusebox agent and an IP address
- * @param minMembers the fewest members with which an epoch forms; it can be lower than the spec's value
+ * @param minMembers the fewest members with which an epoch forms; it is lower than the spec's value for a single
+ *     replica, and for some jobs whose pods finish one by one
  * @param wanted the replicas that the pods' StatefulSets and Deployments want; empty for other owners
  */
 public record GroupPods(
@@ -52,9 +53,10 @@ public record GroupPods(
     }
 
     /**
-     * Returns whether a workload's only replica may form an epoch alone, which it needs because application checks
-     * begin only with an epoch. A pod under {@code fusebox-run} may not, because a job must not start with too few
-     * ranks.
+     * Returns whether a workload's only replica may form an epoch alone, although the default {@code minMembers} is 2.
+     * It needs an epoch because the agent checks the application's health only in one. When the pod's command runs
+     * under {@code fusebox-run}, the wrapper that starts it with each epoch, it may not, because a distributed job must
+     * not start with too few pods.
      */
     private static boolean isSingleReplica(
             List<PodFact> selected, GroupSpec spec, AgentStates agentStates, OptionalInt wanted) {
@@ -65,10 +67,13 @@ public record GroupPods(
     }
 
     /**
-     * Returns a filter that keeps two kinds of commands out of one epoch: those that {@code fusebox-run} supervises,
-     * and those that have stepped aside, which run without it and so have ranks of their own. While any supervised
-     * command runs, the pods that have stepped aside stay out; otherwise the supervised pods do. When no pod has
-     * stepped aside, only the supervised pods of a workload that Fusebox merely watches stay out.
+     * Returns a filter that keeps supervised and unsupervised commands from sharing an epoch. {@code fusebox-run}
+     * normally supervises a command, and gives it its number in the job (its rank). Where Fusebox cannot help, it
+     * "steps aside", and the command runs with a rank of its own, which need not fit the epoch's.
+     *
+     * <p>When some pods have stepped aside, they stay out while any supervised command runs. Otherwise the supervised
+     * pods stay out, because they are about to step aside too. When no pod has stepped aside yet, only those stay out
+     * that will: the supervised pods of a kind of workload whose commands Fusebox never restarts, such as a TFJob.
      */
     private static Predicate<PodFact> mayBeMember(Collection<PodFact> all, GroupSpec spec, AgentStates agentStates) {
         if (all.stream().noneMatch(pod -> pod.command().aside() && !pod.finished() && spec.selects(pod))) {
@@ -80,8 +85,10 @@ public record GroupPods(
     }
 
     /**
-     * Returns the number of members that an epoch needs. When a group that a label has created only watches its pods,
-     * without {@code fusebox-run}, the pods that have succeeded are subtracted, because they will not come back.
+     * Returns the number of members that an epoch needs. A group that the operator has created for a labelled workload
+     * has {@code controllerRanks}, and the workload's size as its {@code minMembers}. When none of its commands runs
+     * under {@code fusebox-run}, its pods can finish one by one. Those that have succeeded are then subtracted, because
+     * they will not come back.
      */
     private static int minMembers(Collection<PodFact> all, GroupSpec spec) {
         if (!spec.controllerRanks()

@@ -5,9 +5,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Judges from each node's Lease whether its kubelet is still alive. It measures how long ago the Lease last changed, by
- * this process's monotonic clock. The timestamp in a Lease comes from another host's clock, so it is only compared for
- * equality.
+ * Judges from each node's Lease whether its kubelet is still alive, as evidence before a pod on that node is repaired
+ * or replaced. It measures how long ago the Lease last changed, by this process's monotonic clock. The timestamp in a
+ * Lease comes from another host's clock, so it is only compared for equality.
  *
  * <p>A missing renewal is evidence only if the watch would have delivered it. So a node's state is unknown in three
  * cases: while the watch is broken; after that, until the node's Lease has changed or has been watched for its whole
@@ -70,7 +70,10 @@ public final class NodeLeaseTracker {
         entries.remove(node);
     }
 
-    /** Records whether the watch is connected. Call at least once per second. */
+    /**
+     * Records whether the watch is connected. Call at least once per second, because an outage is timed by these calls.
+     * After an outage, every Lease counts as newly watched, because renewals may have been missed.
+     */
     public void watching(boolean connected, long nowNanos) {
         if (working && !connected) {
             brokenSinceNanos = nowNanos;

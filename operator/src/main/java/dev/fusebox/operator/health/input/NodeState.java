@@ -9,7 +9,10 @@ public enum NodeState {
     READY,
     /** The node is not ready, or the operator does not know it. Its kubelet may still act. */
     NOT_READY,
-    /** The kubelet does not renew the node's Lease, and so is taken to miss deletions. Processes may still run. */
+    /**
+     * The kubelet does not renew the node's Lease, so the operator assumes that it does not learn of deleted pods
+     * either. Processes may still run.
+     */
     SILENT,
     /** The node is silent, and a taint says that its machine is off, so nothing runs there. */
     OFF;

@@ -30,7 +30,7 @@ public record ProbeJudge(AgentStates agents, long nowNanos) {
     /** The time that probers get to find an agent that has returned, possibly at a new address. */
     private static final long REDISCOVERY_NANOS = 2_000_000_000L;
 
-    /** Returns whether the report says the same as that prober's last one. */
+    /** Returns whether the report says the same as that prober's last one, so that no decision can change by it. */
     public boolean isRepeated(String prober, CaseReport report) {
         return agents.probed(prober, report.getSubject())
                 .filter(last -> last.reachable() == report.getReachable())
@@ -63,9 +63,12 @@ public record ProbeJudge(AgentStates agents, long nowNanos) {
 
     /**
      * Counts the fresh results since the pod's failure, so that the repair rules can tell whether enough probers agree.
+     * A prober that has failed for {@link EvidenceRule#STEADY_SECONDS} is also counted as steady. A failure must last
+     * that long when only peers confirm it.
      *
      * @param asked the probers, whose agents must be connected to the operator
-     * @param needsTwoZones whether the probers that fail must be in at least two zones
+     * @param needsTwoZones whether the probers that fail must be in at least two zones, because failures from one zone
+     *     may only show a broken link between zones
      */
     public Evidence.Probes count(List<PodFact> asked, String uid, long failedNanos, boolean needsTwoZones) {
         List<PodFact> failing = new ArrayList<>();
@@ -78,8 +81,8 @@ public record ProbeJudge(AgentStates agents, long nowNanos) {
                 reached = true;
             } else if (result.isPresent()) {
                 failing.add(prober);
-                // A failure counts as steady only once the prober has also been connected for that long. When the
-                // prober has only just reached the operator again, the failed pod's agent may be about to as well.
+                // To count as steady, the prober must also have been connected to the operator for STEADY_SECONDS. When
+                // it has only just reconnected, the failed pod's agent may be about to reconnect too.
                 long attachedNanos =
                         agents.connection(prober.uid()).orElseThrow().sinceNanos();
                 long nanos = Math.min(

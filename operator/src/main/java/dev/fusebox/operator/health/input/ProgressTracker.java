@@ -24,7 +24,10 @@ public final class ProgressTracker {
     private String reporter = "";
     private long reportedNanos;
     private long changedNanos;
-    /** How many lifeless pauses of the job's current attempt (epoch) are already counted in the total. */
+    /**
+     * How many of the pauses that {@link #lifelessPauses()} sums have been counted for the job's current attempt to run
+     * (epoch). Each report repeats the epoch's total, so only an increase is added.
+     */
     private int pausesOfEpoch;
 
     private final AtomicLong lifelessPauses = new AtomicLong();
@@ -34,8 +37,9 @@ public final class ProgressTracker {
         boolean current = nowNanos - reportedNanos < EXPIRY_NANOS
                 && report.getGroupEpoch().getEpoch() <= latest.getGroupEpoch().getEpoch();
         // While the last report is valid, a report about an older epoch is ignored. So is another agent's report that
-        // has no finding: every agent that cannot read its pod's connections says so, which would otherwise displace
-        // the coordinator's finding, and make the status flap.
+        // says nothing about the job. Agents measure progress by the traffic on their pods' connections, and each one
+        // that cannot read them says so. That would otherwise displace the coordinator's report, and make the status
+        // flap.
         if (current
                 && (!report.getGroupEpoch().equals(latest.getGroupEpoch())
                         || (!uid.equals(reporter)
@@ -61,16 +65,16 @@ public final class ProgressTracker {
     }
 
     /**
-     * Returns the report for the status, whose training step may lag. It is empty when the last report has expired, or
-     * is not about the intact epoch.
+     * Returns the report for the status, whose training step may lag. It is empty when the last report has expired, is
+     * about another epoch, or when the epoch is still forming or has failed.
      */
     public ProgressReport shown(EpochState life, long nowNanos) {
         return isCurrent(life, nowNanos) ? shown : ProgressReport.getDefaultInstance();
     }
 
     /**
-     * Returns how often the job showed no sign of life for a long time and then went on by itself, over the epochs that
-     * this leader has seen. Thread-safe.
+     * Returns how often the job showed no sign of life for a long time and then went on by itself, while this replica
+     * has led the operator. Thread-safe.
      */
     public long lifelessPauses() {
         return lifelessPauses.get();
@@ -82,9 +86,10 @@ public final class ProgressTracker {
     }
 
     /**
-     * Adapts a report to a workload that serves requests. When a server pauses without a sign of a hang, it is merely
-     * idle, and so counts as progressing. The operator makes this correction because an agent knows that its pod serves
-     * only under {@code fusebox-run}.
+     * Adapts a report to a workload that serves requests. The state {@code NO_MEMBER_NAMED} means a pause for which no
+     * pod was found to be the cause. When a server has such a pause without a sign of a hang, it is merely idle, and so
+     * counts as progressing. The operator makes this correction because an agent can tell a server from a job only when
+     * the command runs under the wrapper {@code fusebox-run}.
      */
     public static ProgressReport ofServer(ProgressReport report) {
         return report.getState() == ProgressReport.State.NO_MEMBER_NAMED && !showsHang(report)

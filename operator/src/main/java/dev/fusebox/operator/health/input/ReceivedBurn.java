@@ -17,7 +17,8 @@ import java.util.Optional;
 public record ReceivedBurn(GroupReport report, Optional<Long> notifiedNanos, boolean inHello) {
     /**
      * Wraps a report that arrives now. Agents send the notification's age instead of its time, because clocks differ.
-     * When an agent has restarted, it no longer knows that age and sends 0, so the time stays empty.
+     * When an agent has restarted, it no longer knows that age and sends 0, so an age of 0 in the first message of a
+     * connection leaves the time empty.
      */
     static ReceivedBurn of(GroupReport report, boolean inHello, long nowNanos) {
         long age = report.getToldAgeMilliseconds();

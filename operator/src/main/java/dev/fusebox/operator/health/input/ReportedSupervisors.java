@@ -14,13 +14,14 @@ import java.util.stream.Stream;
  * {@code fusebox-run} process, which starts and ends the job's command; the operator needs its state to know when a job
  * may restart. An application check is a health check that the agent runs against the application.
  *
- * @param supported whether agent and supervisors are of a release that reports
+ * @param supported false if the agent or the supervisors are too old to report a supervisor's state
  * @param current whether the reports come from the agent's current process; a restarted agent knows of no supervisor
  *     until that reports again
  * @param reports one for each supervisor in the pod
  * @param checksPassed whether the pod has application checks, and each has passed
  * @param checksPending whether one of the checks has yet to pass; agents before 0.6.0 do not say
- * @param answersLate whether the application misses a check only because it is slow; agents before 0.6.0 do not say
+ * @param answersLate whether the application has missed a check, but passed it when given more time; agents before
+ *     0.6.0 do not say
  * @param lastPass when a check that fails or is pending is last known to have passed, by the node's clock; agents
  *     before 0.6.0 do not say
  */
@@ -37,7 +38,8 @@ public record ReportedSupervisors(
 
     /**
      * Returns the state after a further message of the agent. When the message names no supervisor, as after a restart
-     * of the agent, the old reports are kept as not current, so that the operator still expects those supervisors.
+     * of the agent, the old reports are kept as not current, so that the operator waits for those supervisors to report
+     * again instead of assuming that the pod has none.
      */
     ReportedSupervisors with(SupervisorReports latest) {
         boolean reported = latest.getReportsCount() > 0;
@@ -54,7 +56,11 @@ public record ReportedSupervisors(
                         .map(Instant::ofEpochMilli));
     }
 
-    /** Returns what the pod's supervisors do for the group. When their reports are not current, they are expected. */
+    /**
+     * Returns what the pod's supervisors do for the group. When the pod has a supervisor but no current report of it,
+     * the state is {@link Supervisor#EXPECTED}. Of several supervisors, the state that comes first in
+     * {@link Supervisor} counts, so that a running command is never overlooked.
+     */
     public Supervisor state(PodFact pod, String group) {
         if (!supported) {
             return Supervisor.NONE;
@@ -76,7 +82,8 @@ public record ReportedSupervisors(
 
     /**
      * Returns whether the pod's command runs under {@code fusebox-run}. When a script calls {@code fusebox-run}, the
-     * pod's spec does not show it, so a report counts too.
+     * pod's spec does not show it, so a report counts too, unless {@code fusebox-run} has since left the command to run
+     * unsupervised ("aside").
      */
     public boolean supervise(PodFact pod, String group) {
         return pod.command().supervised()

@@ -3,9 +3,10 @@ package dev.fusebox.operator.health.input;
 /**
  * The state of a pod's supervisor, as far as the operator knows it. The supervisor is {@code fusebox-run}: it starts
  * the job's command for each of the group's attempts to run (epochs), and ends it after a failure. The operator begins
- * the next epoch only when the supervisors wait for it.
+ * the next epoch only when the supervisors wait for it, so that old and new commands never run at once.
  *
- * <p>The order of the constants matters: when a pod has several supervisors for one group, the earliest state counts.
+ * <p>The order of the constants matters: when a pod has several supervisors for one group, the state that is declared
+ * first counts, so that a running command is never overlooked.
  */
 public enum Supervisor {
     /** A process of the command may run. */

@@ -7,7 +7,7 @@ import java.util.OptionalInt;
 /**
  * Says which pods of a group are still starting, and how many pods the group lacks since a failure. The condition Ready
  * and the repair rules need this beside the list of failed members: a member that is starting has not failed, but is
- * not healthy yet, and a failed pod that was evicted is in no list at all.
+ * not healthy yet, and a failed pod leaves that list when it is evicted, although the group still lacks it.
  *
  * @param startups how far each unfinished start has got, by pod UID
  * @param wanted the replicas that the group's StatefulSets and Deployments want; empty for other owners

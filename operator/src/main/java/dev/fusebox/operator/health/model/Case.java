@@ -11,8 +11,8 @@ import java.util.List;
  *
  * <p>Members are watched by other members, their observers, which vote against a member that they cannot reach. A case
  * opens when the agents conclude that the member has failed, which is a verdict, and keeps the evidence of that moment.
- * It outlives the group's attempt to run (epoch), and stays open until the member is back in an intact group, or its
- * pod ends.
+ * It outlives the group's attempt to run (epoch), and stays open until the member takes part in a new epoch that has
+ * formed without a failure, or its pod ends.
  *
  * @param uid the UID of the member's pod
  * @param name the pod's name
@@ -20,11 +20,13 @@ import java.util.List;
  * @param verdict the kind of failure as the status names it, such as {@code Unreachable}
  * @param votes how many members voted against the member
  * @param observers how many members watch it
- * @param levelMilli the highest suspicion level (phi) among the reporters, in thousandths
+ * @param levelMilli the highest value of the observers' phi accrual failure detectors, in thousandths. It grows while
+ *     the member's heartbeats are overdue
  * @param epoch the epoch of the verdict
  * @param openedNanos when the case was opened, by the monotonic clock
  * @param since the same by the wall clock, for display
- * @param uncorroborated whether fewer than two unsuspected members voted for the verdict
+ * @param uncorroborated whether fewer than two members that are not suspected themselves voted for the verdict. Such a
+ *     verdict ends the epoch, but is too weak for a repair
  * @param voters the current votes, each reported by the observer that cast it
  */
 public record Case(
@@ -40,7 +42,7 @@ public record Case(
         Instant since,
         boolean uncorroborated,
         List<Vote> voters) {
-    /** The most open cases of one group. */
+    /** The most open cases of one group. A further failed member gets none until one of them closes. */
     public static final int MAX_OPEN = 32;
 
     private static final String FATE = "Fate";
@@ -52,7 +54,8 @@ public record Case(
     }
 
     /**
-     * Returns whether the case has that verdict. Names are compared, because a later release may have stored the case.
+     * Returns whether the case has that verdict. Names are compared, because a later release may have stored a verdict
+     * that this one does not know.
      */
     public boolean is(VerdictKind kind) {
         return verdict.equals(word(kind));
@@ -63,7 +66,7 @@ public record Case(
         return new Case(uid, name, node, FATE, 0, 0, 0, epoch, openedNanos, since, true, List.of());
     }
 
-    /** Returns whether the case follows from the group's fate instead of a verdict about the member. */
+    /** Returns whether the case was made by {@link #ofFate}, so that the member itself has not failed. */
     public boolean isOfFate() {
         return verdict.equals(FATE);
     }

@@ -5,12 +5,12 @@ package dev.fusebox.operator.health.model;
  * the first failure of any member, and stays burnt. The group then needs a new epoch, with a new fuse.
  */
 public enum Fuse {
-    /** No epoch has begun, or the last one was given up, as when all its members left. */
+    /** No epoch has begun, or the operator has dropped the last one without a failure, as when all its members left. */
     NONE,
     /** The epoch has begun, and its members are connecting to each other. */
     FORMING,
     /** The members watch each other, and none has failed. */
     INTACT,
-    /** A failure, or a leave that the group does not tolerate, has ended the epoch. */
+    /** A failure has ended the epoch. A member's planned exit can count as one, as under {@code onLeave: Burn}. */
     BURNT
 }

@@ -11,14 +11,14 @@ public sealed interface HealthEvent {
     /** A member cannot be reached by a peer that watches it, but has not been declared failed. */
     record Suspected(String name) implements HealthEvent {}
 
-    /** The group's agents have declared a member failed. */
+    /** The Fusebox agents in the group's pods have declared a member failed. The case is the record of that failure. */
     record Failed(Case opened) implements HealthEvent {}
 
-    /** A failed member is back in an intact group. */
+    /** A failed member runs with the rest of its group again. */
     record Recovered(Case closed) implements HealthEvent {}
 
     /**
-     * The group has waited for members for longer than the startup grace period.
+     * The group has waited for members for longer than its {@code startupGraceSeconds}.
      *
      * @param what the awaited members, for display
      */
@@ -32,7 +32,7 @@ public sealed interface HealthEvent {
     record Ended(String name, String how) implements HealthEvent {}
 
     /**
-     * Fusebox no longer supervises the job's commands, which run as they would without it.
+     * Fusebox cannot help this job, as when a pod has no agent, so its commands run as they would without Fusebox.
      *
      * @param what whole sentences, for display
      */
@@ -42,7 +42,7 @@ public sealed interface HealthEvent {
     record Left(String name) implements HealthEvent {}
 
     /**
-     * An action has been counted against the group's budget of repairs, and is about to be carried out.
+     * An action has been counted against the number of repairs that the group may have, and is about to be carried out.
      *
      * @param why the reason, for display
      */
@@ -57,7 +57,7 @@ public sealed interface HealthEvent {
     record ActionTaken(Action action, String result, String detail) implements HealthEvent {}
 
     /**
-     * An action that settings and evidence call for is not carried out.
+     * The group's spec asks for an action after this failure, but a safety rule blocks it.
      *
      * @param reason the reason of the blocking rule, CamelCase
      * @param detail for display, with the figures

@@ -10,15 +10,18 @@ import java.util.Set;
  * kind of fault, and which settings keep it from doing more. The operator derives this from the group's spec, pods and
  * workload, and shows it in the status.
  *
- * @param wrappedContainers the names of the containers whose commands run under {@code fusebox-run}
+ * @param wrappedContainers the names of the containers whose commands run under {@code fusebox-run}, the wrapper that
+ *     starts them again after a failure
  * @param agentVersions the releases of the Fusebox agents in the pods
  * @param forecasts one for each {@link Fault}, in that order; empty until the group has had a pod
- * @param blockedRepairs the repairs that a service's spec asks for, but that a rule would block after any fault
+ * @param blockedRepairs for a group of servers, the repairs that its spec asks for, but that a safety rule would block
+ *     after any fault
  * @param gaps the settings of the workload that defeat what the group's spec asks for
  * @param weaknesses what else keeps the spec from its full effect
- * @param watchesRanks whether the pods report {@code fusebox-run --watch-ranks}
- * @param ignoredOptions the options of the pod's annotation that {@code fusebox-run} has left out, with the reasons;
- *     empty for none
+ * @param watchesRanks whether the pods run {@code fusebox-run --watch-ranks}, which watches the job's PyTorch processes
+ *     for hangs
+ * @param ignoredOptions the options in the annotation {@code fusebox.dev/run-options} that {@code fusebox-run} could
+ *     not use, with the reasons; empty for none
  */
 public record Protection(
         List<String> wrappedContainers,
@@ -34,6 +37,10 @@ public record Protection(
     public static final Protection UNKNOWN =
             new Protection(List.of(), List.of(), List.of(), List.of(), List.of(), Set.of(), false, "");
 
+    /**
+     * Returns a copy without forecasts, for the time until the operator has read the PodDisruptionBudgets that they
+     * depend on.
+     */
     public Protection withoutForecasts() {
         return new Protection(
                 wrappedContainers,
@@ -46,25 +53,34 @@ public record Protection(
                 ignoredOptions);
     }
 
-    /** The kinds of fault. The names are public. */
+    /** The kinds of fault. Users see the names in the status, so they must not change. */
     public enum Fault {
         CRASH,
         HANG,
         FROZEN_POD,
         LOST_NODE,
+        /** The node looks healthy, but the job keeps failing on it. */
         BAD_NODE,
         DRAIN
     }
 
-    /** What becomes of the job. The names are public, and docs/reference/status.md explains them. */
+    /** What becomes of the job after a fault. Users see the names in the status, so they must not change. */
     public enum Outcome {
+        /** The programs start again in the same pods. */
         RESTART,
+        /** The pod is replaced, and the job runs again. */
         REPLACE,
+        /** The node is closed to new pods, and the pod is replaced on another. */
         MOVE,
+        /** The programs stop, and the job waits for a person, or for Kubernetes' own slow eviction. */
         WAIT,
+        /** The other pods' applications are told, and Fusebox does not restart the job. */
         NOTIFY,
+        /** Only the status and events show the fault. */
         REPORT,
+        /** Nothing shows the fault. */
         UNNOTICED,
+        /** The result depends on something that the operator has not seen. */
         UNKNOWN;
 
         /** Returns whether the job runs again by itself. */
@@ -77,15 +93,21 @@ public record Protection(
     public enum Weakness {
         /** Only some commands run under fusebox-run. */
         PARTLY_WRAPPED,
-        /** The spec asks for replacements, but no command runs under fusebox-run. */
+        /** The spec asks for failed pods to be replaced, which needs fusebox-run, but no command runs under it. */
         REPLACES_WITHOUT_WRAPPER,
-        /** The spec asks for replacements, but a pod has no controller. */
+        /** The spec asks for failed pods to be replaced, but a pod has no controller that would create it again. */
         REPLACES_WITHOUT_CONTROLLER,
-        /** The spec asks for restarts in place, but a pod lacks the rule for them. */
+        /**
+         * The spec asks the kubelet to rerun all containers of a pod, but a pod lacks the container restart rule for
+         * that.
+         */
         NO_RESTART_RULE,
         /** The spec has a setting that an agent does not know. */
         OLD_AGENTS,
-        /** A job's profile has the timeouts of a server. */
+        /**
+         * A job has the short timeouts meant for servers, so a pod that pauses for a few seconds restarts the whole
+         * job.
+         */
         QUICK_TIMEOUTS
     }
 

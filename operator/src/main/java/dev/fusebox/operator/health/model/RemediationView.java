@@ -19,14 +19,15 @@ import java.util.stream.Stream;
  *
  * @param policy what the group's {@code spec.remediation} allows
  * @param decisions the newest decisions about each open case
- * @param abandoned UIDs of the pods that get no repair, because of a dry run or an exhausted budget
+ * @param abandoned UIDs of the pods that get no repair, because of a dry run or because the group has used up its
+ *     {@code maxActions}
  * @param stalls why the group waits for a person, if it does
- * @param limits reasons that block every repair of a failed member, but not the replacement of pods under
- *     {@code remediation.replace}
+ * @param limits the safety limits that have been reached, such as too many unhealthy members. They block every repair
+ *     of a failed member, but not the new pods that a job gets under {@code remediation.replace}
  * @param against reasons that block every action, regardless of the member
  * @param done actions that ended, newest first
- * @param actionDue whether the rules allow an action now that is neither done nor known to be refused. The decisions
- *     cannot tell, because they show a change only once it has lasted
+ * @param actionDue whether the rules allow an action now that is neither done nor known to be refused. The list
+ *     {@code decisions} cannot tell, because a changed decision enters it only after a delay
  */
 public record RemediationView(
         RemediationPolicy policy,
@@ -61,7 +62,10 @@ public record RemediationView(
         return stalls.first();
     }
 
-    /** Returns the reasons that leave the group neither a repair nor a replacement. */
+    /**
+     * Returns the reasons that leave the group no action at all. Under {@code remediation.replace} the {@code limits}
+     * are not among them, because pods can still be replaced.
+     */
     public List<Reason> obstacles() {
         return Stream.concat(ReplaceRule.bindingLimits(policy, limits).stream(), against.stream())
                 .toList();
@@ -83,7 +87,9 @@ public record RemediationView(
             PDB_BLOCKED,
             /** A rule has blocked the repair of a failed member for ten minutes. */
             REPAIR_BLOCKED,
-            /** A failure has stopped the group, and spec.reform is Manual. */
+            /**
+             * A failure has stopped the group, and under spec.reform Manual it starts again only when a person says so.
+             */
             REFORM_MANUAL,
             /** The pods that the group waits for fit no node, are not created, or take too long to start. */
             MEMBERS_CANNOT_START,
@@ -95,11 +101,17 @@ public record RemediationView(
             LIFELESS_RESTART,
             /** The selector matches more pods than a group can have. */
             TOO_MANY_MEMBERS,
-            /** The operator refuses agents of the group, because it has as many as it can serve. */
+            /**
+             * The operator refuses some of the Fusebox agents in the group's pods, because it has as many as it can
+             * serve.
+             */
             AGENT_LIMIT_REACHED,
-            /** Most agents do not reach the operator, or each other, so no pod counts as lost. */
+            /**
+             * Most agents do not reach the operator, or each other, so a pod's silence does not show that it has
+             * failed.
+             */
             AGENTS_UNREACHABLE,
-            /** The operator lacks a right that it needs. */
+            /** The operator lacks an RBAC right that it needs. */
             RIGHTS_MISSING
         }
     }
@@ -115,10 +127,11 @@ public record RemediationView(
      */
     public record Done(String caseUid, long epoch, String action, String result, Instant at, String note) {
         /**
-         * Returns whether this action belongs to the incident that ended an epoch. It does when its pod first failed in
-         * that epoch, or when its pod had failed earlier, caused this incident too, and was acted on afterwards.
+         * Returns whether this action belongs to the failure that ended (burnt) the attempt {@code burntEpoch}. One
+         * faulty pod can end several attempts. So the action belongs to it when its pod first failed in that attempt,
+         * or when its pod had failed earlier, caused this failure too, and was acted on afterwards.
          *
-         * @param podUids the pods that caused the incident
+         * @param podUids the pods that caused the failure
          */
         public boolean follows(long burntEpoch, List<String> podUids, Instant burntAt) {
             return burntEpoch == epoch || (burntEpoch > epoch && podUids.contains(caseUid) && !at.isBefore(burntAt));

@@ -18,17 +18,26 @@ public record Stalls(Source source, Optional<Stall> first) {
 
     /** The checks that find stalls, by precedence. Several of them report the same {@link Stall.Kind}. */
     public enum Source {
-        /** The group waits for its resume annotation. */
+        /**
+         * Under {@code reform: Manual}, a failed group waits for a person to set the annotation
+         * {@code fusebox.dev/resume}.
+         */
         MANUAL_REFORM,
         /** The group has used up its allowed number of repairs. */
         BUDGET,
-        /** A PodDisruptionBudget refuses an action, or a back-off or the group's budget delays a replacement. */
+        /**
+         * A PodDisruptionBudget refuses a repair, or a back-off or the limit on the number of repairs delays a pod's
+         * replacement.
+         */
         BLOCKED_ACTION,
         /** A pod that the job needs cannot finish terminating. */
         STUCK_POD,
-        /** Most agents in the pods do not reach the operator, or each other, so no pod is replaced as lost. */
+        /**
+         * Most Fusebox agents in the pods do not reach the operator, or each other. A pod's silence then does not show
+         * that it has failed, so no silent pod is replaced.
+         */
         UNREACHABLE_AGENTS,
-        /** The spec asks for actions on nodes, which the group's namespace is not granted. */
+        /** The spec asks for actions on nodes, which an administrator has not allowed for the group's namespace. */
         NODE_GRANT,
         /** The operator lacks an RBAC right. */
         RIGHTS,
@@ -38,7 +47,7 @@ public record Stalls(Source source, Optional<Stall> first) {
         GIVEN_UP,
         /** Pods that the group needs fit no node. */
         UNSCHEDULABLE_PODS,
-        /** Something keeps the commands under {@code fusebox-run} from starting. */
+        /** Something keeps {@code fusebox-run}, the wrapper around the job's command in each pod, from starting it. */
         WRAPPED_COMMANDS,
         /** The job shows no sign of life after its restart. */
         LIFELESS_RESTART,

@@ -8,15 +8,17 @@ import java.util.UUID;
 
 /**
  * The content of {@code status.fence}, by which one leader of the operator tells the next which pods may be running the
- * job's command. A pod that was deleted by force can still run it, so a new leader that cannot find one of these pods
- * delays the job's restart until that command must have been killed. See docs/develop/fence.md, "A new leader".
+ * job's command. Fencing means making sure that the old commands have ended before the job restarts, so that two copies
+ * never run at once. A pod that was deleted by force can still run its command until Fusebox's wrapper in that pod
+ * kills it for lack of contact, so a new leader that cannot find one of these pods delays the job's restart until that
+ * command must have been killed. See docs/develop/fence.md, "A new leader".
  *
  * @param epoch the number of the job's attempt to run for which the record was written
  * @param pods the {@linkplain #hash hashes} of the pods that may run a command in that epoch or the next
  * @param fenceMilliseconds how long a command can run on after its pod has lost contact with its peers
  * @param gracePeriodSeconds the longest termination grace period of these pods
- * @param hardLeaseMilliseconds the time after a pod's last confirmed contact at which each of the commands is killed,
- *     whatever its grace; 0 if one of them may have no such limit
+ * @param hardLeaseMilliseconds a stricter limit that some jobs have: each command is killed this long after a peer or
+ *     the operator last answered its pod, whatever the grace period; 0 if one of the commands may have no such limit
  */
 public record StoredFence(
         long epoch, Set<String> pods, long fenceMilliseconds, long gracePeriodSeconds, int hardLeaseMilliseconds) {
@@ -26,7 +28,7 @@ public record StoredFence(
      */
     public static final int HASH_LENGTH = 8;
 
-    /** A group with more pods stores no fence. */
+    /** A group with more pods stores no record. A new leader then waits as if one of the pods were missing. */
     public static final int MAX_PODS = 2_000;
 
     /** Returns the beginning of the UID's MD5, in Base64 for URLs. */
