@@ -1,6 +1,5 @@
 package dev.fusebox.operator.forecast;
 
-import dev.fusebox.api.v1alpha1.HangSpec;
 import dev.fusebox.operator.forecast.GroupSetUp.Spare;
 import dev.fusebox.operator.forecast.GroupSetUp.Wrapping;
 import dev.fusebox.operator.health.model.Protection.BlockedRepair;
@@ -18,11 +17,8 @@ import dev.fusebox.operator.rules.Rehearsal;
 import dev.fusebox.operator.rules.Rehearsal.Scene;
 import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.Fate;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -48,7 +44,7 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
 
     private static final String AT_ONCE = "at once";
     private static final String SOON = "within seconds";
-    private static final String UNKNOWN = "unknown";
+    static final String UNKNOWN = "unknown";
 
     private static final Consequence NO_AGENT =
             new Consequence(Outcome.UNNOTICED, "No pod has an agent, so Fusebox does nothing.", Suggestions.ADD_AGENT);
@@ -102,7 +98,7 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
         }
         return switch (fault) {
             case CRASH -> crash();
-            case HANG -> hang();
+            case HANG -> new HangForecaster(this, spec, setUp, work).hang();
             case FROZEN_POD -> afterSilence(Scene.FROZEN_POD).of(fault, after(frozenMillis(spec.detection())));
             case LOST_NODE ->
                 afterSilence(Scene.LOST_NODE)
@@ -127,7 +123,7 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
      * Returns what follows a crash or a hang. Both count against the supervisors' {@code --restarts}, so with
      * {@code --restarts=0} the programs exit instead of starting again.
      */
-    private Consequence afterFailure() {
+    Consequence afterFailure() {
         return setUp.wrapping() == Wrapping.ALL && !setUp.reports().restarts()
                 ? new Consequence(
                         Outcome.NOTIFY,
@@ -173,97 +169,6 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
 
     private String notifiedSentence() {
         return spec.groupReadiness() ? "The pods leave their Service. " : "The other members are told. ";
-    }
-
-    /**
-     * Of the settings that end a hang, the shortest that is known to work gives the forecast. When one is set but none
-     * is known to work yet, the outcome is Unknown. When none is set, a hang is only reported.
-     */
-    private Forecast hang() {
-        Detection limits = spec.withHangSettings(spec.detection());
-        Map<Boolean, List<HangLimit>> bySeen = hangLimits(limits).collect(Collectors.partitioningBy(HangLimit::seen));
-        return bySeen.getOrDefault(true, List.of()).stream()
-                .map(HangLimit::millis)
-                .min(Comparator.naturalOrder())
-                .map(millis -> afterFailure().of(Fault.HANG, after(millis)))
-                .or(() -> bySeen.getOrDefault(false, List.of()).stream()
-                        .findFirst()
-                        .map(limit -> Consequence.unknown(limit.needs(), "").of(Fault.HANG, UNKNOWN)))
-                .orElseGet(() -> new Consequence(
-                                Outcome.REPORT,
-                                work.ranks()
-                                        ? "A hung PyTorch rank is named, but nothing restarts. The job stays stuck."
-                                        : "It is reported if traffic or steps show it. Nothing restarts the job.",
-                                againstHangs())
-                        .of(Fault.HANG, after(1_000L * reportSeconds(limits))));
-    }
-
-    /**
-     * A setting that restarts a hung job.
-     *
-     * @param millis how long the hang must last
-     * @param seen whether the agents have seen the sign of progress or health on which the setting depends
-     * @param needs tells the user what is missing while they have not
-     */
-    private record HangLimit(long millis, boolean seen, String needs) {}
-
-    /** Returns the limits that are set: two that need watched PyTorch ranks, a fixed one, and the application check. */
-    private Stream<HangLimit> hangLimits(Detection limits) {
-        Stream<HangLimit> ofRanks = Stream.of(
-                        setUp.oldAgents() ? 0 : limits.getHangBurnWhenLifelessAfterSeconds(),
-                        limits.getHangBurnWhenAllWaitAfterSeconds())
-                .filter(seconds -> work.ranks() || awaitsRanks())
-                .map(seconds -> new HangLimit(
-                        1_000L * seconds,
-                        work.ranks(),
-                        "A restart needs the probes of all PyTorch ranks, which have not reported yet."));
-        HangLimit fixed = new HangLimit(
-                1_000L * limits.getHangBurnAfterSeconds(),
-                work.progress(),
-                "The limit counts only once probes, steps or traffic have shown progress.");
-        Stream<HangLimit> ofCheck = spec.application().stream()
-                .map(check -> new HangLimit(
-                        (long) check.getPeriodMilliseconds() * check.getFailureThreshold(),
-                        setUp.reports().checksPassed(),
-                        CHECK_NOT_PASSED));
-        return Stream.of(ofRanks, Stream.of(fixed), ofCheck)
-                .flatMap(each -> each)
-                .filter(limit -> limit.millis() > 0);
-    }
-
-    /** Returns whether rank probes, which watch PyTorch processes from inside, may still report for this job. */
-    private boolean awaitsRanks() {
-        return setUp.isSupervised()
-                && !work.blind()
-                && (setUp.reports().watchesRanks() || !setUp.reports().complete());
-    }
-
-    private static int reportSeconds(Detection limits) {
-        return limits.getHangReportAfterSeconds() > 0
-                ? limits.getHangReportAfterSeconds()
-                : new HangSpec().reportAfterSeconds;
-    }
-
-    /** Returns the first change that is needed for a hung job to be restarted. */
-    private String againstHangs() {
-        // The two differ only while the group is paused, which switches its limits on hangs off.
-        if (!spec.withHangSettings(spec.detection()).equals(spec.detection())) {
-            return Suggestions.RESUME;
-        }
-        if (setUp.isServer() && spec.groupReadiness()) {
-            return setUp.isSupervised() ? Suggestions.UNWRAP_SERVER : Suggestions.PROBE_SERVER;
-        }
-        if (!setUp.isSupervised()) {
-            return Suggestions.wrap(spec, setUp);
-        }
-        if (!work.ranks() && !awaitsRanks()) {
-            return work.blind()
-                    ? "Not all ranks can be watched. The problem HangsNotRestarted says why."
-                    : "Use fusebox.dev/run: torchrun, or set detection.hang.burnAfterSeconds.";
-        }
-        return setUp.oldAgents()
-                ? "Replace the pods, so that they get the current agent."
-                : Suggestions.unattended(spec, setUp, "Set detection.hang.burnWhenLifelessAfterSeconds.");
     }
 
     /** Returns what follows when a pod stops answering for good, because it is frozen or its node is lost. */
@@ -525,7 +430,7 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
                 + (fixed ? detection.getTimeoutMilliseconds() : 2L * detection.getHeartbeatIntervalMilliseconds());
     }
 
-    private static String after(long millis) {
+    static String after(long millis) {
         return millis < 1_000 ? "within 1 s" : "after " + (millis + 500) / 1_000 + " s";
     }
 }

@@ -424,10 +424,7 @@ public final class Hub {
         controller.leading(now.leading());
         controller.wanted(groups.wantedReplicas(group));
         controller.nodes(name -> facts.nodeState(name, now.nanos()));
-        controller.recovery().cluster(facts);
-        group.passResults(planner.badNodes());
-        group.evaluatedAt(now.nanos());
-        Actions before = controller.recovery().actions();
+        Actions before = group.prepareRecovery(facts, planner.badNodes(), now.nanos());
         List<AgentPush> pushes = controller.evaluate(pods, facts.nodesGone(), now.nanos(), now.wall());
         RecoveryLog.newMatches(controller, before);
         // The advice comes before the roster with which the commands start.
@@ -460,10 +457,7 @@ public final class Hub {
             return;
         }
         jobEnded = false;
-        // A pod that answers again may cause no evaluation, so each order to replace a pod is decided anew first.
-        groups.all().stream()
-                .filter(group -> group.hasOrdersFromBefore(now.nanos()))
-                .forEach(groups::markDirty);
+        groups.markOldOrders(now.nanos());
         evaluateDirty();
         Map<String, RepairPlanner.Group> all = new LinkedHashMap<>();
         groups.all().forEach(group -> group.forReview(facts)

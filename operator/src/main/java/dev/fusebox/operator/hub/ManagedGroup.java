@@ -9,6 +9,7 @@ import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.health.input.ProgressTracker;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.health.recovery.Actions;
 import dev.fusebox.operator.repair.GroupPlanner;
 import dev.fusebox.operator.repair.RepairPlanner;
 import dev.fusebox.operator.roster.GroupSpec;
@@ -206,8 +207,12 @@ final class ManagedGroup {
         return evaluatedNanos != nowNanos && controller.recovery().actions().hasReplacements();
     }
 
-    void evaluatedAt(long nowNanos) {
+    /** Gives the recovery table its input for the evaluation at that time. Returns the table's actions so far. */
+    Actions prepareRecovery(ClusterFacts facts, Map<String, BadNodeMark> badNodes, long nowNanos) {
         evaluatedNanos = nowNanos;
+        controller.recovery().cluster(facts);
+        passResults(badNodes);
+        return controller.recovery().actions();
     }
 
     /** Returns whether the repair rules have run. A status written earlier would contradict the previous leader's. */

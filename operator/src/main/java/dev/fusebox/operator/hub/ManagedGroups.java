@@ -259,6 +259,14 @@ final class ManagedGroups {
         });
     }
 
+    /**
+     * Marks the groups whose recovery table has ordered a replacement before that time. A pod that answers again may
+     * cause no evaluation, so the planner would otherwise act on an order that is out of date.
+     */
+    void markOldOrders(long nowNanos) {
+        all().stream().filter(group -> group.hasOrdersFromBefore(nowNanos)).forEach(this::markDirty);
+    }
+
     /** Marks the groups of a pod after its agent has attached or detached, or its application's state has changed. */
     void agentStateChanged(String uid) {
         of(uid).forEach(group -> reported(group, uid, true));
