@@ -18,6 +18,8 @@ import java.util.stream.Stream;
  * seen. Pure.
  *
  * @param job the forecaster of the job's other faults, which says what follows once a hang has counted as a failure
+ * @param setUp the facts about the group's pods and workload
+ * @param work the signs of progress that the agents have seen
  */
 record HangForecaster(Forecaster job, GroupSpec spec, GroupSetUp setUp, ObservedWork work) {
 
@@ -49,11 +51,15 @@ record HangForecaster(Forecaster job, GroupSpec spec, GroupSetUp setUp, Observed
      *
      * @param millis how long the hang must last
      * @param seen whether the agents have seen the sign of progress or health on which the setting depends
-     * @param needs tells the user what is missing while they have not
+     * @param needs tells the user what is missing while {@code seen} is false
      */
     private record HangLimit(long millis, boolean seen, String needs) {}
 
-    /** Returns the limits that are set: two that need watched PyTorch ranks, a fixed one, and the application check. */
+    /**
+     * Returns the limits that are set: two that need watched PyTorch ranks, a fixed one, and the application check.
+     * When ranks are neither watched nor expected to be, the first two are left out. When an agent is too old to fully
+     * support the limit for a job without signs of life, that limit is left out.
+     */
     private Stream<HangLimit> hangLimits(Detection limits) {
         Stream<HangLimit> ofRanks = Stream.of(
                         setUp.oldAgents() ? 0 : limits.getHangBurnWhenLifelessAfterSeconds(),
@@ -96,6 +102,7 @@ record HangForecaster(Forecaster job, GroupSpec spec, GroupSetUp setUp, Observed
         if (!spec.withHangSettings(spec.detection()).equals(spec.detection())) {
             return Suggestions.RESUME;
         }
+        // An idle server can look like a hung one, so a liveness probe is suggested instead of a limit on hangs.
         if (setUp.isServer() && spec.groupReadiness()) {
             return setUp.isSupervised() ? Suggestions.UNWRAP_SERVER : Suggestions.PROBE_SERVER;
         }

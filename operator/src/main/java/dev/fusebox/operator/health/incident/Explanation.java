@@ -50,6 +50,7 @@ record Explanation(
         Optional<Cause> revised = finding.map(Finding::cause)
                 .filter(found ->
                         unclear || command.isEmpty() || !found.getSubjectsList().equals(burn.getSubjectsList()));
+        // When there is no finding, a terminating pod or the silent peer in a group of two may still replace the cause.
         revised = revised.or(() -> ofEndedPod(burn, known)
                 .or(() -> ofSilentPeerInPair(burn, known))
                 .filter(any -> finding.isEmpty()));
@@ -74,9 +75,9 @@ record Explanation(
 
     /**
      * When a pod that the job needs began to terminate before the burn, and the burn does not name it, makes that pod
-     * the cause. This happens in three ways: its replacement joins, which ends the epoch, while the old pod still saves
-     * its work, an agent learns only that the epoch is over (a tombstone), or, in a group of two, the remaining member
-     * hears no peer and takes itself for cut off.
+     * the cause. This applies to three kinds of burn. In the first, the pod's replacement has joined, which ends the
+     * epoch, while the old pod still saves its work. In the second, an agent has learnt only that the epoch is over (a
+     * tombstone). In the third, the remaining member of a group of two hears no peer, and takes itself for cut off.
      */
     private static Optional<Cause> ofEndedPod(Cause burn, EpochEvidence known) {
         boolean survivor = isIsolationInPair(burn, known);

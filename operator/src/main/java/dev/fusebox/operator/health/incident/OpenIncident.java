@@ -46,8 +46,8 @@ final class OpenIncident {
     Optional<FirstError> firstError;
     /**
      * The error that is compared with earlier ones for {@code --give-up-after}, the option that ends a job which keeps
-     * failing in the same way. Unlike {@link #firstError}, it may be that of a victim, which is a command that failed
-     * only because of another pod.
+     * failing in the same way. It may be that of a victim, which is a command that failed only because of another pod.
+     * Such an error becomes the {@link #firstError} only when it ends the job.
      */
     Optional<FirstError> countedError;
 
@@ -93,6 +93,7 @@ final class OpenIncident {
 
     /**
      * Opens an incident from the agents' reports of a burn. When they name different causes, the most specific wins.
+     * Releases up to 0.3.0 send a phrase in place of the cause's trigger, so the trigger is derived from that phrase.
      */
     static OpenIncident of(long epoch, List<GroupReport> burns, EpochEvidence evidence, Evaluation now) {
         Cause burn = burns.stream()
@@ -105,6 +106,10 @@ final class OpenIncident {
         return incident;
     }
 
+    /**
+     * Ranks a cause by how little it says about the failure. A cause is uncorroborated if fewer than two unsuspected
+     * members have voted for it. A tombstone says only that the epoch has burnt.
+     */
     private static int vagueness(Cause cause) {
         return switch (cause.getKind()) {
             case VERDICT, SIGNAL -> cause.getUncorroborated() ? 1 : 0;
@@ -131,10 +136,10 @@ final class OpenIncident {
     }
 
     /**
-     * Adds one member's report of the burn to the evidence. When the next epoch has begun, the report is too late for
-     * the timeline, and only shows whether its sender was cut off. When the incident was restored, only the times of
-     * members that did not fail are used. The stored timeline has only offsets, and these times tie it to this leader's
-     * clock.
+     * Adds one member's report of the burn to the evidence. Every report shows whether its sender was cut off, but only
+     * some are used for the timeline. When this leader opened the incident, those are the reports that arrive before
+     * the next epoch begins. When the incident was restored, they are the reports of members that did not fail, however
+     * late. The stored timeline has only offsets, and needs their times to be tied to this leader's clock.
      */
     void add(String uid, ReceivedBurn report) {
         evidence.add(
@@ -180,8 +185,8 @@ final class OpenIncident {
 
     /**
      * Returns whether the deletion of a pod may have caused the burn. That includes a burn by a command that lost a
-     * peer, when nothing else is known to have failed. Its own pod may have been deleted before it could report its
-     * error, and without that report the explanation cannot name the deleted peer.
+     * peer, when nothing else is known to have failed. The pod of that command may have been deleted too, before the
+     * command's error was reported, and without that report the explanation cannot name the deleted peer.
      */
     boolean mayFollowDeletion() {
         boolean onlyVictims = burn.getTrigger() == Cause.Trigger.COMMAND_LOST_PEER

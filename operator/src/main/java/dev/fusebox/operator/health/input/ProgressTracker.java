@@ -39,7 +39,7 @@ public final class ProgressTracker {
         // While the last report is valid, a report about an older epoch is ignored. So is another agent's report that
         // says nothing about the job. Agents measure progress by the traffic on their pods' connections, and each one
         // that cannot read them says so. That would otherwise displace the coordinator's report, and make the status
-        // flap.
+        // flap. When the last report's state is NO_TRAFFIC, any agent's report about the same epoch may replace it.
         if (current
                 && (!report.getGroupEpoch().equals(latest.getGroupEpoch())
                         || (!uid.equals(reporter)
@@ -50,6 +50,8 @@ public final class ProgressTracker {
         reporter = uid;
         reportedNanos = nowNanos;
         countPauses(report);
+        // The first report of an epoch's work can change the status even if the shown report stays the same, because it
+        // can end the time that the last failure has cost.
         boolean workBegins = report.hasSinceFirstProgressMilliseconds() && !latest.hasSinceFirstProgressMilliseconds();
         latest = report;
         ProgressReport next = forStatus(report);

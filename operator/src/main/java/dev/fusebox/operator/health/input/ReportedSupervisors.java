@@ -39,7 +39,8 @@ public record ReportedSupervisors(
     /**
      * Returns the state after a further message of the agent. When the message names no supervisor, as after a restart
      * of the agent, the old reports are kept as not current, so that the operator waits for those supervisors to report
-     * again instead of assuming that the pod has none.
+     * again instead of assuming that the pod has none. When the message also says that the supervisor is of an earlier
+     * release, which never reports, the old reports are dropped instead.
      */
     ReportedSupervisors with(SupervisorReports latest) {
         boolean reported = latest.getReportsCount() > 0;
@@ -58,8 +59,8 @@ public record ReportedSupervisors(
 
     /**
      * Returns what the pod's supervisors do for the group. When the pod has a supervisor but no current report of it,
-     * the state is {@link Supervisor#EXPECTED}. Of several supervisors, the state that comes first in
-     * {@link Supervisor} counts, so that a running command is never overlooked.
+     * the state is {@link Supervisor#EXPECTED}, unless its release is too old to report. Of several supervisors, the
+     * state that comes first in {@link Supervisor} counts, so that a running command is never overlooked.
      */
     public Supervisor state(PodFact pod, String group) {
         if (!supported) {
@@ -101,6 +102,7 @@ public record ReportedSupervisors(
                         || group.endsWith("/" + report.getGroup()));
     }
 
+    /** Converts the reported state. The protocol defines that a state which this release does not know is RUNNING. */
     private static Supervisor state(SupervisorReport report) {
         return switch (report.getState()) {
             case RUNNING, UNRECOGNIZED -> Supervisor.RUNNING;

@@ -50,6 +50,10 @@ record LifelessWatch(
         return new LifelessWatch(worked, none, Set.of(), inheritsEpoch, Stopwatch.STOPPED, Optional.empty());
     }
 
+    /**
+     * Records a progress report. When it shows that the epoch's work has begun, the job has got going, so no renewal is
+     * due. That sets {@code worked} only if all ranks are watched.
+     */
     LifelessWatch afterReport(ProgressReport report, long nowNanos) {
         if (!report.hasSinceFirstProgressMilliseconds()) {
             Progress none = new Progress(report, nowNanos, progress.workedEpoch);
@@ -76,7 +80,11 @@ record LifelessWatch(
                 .isPresent();
     }
 
-    /** Decides whether new pods are due. {@code renewed} says that the job has got them since its last progress. */
+    /**
+     * Decides whether new pods are due. {@code renewed} says that the job has got them since its last progress. When
+     * the group has no {@code burnWhenLifelessAfterSeconds}, they are never due. While the epoch is burnt, the last
+     * decision stays, unless {@code burntInSetUp} runs or the renewal has begun.
+     */
     LifelessWatch follow(Observation seen, boolean renewed) {
         Observation.Epoch epoch = seen.epoch();
         Set<String> live = PodUids.uids(seen.livePods());
@@ -114,6 +122,11 @@ record LifelessWatch(
                         || (seen.epoch().fuse() != Fuse.NONE && burntInSetUp.hasReached(seconds, seen.nowNanos())));
     }
 
+    /**
+     * Returns whether a valid report shows that the running epoch has not begun its work, and has been lifeless for too
+     * long. The limit is the longest of {@code leastSeconds}, the group's setting, and the limit that the agents apply,
+     * which they raise for a job with long healthy pauses.
+     */
     private boolean isLifelessFor(long leastSeconds, Observation seen) {
         ProgressReport report = progress.report;
         long limit = Math.max(leastSeconds, Math.max(limitSeconds(seen), report.getLifelessLimitSeconds()));

@@ -22,8 +22,9 @@ record ObstacleWatch(
             new ObstacleWatch(Optional.empty(), Stopwatch.STOPPED, Optional.empty(), Stopwatch.STOPPED);
 
     /**
-     * Looks for an obstacle with the given rules. While a command of the last epoch may run, they are not asked,
-     * because an obstacle can let commands start by themselves, and the same work would then run twice.
+     * Looks for an obstacle with the rules in {@code rows}. While a command of the last epoch may still run, no
+     * obstacle is looked for, because an obstacle can let commands start without an epoch, and the same work would then
+     * run twice.
      */
     ObstacleWatch follow(Observation seen, Function<ObstacleRule.Start, Optional<Obstacle>> rows) {
         long now = seen.nowNanos();
@@ -34,8 +35,8 @@ record ObstacleWatch(
                 ? Optional.empty()
                 : rows.apply(new ObstacleRule.Start(seen, wrapped));
         Stopwatch lasted = (current.equals(found) ? unchanged : Stopwatch.STOPPED).runningIf(current.isPresent(), now);
-        // When a controller has recreated all pods of a job that has run, they hold their nodes before any of them
-        // starts.
+        // A running pod occupies its node. When the job has run before, a pod that is only scheduled counts too,
+        // because a controller may have recreated all pods, and they hold their nodes before any of them starts.
         boolean holdsNodes = wrapped.stream()
                 .anyMatch(pod -> pod.running()
                         || (seen.epoch().number() > 0 && !pod.node().isEmpty()));

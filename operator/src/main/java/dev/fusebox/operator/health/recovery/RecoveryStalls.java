@@ -78,6 +78,7 @@ public final class RecoveryStalls {
      * further since.
      */
     private static boolean failsInSamePods(Attempts attempts, Observation seen, long runSeconds) {
+        // The current epoch is described as if it ended now, so that it can be compared with the earlier attempts.
         Attempt soFar = new Attempt(
                 seen.epoch().number(),
                 seen.wall(),

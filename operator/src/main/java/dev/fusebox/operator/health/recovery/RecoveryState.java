@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
  * workload's own controller acts.
  *
  * @param attempts the job's latest runs, and the remedies that followed them
- * @param starts by pod UID, the number of epochs in which its container has run. A failure in the second may come from
- *     files that the first has left behind
+ * @param starts by pod UID, the number of epochs in which its container has run. When the number is 2, a failure may
+ *     come from files or ports that the command's first run has left behind
  * @param replacement the new pod that the job's restart waits for, if there is one
  * @param exits the hand-over that is under way
  * @param waitClock for how long the commands have waited for their restart
@@ -69,7 +69,7 @@ public record RecoveryState(
         return with(works ? attempts.withRenewed(false) : attempts, exits, lifeless.afterReport(report, nowNanos));
     }
 
-    /** Records that the status has the hand-over that is under way. */
+    /** Records that the current hand-over has been written to the status, so that a new leader would know of it. */
     public RecoveryState afterHandOverStored() {
         return with(attempts, exits.map(Exits::asStored), lifeless);
     }
@@ -80,8 +80,9 @@ public record RecoveryState(
     }
 
     /**
-     * Records that the observed epoch has just begun. When a container has run under another leader, its count is
-     * unknown, so it begins at 3, and a failure is not taken for one of the first restart.
+     * Records that the observed epoch has just begun. When a container has run under another leader, its number of
+     * {@code starts} is unknown, and is set to 3. That is above 2, so its next failure is not attributed to what the
+     * command's first run has left behind.
      */
     public RecoveryState afterEpochBegan(Observation seen) {
         Map<String, Integer> counts = seen.pods().candidates().stream()

@@ -21,7 +21,10 @@ final class Recurrence {
      */
     private static final int MAX_MOVES = 4;
 
-    /** The hashes of the attempt's pod, and of the job's live pods. Any other pod has been replaced. */
+    /**
+     * The hashed UIDs of the pod that made the latest attempt fail, and of the job's live pods. When an earlier attempt
+     * names a pod that is not among them, that pod has been replaced.
+     */
     private final Set<String> present;
 
     private final List<Attempt> relatedOnNode;
@@ -34,6 +37,8 @@ final class Recurrence {
                         Stream.of(suspect.pod()),
                         livePods.stream().map(PodFact::uid).map(StoredFence::hash))
                 .collect(Collectors.toSet());
+        // When the program has failed in the latest attempt, that attempt heads the uncured failures, and is skipped.
+        // When the attempt ended otherwise, as by a pod that did not answer, only the same error counts as related.
         List<Attempt> uncured = last.end() == Attempt.End.FAILED
                 ? attempts.uncured().stream()
                         .skip(1)
@@ -55,12 +60,18 @@ final class Recurrence {
         newPodWasTried = uncured.stream().anyMatch(one -> one.isOfRank(suspect.rank()) && isOfReplacedPod(one));
     }
 
-    /** Returns whether a related failure came from this node, and replacing this pod has not been tried against it. */
+    /**
+     * Returns whether a new pod may help: a related failure came from this node, and no uncured failure came from an
+     * earlier pod of the same rank, which would show that a new pod has been tried.
+     */
     boolean pointsToPod() {
         return !relatedOnNode.isEmpty() && !newPodWasTried;
     }
 
-    /** Returns whether an earlier pod had a related failure on this node, and no other node has had the same error. */
+    /**
+     * Returns whether another node may help: a pod that has since been replaced had a related failure on this node, and
+     * no other node has had the same error. When there are uncured failures, only they are searched for that error.
+     */
     boolean pointsToNode() {
         return !alsoElsewhere && relatedOnNode.stream().anyMatch(this::isOfReplacedPod);
     }

@@ -123,8 +123,8 @@ public final class SuspicionAggregator {
     }
 
     /**
-     * Returns the missing members. If A cannot connect to B, each reports the other. Only B counts as missing, because
-     * B is the one that cannot be reached.
+     * Returns the members from which some reporter has never heard. When A tries to connect to B and cannot, each
+     * reports the other as missing. B's report about A is then ignored, because B is the one that cannot be reached.
      */
     public List<MissingMember> missing() {
         return missedBy.entrySet().stream()

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 /**
  * Composes the {@link RunAdvice} for each pod whose command the label {@code fusebox.dev/run} has put under the
  * supervisor {@code fusebox-run}, which restarts it after failures. Such a command is called wrapped. The message tells
- * the supervisor how its workload ends and retries. It also carries the order of the rules for recovery (the recovery
- * table), such as to exit, if there is one.
+ * the supervisor how its workload ends and retries. When the rules for recovery have decided on an action for the pod,
+ * such as to exit, the message also carries that action.
  */
 final class AdviceComposer {
     /**
@@ -47,8 +47,9 @@ final class AdviceComposer {
         // When the operator can end the job by making all commands exit, it alone counts failures, because a supervisor
         // sees neither whether the job has got further, nor the failures of earlier pods.
         boolean operatorCounts = seen.commands().canBeHandedOver();
-        // A supervisor whose command has finished is told when no other pod runs a training process (rank) that Fusebox
-        // watches.
+        // A supervisor whose command has finished waits for the other members, but they may be waiting for the pod of
+        // rank 0 to end. So it is told when no other pod runs a training process (rank) that Fusebox watches, and the
+        // supervisor of rank 0 can then stop waiting.
         boolean noRankWorks = seen.epoch().fuse() == Fuse.INTACT
                 && wrapped.stream().noneMatch(pod -> mayRunWatchedRank(pod, spec.key(), agents));
         return wrapped.stream()
