@@ -8,8 +8,8 @@ import java.util.TreeMap;
 
 /**
  * An index of the nodes that Fusebox has tainted as bad. A bad node looks healthy to Kubernetes, but a job's pods kept
- * failing on it. The index is rebuilt from the Nodes' taints and annotations at each review of the planner, so it needs
- * no storage, and replicas of the operator that do not lead have it too.
+ * failing on it. The index is rebuilt from the Nodes' taints and annotations each time that the operator looks for
+ * repairs to make. So it needs no storage, and replicas of the operator that do not lead have it too.
  */
 final class BadNodes {
     private volatile Map<String, BadNodeMark> marks = Map.of();

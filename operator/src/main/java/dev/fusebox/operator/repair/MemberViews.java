@@ -85,6 +85,9 @@ final class MemberViews {
             boolean slow = cluster.hears(pod)
                     && cluster.agents().supervisors(pod.uid()).answersLate();
             int othersWell = well.size() - (well.contains(pod.uid()) ? 1 : 0);
+            // The last two values serve two rules. When many members fail at once, repairs normally stop, but a member
+            // that has failed for long beside a working one is still repaired. When a member only answers its health
+            // check late, and no majority works without it, it is kept for the quorum.
             views.put(
                     pod.uid(),
                     new Members(
@@ -100,8 +103,9 @@ final class MemberViews {
 
     /**
      * Returns the UIDs of the members that work now: they have started, reach the operator, report no failure, and are
-     * not unreachable for their peers. An open failure case is not enough to exclude a member. While too many others
-     * fail, the group cannot form again, and so the case of a member that has recovered stays open.
+     * not unreachable for their peers. A member can work although the record of its failure ({@link Case}) is still
+     * open: while too many others fail, the group cannot form again, and so the record of a member that has recovered
+     * is not closed.
      */
     private static Set<String> well(GroupState state, Map<PodFact, Evidence> suspects, ClusterView cluster) {
         Set<String> unreachable = state.cases().stream()

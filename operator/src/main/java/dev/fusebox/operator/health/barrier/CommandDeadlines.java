@@ -93,6 +93,7 @@ public final class CommandDeadlines implements Fence {
         if (command == null) {
             return reportedRunningUntilNanos(uid);
         }
+        // When Kubernetes has given the pod up, the job waits for no witness, at the risk of an overlap.
         return command.leftToKubernetes || isWitnessed(command) ? endNanos(command) : FOR_EVER;
     }
 
@@ -105,8 +106,8 @@ public final class CommandDeadlines implements Fence {
             // confirming the pod's contacts by now.
             endNanos = Math.max(endNanos, hardEnd.get());
         } else if (hardEnd.isPresent()) {
-            // When the pod is deleted, only the hard lease counts, because the kubelet's SIGTERM may lift every other
-            // deadline.
+            // When the pod is deleted, only the hard lease counts, because after the kubelet's SIGTERM the supervisor
+            // may let the command save beyond the fence time.
             endNanos = command.podIsGone || command.pod.ending() ? hardEnd.get() : Math.min(endNanos, hardEnd.get());
         }
         // When the pod is gone in a group that replaces pods, its reports are ignored, because its agent may report for
@@ -161,7 +162,8 @@ public final class CommandDeadlines implements Fence {
         List<Command> open = commands.values().stream()
                 .filter(command -> command.fenceStartNanos.isEmpty() || nowNanos < mayRunUntilNanos(command.uid()))
                 .toList();
-        // Pods whose supervisors only wait are stored too, because the next epoch may begin without a status write.
+        // Pods whose supervisors only wait are stored too, because the next epoch may begin without a status write. The
+        // record has one hard lease for all pods, so it gets none (0) when their commands hold different ones.
         return succession.toStore(
                 Stream.concat(
                                 open.stream().map(command -> command.pod),
@@ -244,7 +246,7 @@ public final class CommandDeadlines implements Fence {
         return Math.max(fenceTime.nanos(), succession.fenceNanos());
     }
 
-    /** Returns when the hard lease has killed the command, by {@link ConfirmedContacts}; empty if that is unknown. */
+    /** Returns when the hard lease has killed the command; empty while in the epoch, or if that time is unknown. */
     private Optional<Long> hardLeaseEndNanos(Command command) {
         if (command.fenceStartNanos.isEmpty()) {
             return Optional.empty();
@@ -372,7 +374,9 @@ public final class CommandDeadlines implements Fence {
             return;
         }
         command.pod = pod;
+        // While the pod is a member, the flag is reset, because its kubelet may restart a container that has ended.
         command.containerRan = pod.command().running() || (command.containerRan && !member);
+        // A member can lose its hard lease at any time, but is sure to gain one only if its command has yet to start.
         if (member && (epoch.hardLeaseMilliseconds() == 0 || evidence.waitsForHardLease(pod))) {
             command.heldMilliseconds = epoch.hardLeaseMilliseconds();
         }

@@ -62,7 +62,10 @@ record MemberEligibility(
         return agentStates.isAttached(pod.uid()) && isEligible(pod.uid());
     }
 
-    /** Returns whether the pod may join an epoch that is under way. A running pod's agent need not be attached yet. */
+    /**
+     * Returns whether the pod may join an epoch that is under way. The conditions are those of {@link #mayForm}, except
+     * that a running pod's agent need not be attached yet, unless {@link #mayStillFail} holds for the pod.
+     */
     boolean mayJoin(PodFact pod) {
         return (agentStates.isAttached(pod.uid()) || pod.running())
                 && isEligible(pod.uid())
@@ -154,10 +157,11 @@ record MemberEligibility(
     }
 
     /**
-     * Returns false if the agent's latest report shows an epoch as running that is over, as with a frozen or cut-off
-     * agent. When the agent has attached or sent a message since the burn, it counts as aware anyway: it is alive, and
-     * the next member list informs it. Its peers may be unable to inform it, if they still use the address that it had
-     * before its pod was killed.
+     * Returns whether the agent can be assumed to know of the last burn. When its latest report shows an epoch as
+     * running although that epoch is over, the agent may be frozen or cut off, and the answer is false. When such an
+     * agent has attached or sent a message since the burn, the answer is still true, because it is alive and will learn
+     * of the burn from the operator's next member list. It may never learn of it from its peers, which may still use
+     * the address that it had before its pod was killed.
      */
     private boolean isAwareOfBurn(String uid) {
         return agentStates

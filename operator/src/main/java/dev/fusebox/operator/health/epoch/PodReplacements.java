@@ -58,8 +58,8 @@ public final class PodReplacements {
     }
 
     /**
-     * Stops replacing, for example because the next epoch has begun, or the last one ended before its members had all
-     * connected.
+     * Stops replacing, for example because the next epoch has begun. It is also called when the burnt epoch's members
+     * never all connected, because the group then never ran, and its pods are kept.
      */
     public void end() {
         begun = false;
@@ -73,6 +73,7 @@ public final class PodReplacements {
      * @param epoch the epoch that burnt
      * @param survivors selected live pods that have an agent and did not fail
      * @param abandoned pods that will not be replaced, because of a dry run or an exhausted budget
+     * @param since the wall-clock time of the burn, with which each {@link Case} is dated
      */
     public void update(
             GroupSpec spec,

@@ -18,12 +18,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Writes down each run of a job's commands, so that the rules for recovery can tell a job that gets further from one
- * that keeps failing, and a bad pod or node from a bad program.
+ * Records each attempt of a job to run, so that the rules for recovery can tell a job that gets further from one that
+ * keeps failing, and a bad pod or node from a bad program.
  *
- * <p>Each run is a numbered epoch, and the failure that ends one leaves a record, called an incident. This class
- * condenses the newest incident into an {@link Attempt}: how long the run took, which training step it reached, which
- * error ended it, and its suspect, which is the pod that alone caused the failure. Not thread-safe; time is an
+ * <p>An attempt is also called an epoch, and the failure that ends one leaves a record, called an incident. This class
+ * condenses the newest incident into an {@link Attempt}: how long the commands ran, which training step they reached,
+ * which error ended them, and the suspect, which is the pod that alone caused the failure. Not thread-safe; time is an
  * argument.
  */
 public final class AttemptRecorder {
@@ -63,6 +63,8 @@ public final class AttemptRecorder {
         boolean anotherJob =
                 !known.owners().isEmpty() && new WorkloadRun(Set.copyOf(known.owners())).isSucceededBy(selected);
         Attempts attempts = anotherJob ? Attempts.EMPTY : known;
+        // The time in which the members connect to each other does not count, so the start moves on while the epoch
+        // forms. When another leader began the epoch, the start is unknown.
         if (epoch.isInherited() || epoch.fuse() == Fuse.FORMING) {
             startedNanos = Optional.of(now.nowNanos()).filter(any -> !epoch.isInherited());
         }
@@ -86,7 +88,8 @@ public final class AttemptRecorder {
 
     private Attempts record(Attempts attempts, OpenIncident incident, Evaluation now) {
         Optional<Attempt> known = attempts.of(incident.epoch).map(Attempts.Entry::attempt);
-        // When an earlier leader has recorded the incident, its entry stays, because that leader had more reports.
+        // When an earlier leader has recorded the incident, its entry stays, because that leader had more reports. When
+        // the stored incident may belong to an earlier job of the same name, it gets no entry.
         if (incident.isRestored() && (known.isPresent() || incidents.errorMayBeInherited())) {
             suspect = known.flatMap(Attempt::suspect).flatMap(stored -> now.pods().selected().stream()
                     .filter(pod -> pod.node().equals(stored.node())
@@ -141,9 +144,9 @@ public final class AttemptRecorder {
     }
 
     /**
-     * Returns the length of the current run. When this leader has not seen its start, the run counts from the end of
-     * the last attempt. Without an earlier attempt, its length is unknown, and it counts as
-     * {@link Attempts#LONG_RUN_SECONDS}, after which the rules assume that a program has saved some work.
+     * Returns the length of the current attempt. When this leader has not seen its start, it counts from the end of the
+     * last attempt. Without an earlier attempt, its length is unknown, and it counts as {@link
+     * Attempts#LONG_RUN_SECONDS}, after which the rules assume that a program has saved some work.
      */
     private long ranSeconds(Attempts attempts, long untilNanos, Instant until) {
         return Math.max(

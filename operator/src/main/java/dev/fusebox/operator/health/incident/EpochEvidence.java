@@ -38,6 +38,7 @@ final class EpochEvidence {
     /** The names and nodes of the members, and of other pods that a burn or a report is about. */
     final Map<String, IncidentDetails.Member> names = new HashMap<>();
 
+    /** By pod, the report that its command has failed. */
     final Map<String, CommandReport> reports = new HashMap<>();
     /**
      * The members that their peers have declared failed, for example as unreachable. Such a conclusion is a verdict.
@@ -74,7 +75,10 @@ final class EpochEvidence {
     /** The first pod that began to terminate before the burn, although the job needed it. */
     Optional<String> firstToLeave = Optional.empty();
 
-    /** Whether the program has begun to count its training steps anew, as in another stage of its work. */
+    /**
+     * Whether the program has begun to count its training steps anew, as in another stage of its work. The steps of
+     * this epoch then cannot be compared with earlier ones to tell whether the job has got further.
+     */
     boolean newStage;
 
     private long lastStep;
@@ -92,6 +96,7 @@ final class EpochEvidence {
         changed = true;
     }
 
+    /** Keeps the pod's name and node, and also its address if it is a {@code member} of the epoch. */
     void add(PodFact pod, boolean member) {
         if (member && !members.containsKey(pod.uid())) {
             members.put(pod.uid(), new CauseRule.Member(pod.uid(), pod.name(), pod.address()));
@@ -137,7 +142,10 @@ final class EpochEvidence {
         }
     }
 
-    /** Opens {@link #namedHang} when a report names hung members, and closes it when a report names none. */
+    /**
+     * Starts a new {@link #namedHang} when a report names hung members, unless the ongoing one names the same. When a
+     * report shows that no member hangs, notes the end of the ongoing one.
+     */
     private void followNamedHang(ProgressReport report, long nowNanos) {
         Optional<CauseRule.NamedHang> open =
                 namedHang.filter(known -> known.untilNanos().isEmpty());
@@ -248,8 +256,8 @@ final class EpochEvidence {
     }
 
     /**
-     * Returns whether the pods of all members with work left were deleted, and none was evicted or has failed. That
-     * suggests a stop of the whole job.
+     * Returns whether the pods of all members with work left were deleted, none was evicted or has failed, and the
+     * peers have declared no member failed. That suggests a stop of the whole job.
      */
     boolean allWereDeleted() {
         return !endedPods.isEmpty()

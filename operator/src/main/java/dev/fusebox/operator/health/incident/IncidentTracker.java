@@ -141,7 +141,7 @@ public final class IncidentTracker {
             open(epoch.number(), burns, now);
         }
         // When a member was cut off, it reports the burn only once it is back, possibly in a later epoch. So the
-        // notified members are counted again each time.
+        // incident's number of members that have learnt of the burn is updated each time.
         newest.ifPresent(incident -> incident.count(burns(incident.epoch, reporters)));
         return burns;
     }
@@ -154,8 +154,9 @@ public final class IncidentTracker {
     }
 
     /**
-     * Opens the incident of an epoch, and lets the time that the failure has cost begin at the job's last progress, or
-     * when the failed pod was last heard.
+     * Opens the incident of an epoch, if a burn of it was reported. The status shows how much time each failure has
+     * cost. That time is counted from the job's last progress, or from when the failed pod was last heard, because the
+     * job may have stopped working well before the burn.
      */
     private void open(long number, List<GroupReport> burns, Evaluation now) {
         if (burns.isEmpty()) {
@@ -198,7 +199,7 @@ public final class IncidentTracker {
      * epoch has begun, because reports can arrive late.
      *
      * @param workload what the workload's own object says, such as that it is suspended
-     * @param attempts the job's earlier runs, with the action that the recovery took after each
+     * @param attempts the job's earlier epochs, with the action that the recovery took after each
      */
     public void weigh(Evaluation now, WorkloadState workload, Attempts attempts) {
         evidence.keySet().removeIf(known -> known != epoch.number() && of(known).isEmpty());
@@ -225,6 +226,8 @@ public final class IncidentTracker {
                                 == Rung.RESTART)
                 .ifPresent(incident -> {
                     incident.explain();
+                    // When the job has made no progress since a command failed, the lost time counts from that failure
+                    // at the latest, unless the incident was restored from the status.
                     Optional.ofNullable(incident.explanation.times().get(TimelineEvent.COMMAND_FAILED))
                             .filter(nanos -> !incident.isRestored() && timeLost.hasMadeNoProgressSince(nanos))
                             .ifPresent(nanos -> timeLost.beganBy(incident.epoch, nanos, now));
@@ -263,7 +266,7 @@ public final class IncidentTracker {
         }
     }
 
-    /** Notices when the job has been created again, so that its pods are of another run than the newest incident. */
+    /** Notices when the job has been created again, so that the newest incident belongs to an earlier job. */
     public void observeRun(GroupPods pods) {
         if (run.isEmpty()) {
             // A new leader assumes that the present pods belong to the job that had the stored incident. When the
@@ -271,7 +274,7 @@ public final class IncidentTracker {
             // belong to another job.
             run = Optional.of(WorkloadRun.of(epoch.fuse() == Fuse.NONE ? List.of() : pods.all()));
             // The job may also have been created again between two leaders. So the stored error counts only when a pod
-            // that the incident names still exists, and belongs to the same run as a live pod.
+            // that the incident names still exists, and belongs to the same job as a live pod.
             List<PodFact> named = newest.stream()
                     .flatMap(incident -> incident.burn.getSubjectsList().stream())
                     .flatMap(uid -> Stream.ofNullable(pods.byUid().get(uid)))
@@ -294,7 +297,10 @@ public final class IncidentTracker {
         return of(number).map(incident -> incident.at);
     }
 
-    /** Returns the command's error that caused the others in the given epoch, unless it is of an earlier run. */
+    /**
+     * Returns the command's error that caused the others in the given epoch; empty if it may belong to an earlier job
+     * of the same name.
+     */
     public Optional<FirstError> firstError(long number) {
         return errorOfThisRun().filter(first -> first.getEpoch() == number);
     }

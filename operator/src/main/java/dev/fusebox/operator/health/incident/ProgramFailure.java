@@ -34,6 +34,7 @@ public record ProgramFailure(String podName, int exitCode, boolean killed, boole
      */
     static Optional<ProgramFailure> of(OpenIncident incident) {
         FailureKind how = incident.explanation.how();
+        // This is the time allowed without a sign of life, if exceeding it has ended the job's attempt; otherwise 0.
         int limit = incident.burn.getLifelessLimitSeconds();
         if (incident.countedError.isEmpty()
                 && (!WITHOUT_EXIT.contains(how) || (limit > 0 && limit < LearntLimits.MAX_SECONDS))) {

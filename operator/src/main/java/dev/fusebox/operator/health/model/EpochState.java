@@ -5,6 +5,6 @@ package dev.fusebox.operator.health.model;
  * pair to the group's status at once, because its next leader continues from there.
  *
  * @param epoch the attempt's number, which is never used twice; 0 before the first
- * @param fuse whether the attempt is forming, intact, or has been ended by a failure
+ * @param fuse whether the attempt is forming, intact, or has been ended by a failure, or whether there is none
  */
 public record EpochState(long epoch, Fuse fuse) {}

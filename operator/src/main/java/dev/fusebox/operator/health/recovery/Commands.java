@@ -19,8 +19,9 @@ public record Commands(Observation seen) {
 
     /**
      * Returns whether the job can be handed over, which means that all commands exit, so that the workload's controller
-     * acts. If one supervisor is hand-written, or its agent is too old to pass the order on, the job cannot, because
-     * that supervisor would keep waiting for the pods that have exited.
+     * acts. At least one supervisor must take orders now. If one supervisor is hand-written, or its agent is too old to
+     * pass the order on, the job cannot be handed over, because that supervisor would keep waiting for the pods that
+     * have exited. A wrapped command whose agent is not connected to the operator is no obstacle.
      */
     public boolean canBeHandedOver() {
         return seen.livePods().stream().anyMatch(this::acceptsRunAdvice)
@@ -49,7 +50,7 @@ public record Commands(Observation seen) {
                 .toList();
     }
 
-    /** Returns whether the pod's present supervisor has run a wrapped command, and has not exited. */
+    /** Returns whether the pod's present supervisor takes orders, has run its command, and has not exited. */
     boolean hasRun(PodFact pod) {
         return acceptsRunAdvice(pod)
                 && reports(pod)
@@ -58,7 +59,7 @@ public record Commands(Observation seen) {
                                 && report.getState() != SupervisorReport.State.ENDED);
     }
 
-    /** Returns whether the pod's wrapped command waits for an epoch. */
+    /** Returns whether the pod's supervisor takes orders, and waits for an epoch in which to start its command. */
     boolean waits(PodFact pod) {
         return acceptsRunAdvice(pod) && state(pod) == Supervisor.WAITING;
     }
@@ -76,6 +77,10 @@ public record Commands(Observation seen) {
         return seen.agents().supervisors(pod).of(seen.spec().key());
     }
 
+    /**
+     * Returns whether the pod's supervisor takes orders (run advice) now: its command is wrapped, and its agent is
+     * connected to the operator and new enough to pass them on.
+     */
     private boolean acceptsRunAdvice(PodFact pod) {
         return pod.command().wrapped().isPresent() && seen.agents().acceptsRunAdvice(pod);
     }

@@ -31,9 +31,10 @@ enum TaintRule implements Rule<TaintRule.TaintedNode, Actions.NodeRelease> {
     },
 
     /**
-     * When the same error returns on another node, either in the moved pod's replacement or without the job getting
-     * further, the node is reopened. Otherwise a bug would close one sound node after another: if all pods have it, the
-     * first to fail ends the others, and so its node seems to be the cause.
+     * When the same error returns on another node, the tainted node is reopened, provided that the error came from the
+     * pod that replaced the moved one, or that the job has got no further since it last failed on the tainted node.
+     * Otherwise a bug would close one sound node after another: if all pods have it, the first to fail ends the others,
+     * and so its node seems to be the cause.
      */
     FAILURE_FOLLOWS_JOB {
         @Override
@@ -46,6 +47,8 @@ enum TaintRule implements Rule<TaintRule.TaintedNode, Actions.NodeRelease> {
                     .filter(entry -> entry.attempt().epoch() <= move.epoch()
                             && entry.attempt().isOn(node.name))
                     .findFirst();
+            // A later attempt counts only once its remedy (next) is chosen, because reports can change it until then.
+            // Its streak is longer when the job has failed again without getting further.
             boolean follows = lastOnNode.stream().anyMatch(last -> entries.stream()
                     .dropWhile(Predicate.not(last::equals))
                     .filter(later ->
@@ -63,7 +66,10 @@ enum TaintRule implements Rule<TaintRule.TaintedNode, Actions.NodeRelease> {
      */
     record TaintedNode(String name, BadNodeMark mark, Attempts attempts, Duration withoutRoom) {}
 
-    /** Returns whether a pod fits no node while the job keeps one closed that {@link #NO_OTHER_ROOM} would reopen. */
+    /**
+     * Returns whether a pod fits no node, and a node is tainted for this job that {@link #NO_OTHER_ROOM} would reopen
+     * after its wait.
+     */
     static boolean awaitsRoom(Observation seen) {
         return seen.repairs().taintedNodes().values().stream().anyMatch(mark -> !mark.hasOutsideEvidence())
                 && seen.livePods().stream().anyMatch(pod -> pod.diagnosis(PodDiagnosis.Kind.UNSCHEDULABLE)
