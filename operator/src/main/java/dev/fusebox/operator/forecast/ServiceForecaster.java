@@ -38,6 +38,8 @@ record ServiceForecaster(Forecaster job, GroupSpec spec, GroupSetUp setUp, Servi
         }
         Forecast ofJob = job.of(fault);
         return switch (fault) {
+            // When a container with devices can crash unwatched, the job's forecast warns of that, and applies here
+            // too.
             case CRASH -> setUp.devicesUnwatched() ? ofJob : crash().of(fault, ofJob.noticed());
             case HANG -> hang(ofJob);
             case FROZEN_POD -> withoutMember().then(repairs.frozenPod()).of(fault, ofJob.noticed());
@@ -87,6 +89,7 @@ record ServiceForecaster(Forecaster job, GroupSpec spec, GroupSetUp setUp, Servi
         return switch (ofJob.outcome()) {
             case UNKNOWN -> ofJob;
             case REPORT -> UNCHECKED_HANG.of(Fault.HANG, ofJob.noticed());
+            // Any other outcome means that a limit on hangs declares a failure, so the spec's fate applies.
             default -> burn().of(Fault.HANG, ofJob.noticed());
         };
     }

@@ -148,6 +148,8 @@ public final class GroupPlanner {
                             pod,
                             failures.merge(pod.uid(), failure, Failure::followedBy)
                                     .sinceNanos()));
+            // The rules need peer probes only when the pod's own agent reports nothing, and mode Observe repairs
+            // nothing.
             if (own == SelfReport.NOTHING && spec.remediation().mode() != Mode.OBSERVE) {
                 probers.put(
                         pod.uid(),
@@ -174,6 +176,7 @@ public final class GroupPlanner {
         group.recovery().replacements().forEach(situations::addReplacement);
         update(onNodes, situations.onNodes, now, events);
         update(onPods, situations.onPods, now, events);
+        // When this operator does not lead, it makes no repairs, so the order also counts as refused.
         refused = group.recovery()
                 .forFailure()
                 .filter(order -> !now.leading() || !isComing(order.pod()))

@@ -97,7 +97,8 @@ final class MissingRights {
     }
 
     /**
-     * Returns whether missing rights leave the group none of the actions that its spec names.
+     * Returns whether missing rights leave the group none of the actions that its spec names, so that its status can
+     * say that no repair is possible.
      *
      * @param restartsInPlace whether some pod can be restarted by its agent, which needs no right to evict
      * @param mayActOnNodes whether the administrator lets groups of this namespace act on nodes

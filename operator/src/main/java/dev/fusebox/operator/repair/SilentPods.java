@@ -53,6 +53,8 @@ final class SilentPods {
             }
         }
         suspects.forEach((pod, evidence) -> {
+            // The confirmation is kept only where Fusebox clears a dead node of its pods: under forceDelete, and for a
+            // JobSet or LeaderWorkerSet, which restarts its pods by itself but does not notice a dead node.
             boolean needed = spec.remediation().forceDelete() || pod.owner().restartsItsOwnGroup();
             boolean confirmed = evidence.probes().confirmFailure()
                     || (!evidence.probes().reached() && isConfirmedByPredecessor(spec, pod, history, cluster));

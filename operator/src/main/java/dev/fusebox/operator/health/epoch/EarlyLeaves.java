@@ -14,8 +14,8 @@ import java.util.Set;
  *
  * <p>So the pod's own Fusebox agent is told of the deletion at once. It announces its leave to the members that watch
  * it, which would otherwise take its end for a failure. The next evaluation tells all members, before it sends them a
- * member list without the pod. When the group has an agent of an older release, which lacks a part of this protocol,
- * all members are told at once instead. Not thread-safe.
+ * member list without the pod. When an agent of the group is too old to accept one message for several leaves, all
+ * members are told at once instead. Not thread-safe.
  */
 final class EarlyLeaves {
     private final CurrentEpoch epoch;

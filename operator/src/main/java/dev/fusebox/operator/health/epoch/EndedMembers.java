@@ -159,6 +159,8 @@ public final class EndedMembers {
     boolean isNeeded(PodFact pod) {
         GroupSpec spec = epoch.spec();
         EpochMembers members = epoch.members();
+        // Until the members have all connected to each other (the epoch has formed), the rule does not apply either.
+        // RosterReviser then drops a terminating member, or gives the epoch up.
         boolean formed = epoch.fuse() == Fuse.INTACT
                 || (epoch.fuse() == Fuse.FORMING && members.uids().stream().anyMatch(epoch.reports()::hasFormed));
         return formed
@@ -184,6 +186,7 @@ public final class EndedMembers {
                 .map(SupervisorReport::getOnJoin)
                 .filter(one -> one != OnJoin.UNSTATED)
                 .toList();
+        // When the pod's agent is connected and knows of no supervisor, the pod is no rank, whatever its spec says.
         boolean hasNone =
                 agentStates.connection(pod.uid()).isPresent() && supervisors.state(pod, group) == Supervisor.NONE;
         return !hasNone

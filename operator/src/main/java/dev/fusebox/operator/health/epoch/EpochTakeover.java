@@ -54,10 +54,11 @@ public record EpochTakeover(
      * Returns whether the restored roster can stand in for the real one.
      *
      * <p>An epoch is forming until all the members with which it began have connected to each other, and then intact.
-     * An intact epoch goes on unless all agents have connected and none reports it. When the epoch is still forming and
-     * a pod does not report it, the epoch is given up for a new one: agents do not report with which members it began,
-     * so that pod may be one, and the job would start without it. That danger is over once any member reports that the
-     * epoch has formed.
+     * An intact epoch goes on if an agent reports it, or if an agent has not connected and so may still be in it.
+     *
+     * <p>When the epoch is still forming and a pod does not report it, the epoch is given up for a new one. Agents do
+     * not report with which members it began, so that pod may be one of them, and the job would start without it. That
+     * danger is over once any member reports that the epoch has formed.
      */
     private boolean canGoOn(List<PodFact> candidates) {
         Set<String> holders = epoch.members().uids();

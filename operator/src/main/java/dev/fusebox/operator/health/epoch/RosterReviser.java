@@ -73,7 +73,7 @@ public record RosterReviser(CurrentEpoch epoch, CommandBarrier barrier) {
     /**
      * Returns the members to drop: their pods have ended or are no longer selected, or they are lost while the epoch
      * forms. A member is lost when its peers cannot reach it, or its agent disconnected before it took part. A
-     * terminating member stays while the job needs it and its command still saves.
+     * terminating member stays while the job needs it and its command still runs, so that it can save a checkpoint.
      */
     private Set<String> leaving(Evaluation now, List<MissingMember> missing) {
         GroupSpec spec = epoch.spec();

@@ -82,7 +82,10 @@ public final class WaitReason {
                 + " a new value");
     }
 
-    /** Returns the pods, with the reason for each that takes no part in a running (intact) epoch. */
+    /**
+     * Returns the given pods. While an epoch runs (is intact), each pod that takes no part in it gets a diagnosis that
+     * tells the user why.
+     */
     public List<PodFact> diagnosed(List<PodFact> selected, Fuse fuse, EpochReports reports) {
         return fuse == Fuse.INTACT ? absence.diagnosed(selected, reports) : selected;
     }
@@ -120,6 +123,7 @@ public final class WaitReason {
             return;
         }
         on(count(absent.size() + uncreated, selected.size() + uncreated), names);
+        // When pods have yet to be created while a running one is not Ready, its controller may be waiting for it.
         heldUp = selected.stream()
                 .filter(pod -> uncreated > 0 && pod.owner().present())
                 .filter(pod -> pod.running() && pod.ready() == ConditionStatus.FALSE)

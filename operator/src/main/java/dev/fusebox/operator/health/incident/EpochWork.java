@@ -124,6 +124,8 @@ final class EpochWork {
 
     /** If the job seems to be making no progress now, returns when it last made any. */
     Optional<Long> pausedNanos(long nowNanos) {
+        // When the step has stopped changing, the pause began when that step was first reported, or at the start of a
+        // reported hang if that is earlier.
         if (latest.hasStep() && latestNanos - stepNanos >= SAME_STEP_NANOS) {
             return hangNanos().filter(hang -> hang - stepNanos < 0).or(() -> Optional.of(stepNanos));
         }
@@ -132,7 +134,10 @@ final class EpochWork {
         return hangNanos().or(() -> lastProgressNanos().filter(last -> latestNanos - last > nowNanos - latestNanos));
     }
 
-    /** Returns when ranks or traffic last showed progress; empty if the job reports steps, or shows no progress. */
+    /**
+     * Returns when ranks or traffic last showed progress. It is empty if the job reports steps, which then measure its
+     * progress instead, or if neither ranks nor traffic show this job's progress.
+     */
     Optional<Long> lastProgressNanos() {
         return ReportedValues.before(latestNanos, latest.getIdleMilliseconds())
                 .filter(unused -> resumptionSign() == TimeLost.End.PROGRESS);

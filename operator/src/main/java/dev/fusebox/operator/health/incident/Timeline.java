@@ -44,6 +44,7 @@ final class Timeline {
     void begin(long nowNanos) {
         originNanos = Optional.of(nowNanos);
         set(TimelineEvent.RECORDED, nowNanos);
+        // The commands may have ended before the first call of watch, which would then leave the event out.
         awaited.add(TimelineEvent.COMMANDS_ENDED);
     }
 

@@ -63,8 +63,8 @@ public record ProbeJudge(AgentStates agents, long nowNanos) {
 
     /**
      * Counts the fresh results since the pod's failure, so that the repair rules can tell whether enough probers agree.
-     * A prober that has failed for {@link EvidenceRule#STEADY_SECONDS} is also counted as steady. A failure must last
-     * that long when only peers confirm it.
+     * A prober that has not reached the pod for {@link EvidenceRule#STEADY_SECONDS} is also counted as steady. When
+     * Kubernetes shows no sign of the failure, the probes are the only evidence, so the rules require steady probers.
      *
      * @param asked the probers, whose agents must be connected to the operator
      * @param needsTwoZones whether the probers that fail must be in at least two zones, because failures from one zone

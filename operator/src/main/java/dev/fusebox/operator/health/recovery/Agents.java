@@ -47,8 +47,8 @@ public interface Agents {
     Optional<Boolean> isReachedBy(List<String> peers, PodFact pod);
 
     /**
-     * Returns the last time at which any of the given peers, by UID, heard the pod. Only a peer counts that has just
-     * reported a burn because the pod fell silent.
+     * Returns the last time at which any of the given peers, by UID, heard the pod. The time comes from a peer's report
+     * that the epoch has ended because the pod fell silent, so it is empty if no peer has made such a report lately.
      */
     Optional<Long> lastHeardNanos(List<String> peers, PodFact pod);
 

@@ -98,7 +98,8 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     /**
      * When a pod causes a second failure on its node, it is replaced, unless a new pod has been tried already.
      * Otherwise a fault in the pod itself, such as a full volume or a leftover lock, would survive each restart of its
-     * command.
+     * command. A pod on a node that takes no new pods is left to {@link #CLOSED_NODE}, which checks that its
+     * replacement can run elsewhere.
      */
     SECOND_FAILURE_IN_POD {
         @Override
@@ -111,10 +112,13 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * When one of the next three rows would hand the job over a second time, the first hand-over has only restarted its
-     * containers, and the program has never made a step or run for ten minutes, its commands go on as without Fusebox.
-     * Otherwise a launcher that fails until its workers listen would never succeed, because Fusebox restarts the
-     * workers with it.
+     * When a program never gets going although a hand-over has restarted its containers, its commands go on as without
+     * Fusebox. Otherwise a launcher that fails until its workers listen would never succeed, because Fusebox restarts
+     * the workers with it.
+     *
+     * <p>The row matches when one of the next three rows would hand the job over again, and the program has never made
+     * a step or run for ten minutes. It does not match when the user has set a limit on restarts, or when a command can
+     * get its rank (its number in the job) only from Fusebox, and so cannot run without it.
      */
     NEVER_STARTS_TOGETHER {
         @Override
@@ -159,7 +163,8 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     /**
      * When the program has had the same error five times within six hours, and its steps show no progress in between,
      * the job is handed over. Otherwise a program without steps would restart for ever if its runs differ in length,
-     * because such runs count as having got further. A restart that the program asks for is no error.
+     * because such runs count as having got further. A restart that the program asks for is no error. A higher
+     * limit of the user's replaces the five.
      */
     SAME_ERROR {
         @Override
@@ -176,7 +181,7 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     /**
      * When commands have failed ten times without a run of ten minutes or a higher step in between, the job is handed
      * over. Otherwise a program without steps would restart for ever if its error reads differently each time, as with
-     * the name of a temporary file.
+     * the name of a temporary file. A higher limit of the user's replaces the ten.
      */
     SHORT_RUNS {
         @Override
@@ -258,6 +263,10 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     /** A program that fails within this time may still be setting itself up. */
     private static final long SHORT_RUN_SECONDS = 600;
 
+    /**
+     * Moves the pod that has caused the failure, if it meets the condition. The pod stays if its template allows no
+     * other node, or if several moves have not helped.
+     */
     Optional<Remedy> move(JobFailure failure, Ground ground, Predicate<JobFailure.Suspect> condition) {
         return evictable(failure, condition)
                 .filter(pod -> Recurrence.mayMove(failure.attempts(), pod))

@@ -37,7 +37,11 @@ record Silences(
     /** A few probers are enough to find one that reaches the pod, and keep the traffic of a large group low. */
     private static final int MAX_PROBERS = 5;
 
-    /** Takes the pods whose agents have started. */
+    /**
+     * Chooses the probers anew, and brings the times up to date.
+     *
+     * @param started the job's pods whose agents have started
+     */
     Silences follow(Observation seen, Agents.Verdicts verdicts, List<PodFact> started) {
         Agents agents = seen.agents();
         List<String> heard = started.stream()
@@ -46,8 +50,8 @@ record Silences(
                 .toList();
         List<String> unaccused =
                 heard.stream().filter(uid -> !verdicts.accused().contains(uid)).toList();
-        // When two agents cannot reach each other, or one accuses all others, either side may be at fault, so all
-        // probe.
+        // When two agents cannot reach each other, or one accuses all others, either side may be at fault, so the
+        // accused pods probe too.
         boolean disputed = heard.size() == 2
                 ? heard.stream().anyMatch(silentSinceNanos::containsKey)
                 : heard.size() > 2 && unaccused.size() == 1;

@@ -72,6 +72,7 @@ record WaitClock(
     WaitClock follow(Observation seen, Attempts attempts, boolean awaitsRoom) {
         long now = seen.nowNanos();
         List<PodFact> live = seen.livePods();
+        // The workload's size is 0 until the operator has read it from the workload's spec.
         boolean hasBeenIntact = wasIntact
                 || (seen.isIntact()
                         && live.stream().anyMatch(pod -> pod.command().rules().size() > 0));
@@ -93,6 +94,10 @@ record WaitClock(
                 starting.runningIf(!startingNow.isEmpty() && startingNow.equals(startingPods), now));
     }
 
+    /**
+     * Returns whether a command waits for the next epoch, and nothing brings that closer. It is also false when the job
+     * cannot be handed over, because a hand-over is all that the clock is for.
+     */
     private static boolean nothingIsUnderWay(Observation seen) {
         return seen.leading()
                 && !seen.barrier().commandsMayRun()
@@ -103,7 +108,11 @@ record WaitClock(
                 && seen.commands().canBeHandedOver();
     }
 
-    /** Returns the seconds that count towards a hand-over now; 0 while the clock stands. */
+    /**
+     * Returns the seconds that count towards a hand-over now. While the clock stands, that is 0, with one exception:
+     * when the same pods have been starting for {@link #START_SECONDS}, that whole time counts, so that a start that
+     * never ends also leads to a hand-over.
+     */
     long seconds(long nowNanos) {
         if (counting.isRunning()) {
             return waited.toSeconds();

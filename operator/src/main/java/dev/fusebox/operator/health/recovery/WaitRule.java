@@ -16,10 +16,10 @@ import java.util.Optional;
  */
 enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
     /**
-     * When a pod of the last run is still there, and the workload has retries to spare, the job is handed over after
-     * two minutes. That needs a controller that would recreate all pods, or two replacements of one pod that have not
-     * reached the others. Otherwise the job would wait long for what new pods for all can mend at once: the old pods
-     * may hold the room that a missing pod needs, or be the ones that are cut off.
+     * When a pod of the last run is still there, it may hold the room that a missing pod needs, or be the one that is
+     * cut off. New pods for all would mend that at once, so the job is handed over after two minutes, in two cases. In
+     * the first, the controller would recreate all pods, and could do so once more afterwards. In the second, one pod
+     * has been replaced twice and still does not answer, and the workload has a retry left for each pod.
      */
     NEW_PODS_MAY_HELP {
         @Override
@@ -27,6 +27,7 @@ enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
             List<PodFact> pods = wait.seen.livePods();
             boolean controllerHasSpareRestart =
                     WorkloadLimits.holdsForAll(pods, rules -> rules.newPod().hasSpareRestart());
+            // The round counts the replacements of one pod in a row, including the one that is due now.
             boolean twoNewPodsWereNotReached = wait.lost.stream()
                     .map(Replacement::removal)
                     .anyMatch(lost ->
@@ -40,8 +41,9 @@ enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
     },
 
     /**
-     * When a pod on a ready node is unreachable, or its command survives SIGKILL, the job is handed over after ten
-     * minutes. Otherwise it would hold its nodes longer than without Fusebox, where the program would have timed out.
+     * When a pod on a ready node is unreachable, a command survives SIGKILL, or the members of a new epoch do not reach
+     * each other, the job is handed over after ten minutes. Otherwise it would hold its nodes longer than without
+     * Fusebox, where the program would have timed out.
      */
     BLOCKED_BY_MEMBER {
         @Override
@@ -75,10 +77,10 @@ enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
      * The commands' wait for an epoch.
      *
      * @param handOvers the number of hand-overs since the commands last ran
-     * @param lost the replacements of the job's pods that will not come back by themselves
+     * @param lost the orders to replace lost pods, which are those that will not come back by themselves
      */
     record Wait(Observation seen, long seconds, int handOvers, List<Replacement> lost) {
-        /** Returns the pod that would have made the program time out, as a clause. */
+        /** Returns what would have made the program time out without Fusebox, as a clause for the message. */
         Optional<String> blocker() {
             return seen.livePods().stream()
                     .filter(pod -> seen.nodes().state(pod.node()) == NodeState.READY
