@@ -21,7 +21,7 @@ record Evictions(Optional<WorkloadGap> refusal, Optional<Consequence> uncertaint
     /**
      * Judges the pod that is hardest to evict. Linear in pods times budgets.
      *
-     * @param read empty if the budgets could not be read
+     * @param read the budgets of the pods' namespace; empty if they could not be read
      * @param groupReadiness whether a failure makes all pods unready
      */
     static Evictions of(Optional<List<DisruptionBudget>> read, List<PodFact> pods, boolean groupReadiness) {
@@ -46,6 +46,8 @@ record Evictions(Optional<WorkloadGap> refusal, Optional<Consequence> uncertaint
             // A budget's status may date from a time at which not all pods existed, so the larger count is used.
             long size = Math.max(
                     budget.expectedPods(), pods.stream().filter(budget::selects).count());
+            // When a budget wants all its pods healthy, or is broken (Kubernetes cannot count its pods), it refuses
+            // every eviction. The exception is a budget that always lets unready pods go.
             if (!budget.releasesUnready() && (budget.broken() || budget.desiredHealthy() >= size)) {
                 return refused(
                         "The PodDisruptionBudget " + budget.name()

@@ -35,7 +35,8 @@ public final class ProtectionTracker {
 
     /**
      * A healthy pod of a job can fail to answer for this long, as when it writes a checkpoint. A job with shorter
-     * timeouts would be restarted needlessly, so they are reported as a weakness.
+     * timeouts would be restarted needlessly, so they are reported as a weakness. That concerns only a job whose
+     * commands Fusebox restarts, and whose group was created from a label, which {@code controllerRanks} shows.
      */
     private static final long ORDINARY_STALL_MILLIS = 5_000;
 
@@ -112,6 +113,8 @@ public final class ProtectionTracker {
     }
 
     private void forecast(GroupSpec spec, GroupState state, GroupSetUp known, Surroundings around) {
+        // The rules for repairs are asked about a failure of the weakest pod, which is the hardest to repair. The nodes
+        // of the group other than its own are counted, because their members could confirm that failure.
         Rehearsal rules = new Rehearsal(
                 spec,
                 known.weakest(),

@@ -109,8 +109,12 @@ public final class GroupController {
         this.fence = new CommandDeadlines(spec.key(), stored.fence(), agentStates, nowNanos);
         this.barrier = new CommandBarrier(spec.key(), agentStates, fence);
         this.epoch = new CurrentEpoch(spec, stored.life(), agentStates, cases, nowNanos);
+        // When the stored status shows a training step, the tracker is told that this epoch reports steps, by which it
+        // measures the job's progress. The value 0 stands for no epoch.
         TimeLostTracker timeLost = new TimeLostTracker(stored.timeLost(), stored.hasStep() ? epoch.number() : 0);
         this.incidents = new IncidentTracker(epoch, agentStates, stored.incidents(), timeLost);
+        // Under fate RestartPods, a failure has the surviving pods replaced too. When the previous leader of the
+        // operator had not finished that, this one continues.
         if (stored.incidents().stream().anyMatch(last -> last.epoch() == epoch.number() && last.replacingPods())) {
             epoch.replacements().begin(nowNanos);
         }
@@ -152,7 +156,7 @@ public final class GroupController {
         // any such change, so that the time counts from the change.
         epoch.persisted().update(epoch.life(), now.nowNanos());
         incidents.observeRun(now.pods());
-        // An incident that was read back from the status is added to the job's history of runs now, because only the
+        // An incident that was read back from the status is added to the job's record of attempts now, because only the
         // newest incident is kept, and a new burn in phase 2 would replace it.
         recovery.recordIncident(now);
         takeover.update(now);
@@ -173,7 +177,7 @@ public final class GroupController {
             // with their epoch.
             failures.updateCases(now);
         }
-        // This follows the recording of burns, which opens the incident that is explained here.
+        // This call works out the cause of the newest incident, so it follows recordBurns, which opens that incident.
         incidents.weigh(now, workload, recovery.attempts());
         recovery.recordIncident(now);
 
@@ -271,7 +275,7 @@ public final class GroupController {
         epoch.spec(newer);
     }
 
-    /** Sets what the workload's own object says about its run, such as that it is suspended. */
+    /** Sets the state that the workload's own object shows, such as that it is suspended. */
     public void workload(WorkloadState newest) {
         workload = newest;
     }
@@ -364,8 +368,9 @@ public final class GroupController {
     }
 
     /**
-     * Records the report of a member, the witness, that it has stopped confirming that another pod is in contact. The
-     * fence uses this to work out when that pod's command must have been killed.
+     * Records a member's report that it has stopped confirming that another pod is in contact. Such a member is called
+     * a witness of that pod, whose command needs these confirmations to keep running. The fence uses this to work out
+     * when that pod's command must have been killed.
      */
     public void onLastAnswer(String witness, LastAnswer last, long nowNanos) {
         fence.onLastAnswer(witness, last, nowNanos);

@@ -100,6 +100,7 @@ final class GroupStateBuilder {
                 unschedulablePods.update(selected, now.pods().minMembers(), interrupted, now.nowNanos());
         List<String> present = members.stream().filter(reports::isPresent).toList();
         List<Incident> kept = incidents.describe();
+        // A member counts as well only if it is present in an epoch that runs without a failure, and has no case.
         Set<String> well = uids(present, uid -> epoch.fuse() == Fuse.INTACT && !cases.isOpen(uid));
         Availability memberAvailability = availability.update(
                 now, spec, well, kept, unreplaced, node -> nodes.apply(node).isSilent());
@@ -146,8 +147,8 @@ final class GroupStateBuilder {
     }
 
     /**
-     * Notes which members have yet to join a new epoch, and emits an event when the group has waited for longer than
-     * {@code startupGraceSeconds}.
+     * Notes which of the members with which a new epoch began have yet to join it, and emits an event when the group
+     * has waited for longer than {@code startupGraceSeconds}.
      */
     private void updateWait(Evaluation now, List<MissingMember> missing) {
         if (epoch.phase() == GroupPhase.FORMING) {

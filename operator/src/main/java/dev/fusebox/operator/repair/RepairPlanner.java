@@ -37,9 +37,10 @@ import java.util.function.Supplier;
  * {@link GroupPlanner} find the repairs that the rules allow, such as the eviction of a failed pod or the taint of its
  * node. It also finds the nodes that Fusebox has cordoned or tainted, and can give back.
  *
- * <p>The planner sends no requests. It proposes one {@link Job} at a time to the repair worker, and turns the result
- * into events and status. Repairs come first, then the release of nodes, and last the checks of the operator's own
- * rights. Not thread-safe unless a method says so; time is an argument.
+ * <p>The planner sends no requests. It proposes one {@link Job} (a task such as an eviction, not a Kubernetes Job) at a
+ * time to the repair worker, and turns the result into events and status. Repairs come first, then the release of
+ * nodes, and last the checks of the operator's own rights. Not thread-safe unless a method says so; time is an
+ * argument.
  */
 public final class RepairPlanner {
     /**
@@ -63,7 +64,10 @@ public final class RepairPlanner {
     private final BadNodes badNodes = new BadNodes();
     private final HeldNodes heldNodes = new HeldNodes();
     private Map<String, Group> groups = Map.of();
-    /** The job that has just tainted a bad node, until the watch shows that taint. */
+    /**
+     * The job that has just tainted a bad node (one on which a workload kept failing), until the watch shows that
+     * taint.
+     */
     private Optional<Job.Repair> lastTaint = Optional.empty();
 
     private volatile Optional<ClusterView> cluster = Optional.empty();
@@ -79,7 +83,7 @@ public final class RepairPlanner {
      *
      * @param pods the group's pods, including the terminating ones
      * @param fence knows until when each pod's command may still run
-     * @param recovery what the rules for a job's recovery have ordered, such as new pods
+     * @param recovery what the rules for the workload's recovery have ordered, such as new pods
      * @param planner the group's own planner, which lasts from one review to the next
      */
     public record Group(
@@ -117,8 +121,8 @@ public final class RepairPlanner {
     }
 
     /**
-     * Reviews all groups, and returns the next job. There is none while the worker is busy, or this replica of the
-     * operator is not the leader.
+     * Reviews all groups, and returns the next job. There is none while the worker is busy, this replica of the
+     * operator is not the leader, or the planner {@linkplain #awaitsOwnTaint waits to see its last taint}.
      *
      * @param all the groups, by {@code namespace/name}
      * @param loopLate whether the operator is so overloaded that it may have missed a member's return
@@ -170,8 +174,8 @@ public final class RepairPlanner {
     }
 
     /**
-     * Returns whether a bad node, on which a job kept failing, has just been tainted, and the watch does not show it
-     * yet. No job begins then, because the limit on tainted nodes counts only the watched ones, and the next taint
+     * Returns whether a bad node, on which a workload kept failing, has just been tainted, and the watch does not show
+     * it yet. No job begins then, because the limit on tainted nodes counts only the watched ones, and the next taint
      * could exceed it.
      */
     private boolean awaitsOwnTaint(Moment now) {
@@ -184,8 +188,9 @@ public final class RepairPlanner {
 
     /**
      * Notes that a repair begins, and returns the epoch (the group's attempt to run) whose record of failure (incident)
-     * shall name the repair in the status. That is the epoch in which the pod failed, if it is known, and otherwise the
-     * one of the plan.
+     * shall name the repair in the status. That is the epoch in which the pod failed, as the record of that failed
+     * member (its case) gives it. When a lost pod has no case, the newest incident gives the epoch if it names the pod.
+     * Otherwise the result is the epoch in which the repair was planned.
      */
     private long begin(Situation planned) {
         if (planned.action().kind() == Action.Kind.EVICT) {
@@ -294,13 +299,14 @@ public final class RepairPlanner {
                 .orElse(release.node().tainted() ? "its time as a bad node is over" : "its taint was removed");
     }
 
-    /** Returns, by name, the nodes that are tainted because a job kept failing there. Safe from any thread. */
+    /** Returns, by name, the nodes that are tainted because a workload kept failing there. Safe from any thread. */
     public Map<String, BadNodeMark> badNodes() {
         return badNodes.marks();
     }
 
     /**
-     * Records that the Eviction API was called for the pod, which may be part of a drain of a node that Fusebox holds.
+     * Records that the Eviction API was called for the pod, which may be part of a person's drain of a node that
+     * Fusebox has cordoned or tainted. Such a node must not be uncordoned during the maintenance.
      */
     public void onEviction(PodFact pod, Moment now) {
         facts.node(pod.node())
@@ -318,7 +324,8 @@ public final class RepairPlanner {
     }
 
     /**
-     * Sets the rights that the operator's watches lack, each with the namespace whose groups need it, or an empty one.
+     * Sets the rights that the operator's watches lack. Each maps to the namespace whose groups need it, or to an empty
+     * string if all groups do.
      */
     public void watchesLack(Map<String, String> missing) {
         rights.watches(missing);

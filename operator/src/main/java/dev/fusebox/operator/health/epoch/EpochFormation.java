@@ -47,7 +47,10 @@ public final class EpochFormation {
         return waiting;
     }
 
-    /** Returns how many pods had yet to become ready, or to end their commands, when the group last tried to begin. */
+    /**
+     * Returns how many pods had yet to become ready, or to end their commands, when the group last tried to begin an
+     * epoch. Changes to fewer pods cannot let it begin, so the group's evaluation can be put off.
+     */
     public int lacking() {
         return lacking;
     }
@@ -86,7 +89,11 @@ public final class EpochFormation {
         }
     }
 
-    /** Begins the next epoch if nothing holds it up, and otherwise records the first thing that does. */
+    /**
+     * Begins the next epoch if nothing holds it up, and otherwise records the first thing that does. Three brief waits
+     * share one text: for a status write that is not overdue, for further pods to become ready, and for the pause that
+     * lets the exits caused by the last failure pass.
+     */
     private void gather(Evaluation now, Optional<String> otherWait) {
         GroupPods pods = now.pods();
         long nowNanos = now.nowNanos();
@@ -99,7 +106,9 @@ public final class EpochFormation {
         NextEpoch next = NextEpoch.of(epoch.spec(), pods, epoch.eligibility(nowNanos), barrier);
         lacking = Math.max(minMembers - next.ready().size(), next.awaited().size());
         boolean settled = settle(next, pods, nowNanos);
-        // When the epoch leaves out too few pods for another leader's epoch, it need not wait for a slow status write.
+        // The next epoch normally waits for the status write, so that a second leader of the operator cannot begin a
+        // rival epoch with the pods that this one leaves out. When those are fewer than minMembers, they cannot form an
+        // epoch, so an overdue write is not waited for.
         boolean tooFewOut = epoch.members().leavesTooFewOut(uids(pods.candidates()), uids(next.members()), minMembers);
         boolean mayBegin = epoch.persisted().mayBegin(epoch.life(), epoch.burntNanos(), tooFewOut, nowNanos);
         if (!next.awaited().isEmpty() || next.ready().size() < minMembers) {

@@ -43,9 +43,9 @@ public record EpochReports(String group, long epoch, AgentStates agentStates) {
     }
 
     /**
-     * Returns the members that take no part: first those whose agents refused the group because they have no room for
-     * another group or so many members, then the others that their peers have {@code reported} as missing, that is, as
-     * never heard from.
+     * Returns the members that take no part in the epoch. First come those whose agents have refused the group, because
+     * it would exceed their limit on groups or on members. Then come the others from {@code reported}, which lists the
+     * members that their peers have never heard from.
      */
     public List<MissingMember> missing(Collection<String> members, List<MissingMember> reported) {
         return Stream.concat(

@@ -96,7 +96,8 @@ public record RecoveryRecorder(
 
     /**
      * Returns whether the commands in the surviving pods have ended. Members that are disconnected or have been
-     * declared failed are left out, because they may never report the end of their command.
+     * declared failed are left out, because they may never report the end of their command. When all wrappers have yet
+     * to report (their state is EXPECTED), nothing shows an end, so the result is false.
      */
     private boolean haveCommandsEnded(Evaluation now) {
         List<Supervisor> states = supervisors(

@@ -49,8 +49,8 @@ public final class ClusterFacts {
 
     /**
      * Carries over two things that a pod's object does not show, and that an update from the watch would otherwise
-     * erase: what its workload (such as its Job) allows Fusebox to do with its command, and that the command has
-     * stepped aside. The latter means that the wrapper {@code fusebox-run} has stopped supervising it.
+     * erase: what its workload (such as its Job) allows Fusebox to do with its command, and whether the command has
+     * stepped aside, which means that its wrapper {@code fusebox-run} no longer supervises it.
      */
     private static PodFact keepLearnt(PodFact known, PodFact read) {
         CommandFact command = read.command().with(known.command().rules());

@@ -10,9 +10,9 @@ import java.util.Map;
  * Lease comes from another host's clock, so it is only compared for equality.
  *
  * <p>A missing renewal is evidence only if the watch would have delivered it. So a node's state is unknown in three
- * cases: while the watch is broken; after that, until the node's Lease has changed or has been watched for its whole
- * duration; and while no node's Lease changes at all, which means that the API server is silent or the operator is cut
- * off. Not thread-safe.
+ * cases: while the watch is broken; after that and at the first sight of a Lease, until the node's Lease has changed or
+ * has been watched for its whole duration; and while no node's Lease has changed for half a Lease's duration, which
+ * means that the API server is silent or the operator is cut off. Not thread-safe.
  */
 public final class NodeLeaseTracker {
     /**
@@ -72,7 +72,8 @@ public final class NodeLeaseTracker {
 
     /**
      * Records whether the watch is connected. Call at least once per second, because an outage is timed by these calls.
-     * After an outage, every Lease counts as newly watched, because renewals may have been missed.
+     * After an outage of at least {@link #BROKEN_NANOS}, every Lease counts as newly watched, because renewals may have
+     * been missed.
      */
     public void watching(boolean connected, long nowNanos) {
         if (working && !connected) {

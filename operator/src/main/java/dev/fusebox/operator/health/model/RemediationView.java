@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param policy what the group's {@code spec.remediation} allows
  * @param decisions the newest decisions about each open case
  * @param abandoned UIDs of the pods that get no repair, because of a dry run or because the group has used up its
- *     {@code maxActions}
+ *     {@code maxActions}, so that the group need not wait for their replacement
  * @param stalls why the group waits for a person, if it does
  * @param limits the safety limits that have been reached, such as too many unhealthy members. They block every repair
  *     of a failed member, but not the new pods that a job gets under {@code remediation.replace}

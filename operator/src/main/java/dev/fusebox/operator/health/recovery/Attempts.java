@@ -11,9 +11,11 @@ import java.util.stream.Stream;
  * further between its failures, and which remedies have been tried, so that they can choose a stronger one or give up.
  * {@code status.recovery} stores it, so it outlives the job's pods and the operator's leader.
  *
- * <p>Each common start of the job's commands is a numbered epoch. A step is a training step that the program reports.
- * The remedies are called {@linkplain Rung rungs}. The last of them is a hand-over: the commands exit, so that the
- * workload's own controller acts.
+ * <p>Each common start of the job's commands is a numbered epoch. Most attempts are <em>runs</em>, which record one
+ * epoch each. The others record a pod that was replaced because it did not answer. A <em>streak</em> is one failed run,
+ * and each later one that got no further. A step is a training step that the program reports. The remedies are called
+ * {@linkplain Rung rungs}. The last of them is a hand-over: the commands exit, so that the workload's own controller
+ * acts.
  *
  * @param owners the UIDs of the pods' owners, by which this job is told from a later one of the same name
  */
@@ -27,7 +29,7 @@ public record Attempts(List<String> owners, List<Entry> entries, Tries tries) {
     /**
      * An attempt with the counts up to it, so that older entries can be dropped.
      *
-     * @param streak the length of the current series of failures: one failure, and each later one that got no further
+     * @param streak the number of failures in the streak, up to and including this attempt
      * @param highestStep the training step that a later attempt has to pass to have got further
      * @param next the remedy that has followed; empty while commands are still ending, because their reports can change
      *     the attempt
@@ -91,6 +93,10 @@ public record Attempts(List<String> owners, List<Entry> entries, Tries tries) {
         return new Attempts(owners, List.copyOf(all), tries);
     }
 
+    /**
+     * Returns the entry for an attempt that follows these. When the attempt has got further, the streak begins anew.
+     * Its last step then becomes the step to pass, as it also does when the program has begun to count its steps anew.
+     */
     private Entry count(Attempt attempt, Optional<Rung> next) {
         boolean further = gotFurther(attempt);
         int streak = further ? 0 : streak();
@@ -102,8 +108,10 @@ public record Attempts(List<String> owners, List<Entry> entries, Tries tries) {
     }
 
     /**
-     * Returns whether an attempt that follows these may have got the job further. With steps, it must pass the highest
-     * one. Without steps, it has got further unless it looks like a repetition of the last failure.
+     * Returns whether an attempt that follows these may have got the job further. When it reports steps, it must pass
+     * the highest one, with an exception for long runs. When it reports none, or has begun to count them anew, any of
+     * three signs is enough: it ran for {@link #LONG_RUN_SECONDS}, it outlasted the last failed run, or it failed in
+     * another way. Two failures are alike if they have the same error after about the same time.
      */
     boolean gotFurther(Attempt attempt) {
         Attempt.Run run = attempt.run();
@@ -113,8 +121,9 @@ public record Attempts(List<String> owners, List<Entry> entries, Tries tries) {
                 .isPresent();
         if (run.step().isPresent() && !run.newStage()) {
             int order = highestStep().map(run.step().get()::compareTo).orElse(1);
-            // When a long run ends at a lower step, it counts as further, because it may be in a later stage of the
-            // program, which counts its steps anew, and whose beginning the operator has missed.
+            // When a long run ends at a lower step and does not repeat the last failure, it counts as further, because
+            // it may be in a later stage of the program, which counts its steps anew, and whose beginning the operator
+            // has missed.
             return order > 0 || (order < 0 && ranLong && !alike);
         }
         // When a program that has reported steps before fails ahead of its first one, a different error is no sign of
@@ -130,7 +139,7 @@ public record Attempts(List<String> owners, List<Entry> entries, Tries tries) {
         return runs().filter(entry -> entry.attempt.epoch() == epoch).findFirst();
     }
 
-    /** Returns the runs, newest first. Pods that did not answer are left out. */
+    /** Returns the runs, newest first, without the entries for pods that did not answer. */
     public Stream<Entry> runs() {
         return entries.reversed().stream().filter(entry -> entry.attempt.end() != Attempt.End.UNANSWERED);
     }
@@ -142,15 +151,15 @@ public record Attempts(List<String> owners, List<Entry> entries, Tries tries) {
                 .toList());
     }
 
-    /** Returns the length of the current series of failures: one failure, and each later one that got no further. */
+    /** Returns the number of failures in the current streak. */
     int streak() {
         return runs().findFirst().map(Entry::streak).orElse(0);
     }
 
     /**
      * Returns the failures that no remedy has cured so far, newest first: those of the streak, or those with the same
-     * error if they are more. Runs of changing length can seem to get further and so end the streak. Without the
-     * latter, such a job would get a new pod at each failure.
+     * error if they are more. When a job's runs vary in length, they can seem to get further and so end the streak. If
+     * only the streak counted, such a job would get a new pod at each failure.
      */
     List<Entry> uncured() {
         List<Entry> sameError = withSameError();
@@ -171,7 +180,11 @@ public record Attempts(List<String> owners, List<Entry> entries, Tries tries) {
                 .toList();
     }
 
-    /** Returns the runs, newest first, back to and with the last one that has passed the highest step before it. */
+    /**
+     * Returns the runs since the steps last showed progress, newest first. The list ends with the newest run that
+     * passed the highest step of the runs before it, or has all runs if none did. When a run has begun to count its
+     * steps anew, they cannot be compared with earlier ones, so it shows no progress.
+     */
     List<Entry> sinceStepsRose() {
         List<Entry> runs = runs().toList();
         for (int index = 0; index < runs.size() - 1; index++) {

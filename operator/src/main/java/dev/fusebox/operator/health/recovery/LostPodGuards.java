@@ -19,13 +19,18 @@ import java.util.stream.Stream;
  */
 final class LostPodGuards {
     /**
-     * When the operator hears no pod of a job, it may be cut off itself, so it waits this long. By then the program
-     * would have timed out, so a longer wait gains nothing.
+     * When the operator hears no pod of a job, it may be cut off itself, so it waits this long before it replaces one.
+     * By then the program would have timed out, so a longer wait gains nothing.
      */
     private static final long CUT_OFF_SECONDS = 600;
 
     private LostPodGuards() {}
 
+    /**
+     * Returns the reasons to leave the pod for now; {@code ground} is why it counts as lost. When the pod has already
+     * been evicted as lost, {@link #missingEvidence} no longer applies, because the evidence goes away with the
+     * eviction.
+     */
     static List<Reason> against(LostPodRule.Candidate it, Ground ground) {
         Optional<Reason> ofEvidence = mayStillWork(it, ground)
                 ? Optional.of(Reason.OPERATOR_MAY_BE_CUT_OFF)
@@ -35,10 +40,12 @@ final class LostPodGuards {
     }
 
     /**
-     * When the operator does not hear a pod, its command may run on, and a new pod would do the same work beside it and
-     * could overwrite its checkpoints. Only a witness rules that out: another pod that has ended the epoch. The lost
-     * pod then learns of that or stops hearing the witness, and either way ends its own command. An eviction in this
-     * epoch shows that this or an earlier leader of the operator had a witness.
+     * Returns whether the pod may still be working. When the operator does not hear a pod, its command may run on, and
+     * a new pod would do the same work beside it and could overwrite its checkpoints. A witness rules that out: a pod
+     * that the operator hears, and that the lost pod expects to keep hearing. When the witness ends the epoch, the lost
+     * pod learns of that or stops hearing it, and either way ends its own command. An eviction in this epoch shows that
+     * this or an earlier leader of the operator had a witness. No witness is needed when the node is powered off, or
+     * the command has already been sent SIGKILL.
      */
     private static boolean mayStillWork(LostPodRule.Candidate it, Ground ground) {
         Observation seen = it.job().seen();
@@ -64,6 +71,8 @@ final class LostPodGuards {
         if (ground == Ground.DELETED_NODE || job.isPoweredOff(it.pod())) {
             return Optional.empty();
         }
+        // When the operator hears no pod, it may be cut off itself. But when the pod's node has stopped renewing its
+        // Lease while most nodes have not, the fault is that node's.
         if (job.heard().isEmpty()
                 && job.disconnectedSeconds(it.pod()) < CUT_OFF_SECONDS
                 && (ground == Ground.SILENT_NODE ? mostNodesAreSilent(job.seen().nodes()) : job.hearsTooFew())) {
@@ -75,6 +84,8 @@ final class LostPodGuards {
         if (ground != Ground.NO_ANSWER) {
             return Optional.empty();
         }
+        // A pod that reaches the operator but fails its peers' probes is alive, so it points to the network between the
+        // pods.
         if (job.mostAreSilent() && job.heard().stream().anyMatch(job.silences()::isSilent)) {
             return Optional.of(Reason.SHARED_CAUSE);
         }
@@ -91,8 +102,8 @@ final class LostPodGuards {
     }
 
     /**
-     * When two pods fail each other's probes, either may be at fault, so the one whose place in the job has had fewer
-     * replacements goes first.
+     * Returns whether the other of two heard pods is to be replaced before this one. When the two fail each other's
+     * probes, either may be at fault, so the one whose place in the job has had fewer replacements in a row goes first.
      */
     private static boolean isTurnOfItsPeer(PodFact pod, JobContact job) {
         return job.heard().size() == 2
@@ -106,7 +117,8 @@ final class LostPodGuards {
      * Returns whether a forced deletion must wait, because the terminating pod's command may still run. If the operator
      * hears the pod, the deletion would cut short the program's time to save a checkpoint. If it does not, a new leader
      * would not see the deleted pod, and might restart the job beside its command. {@link Fence}, which knows until
-     * when each command may run, says whether the stored status prevents that.
+     * when each command may run, says whether the stored status prevents that. The deletion does not wait for a command
+     * that has survived SIGKILL, or for a pod that is not heard and whose node is powered off.
      */
     private static boolean mayStillSave(LostPodRule.Candidate it, Ground ground) {
         Observation seen = it.job().seen();

@@ -113,9 +113,9 @@ enum LostPodRule implements Rule<LostPodRule.Candidate, LostPodRule.Loss> {
     record Candidate(PodFact pod, JobContact job, Optional<Ground> evictedFor) {
 
         /**
-         * When a pod already terminates, only a deletion by force is left. That is safe only if its command has never
-         * started, or if its supervisor, {@code fusebox-run}, will end the command. Under {@code spec.fate: None}, a
-         * failure is only reported, and no command is ended.
+         * Returns whether the pod can be evicted or deleted. When it already terminates, only a deletion by force is
+         * left. That is safe only if its command has never started, or if its supervisor, {@code fusebox-run}, will end
+         * the command. Under {@code spec.fate: None}, a failure is only reported, and no command is ended.
          */
         boolean canBeRemoved() {
             boolean neverStarted =
@@ -130,6 +130,10 @@ enum LostPodRule implements Rule<LostPodRule.Candidate, LostPodRule.Loss> {
             return isUnkillable() || job.waitsFor(pod);
         }
 
+        /**
+         * Returns whether the command still runs although it should have been killed, either by the kubelet at the end
+         * of the pod's grace period or by its supervisor after the end of the epoch.
+         */
         boolean isUnkillable() {
             boolean outlivesItsDeletion = pod.command().running()
                     && pod.command().deletion().stream().anyMatch(deletion -> job.seen()
@@ -141,7 +145,8 @@ enum LostPodRule implements Rule<LostPodRule.Candidate, LostPodRule.Loss> {
         /**
          * Returns whether the pod may not answer only because its agent is still starting. A pod is Running before
          * that, so the start is proved only by a connection to this leader of the operator, or by peers that have
-         * watched the pod and declared it failed.
+         * watched the pod and declared it failed. Without such proof, the pod counts as starting only until it has been
+         * silent or disconnected for {@link #START_SECONDS} or {@link #SHORT_START_SECONDS}.
          */
         boolean mayBeStarting() {
             Observation seen = job.seen();

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * When it is refused or takes too long, its rung is skipped, so that the {@link RecoveryTable} finds a milder remedy
  * instead of keeping the job down.
  *
- * @param order the replacement of the last decision
+ * @param order the replacement that the table's last decision has ordered, if any
  * @param waited runs while any replacement is due for this failure
  * @param skipped the rungs that are not tried again for this failure
  */
@@ -24,6 +24,7 @@ record PendingReplacement(Optional<Replacement> order, Stopwatch waited, Set<Run
      */
     private static final long PATIENCE_SECONDS = 90;
 
+    /** Advances the wait, and skips the order's rung if the order was refused or has taken too long. */
     PendingReplacement follow(Observation seen) {
         Stopwatch watch = waited.runningIf(order.isPresent(), seen.nowNanos());
         Stream<Rung> failed = order

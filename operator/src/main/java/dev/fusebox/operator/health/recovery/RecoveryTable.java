@@ -27,14 +27,11 @@ import java.util.stream.Stream;
  * which the commands exit so that the workload's own controller acts. Each decision asks six sections, each an enum
  * whose constants are its rows:
  *
- * <ol>
- *   <li>{@link ObstacleRule}: can the group begin an epoch at all?
- *   <li>{@link LostPodRule}: does the job wait for a pod that will not come back?
- *   <li>{@link StuckJobRule}: has an earlier restart or replacement left the job stuck?
- *   <li>{@link WaitRule}: have the commands waited too long for their restart?
- *   <li>{@link FailureRule}: if not, what does the program's last failure call for?
- *   <li>{@link TaintRule}: should the taint be lifted from a node that a pod was moved away from?
- * </ol>
+ * <ol> <li>{@link ObstacleRule}: can the group begin an epoch at all? <li>{@link LostPodRule}: does the job wait for a
+ * pod that will not come back? <li>{@link StuckJobRule}: has an earlier restart or replacement left the job stuck?
+ * <li>{@link WaitRule}: have the commands waited too long for their restart? <li>{@link FailureRule}: if they have not,
+ * what does the program's last failure call for? <li>{@link TaintRule}: should the taint be lifted from a node that a
+ * pod was moved away from? </ol>
  *
  * <p>If no row matches, the commands restart as soon as enough pods are ready. The table never shortens the wait for
  * the last epoch's commands to end, so no row can make an old and a new command run side by side. Pods are replaced
@@ -60,7 +57,10 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
     /** The result of a decision. */
     public record Outcome(RecoveryState state, Actions actions) {}
 
-    /** The job's record and wait after one decision, with the hand-over that this decision has begun. */
+    /**
+     * The result of {@link #respond}: the updated attempts, the clock of the wait for a restart, the chosen remedy, and
+     * the hand-over if this decision has begun one.
+     */
     private record Response(Attempts attempts, WaitClock clock, Optional<Remedy> remedy, Optional<Exits> begun) {}
 
     public Outcome decide(RecoveryState state, Observation seen) {
@@ -101,8 +101,8 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
     }
 
     /**
-     * Returns the remedy for a failure. The forecast in {@code status.protection} asks this about failures that have
-     * not happened.
+     * Returns the remedy of the first row that matches the failure and whose rung is not {@linkplain #barred barred}.
+     * The forecast in {@code status.protection} asks this about failures that have not happened.
      */
     public Optional<Remedy> remedyFor(JobFailure failure) {
         return matches(FailureRule.values(), failure)
@@ -110,7 +110,10 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
                 .findFirst();
     }
 
-    /** Records in the job's attempts what the earlier actions have brought about. */
+    /**
+     * Records in the job's attempts which remedies have been carried out, so that the rows know what has been tried. A
+     * replacement counts once it has taken effect, and a restart once no command of the last epoch can still run.
+     */
     private static Attempts withResults(RecoveryState state, Observation seen) {
         long epoch = seen.epoch().number();
         Attempts attempts =
@@ -121,8 +124,9 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
     }
 
     /**
-     * When a pod has two orders, the repair planner follows the last. So the orders for pods that will not come back
-     * (lost pods) come last, because only they can delete by force.
+     * Returns the orders to replace pods that come from {@link StuckJobRule} and {@link LostPodRule}. When a pod has
+     * two orders, the repair planner follows the last. So the orders for lost pods come last, because only they can
+     * delete a pod by force.
      */
     private List<Replacement> forStuckJob(StuckJobRule.Job job) {
         if (!job.seen().mayReplacePods()) {
@@ -149,7 +153,10 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
                 lost.rule(), lost.rung(), lost.pod(), new Removal(removal.ground(), removal.id(), obstacles));
     }
 
-    /** Asks the rows for a wait, and then those for a failure. Each hand-over that begins starts the wait anew. */
+    /**
+     * Asks {@link WaitRule} and, if none of its rows matches, {@link FailureRule}. When a hand-over begins, the clock
+     * of the wait for a restart is reset. When the commands have run again, the count of hand-overs is reset too.
+     */
     private Response respond(
             RecoveryState state,
             Observation seen,
@@ -186,6 +193,11 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
         return new Response(handedOver, clock.reset(attempts), remedy, begun);
     }
 
+    /**
+     * Returns the rungs that a failure cannot get now. They are the {@code skipped} ones, which were refused or took
+     * too long, those that evict a pod if pods may not be replaced, and the hand-over unless the group waits for its
+     * next epoch and all supervisors take the order to exit.
+     */
     private static Set<Rung> barred(Observation seen, Set<Rung> skipped) {
         Set<Rung> barred = new HashSet<>(skipped);
         if (!seen.mayReplacePods()) {

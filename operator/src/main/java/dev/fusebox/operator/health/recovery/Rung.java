@@ -47,7 +47,10 @@ public enum Rung {
         this.awaited = awaited;
     }
 
-    /** Returns whether the repair that was ordered for the pod has taken effect. */
+    /**
+     * Returns whether the repair that was ordered for the pod has taken effect: the pod is terminating or gone. For
+     * {@link #ANOTHER_NODE}, its node must also have the taint, because the new pod could otherwise land there again.
+     */
     boolean hasTakenEffect(PodFact ordered, Observation seen) {
         boolean podIsGoing = seen.livePods().stream().noneMatch(pod -> pod.uid().equals(ordered.uid()));
         return podIsGoing

@@ -50,7 +50,9 @@ final class MemberStart {
 
     private PodFact pod;
     private Startup startup = Startup.DONE;
+    /** The container's restart count when it last worked. Only later restarts count towards a crash loop. */
     private int restartsWhenWorking;
+
     private int patienceSeconds;
 
     /** When the pod began to prepare, or the application to run. */
@@ -91,6 +93,7 @@ final class MemberStart {
     /** Begins to track a pod. A start that is already under way is dated by the pod's status. */
     MemberStart(PodFact first, long nowNanos, Instant wall) {
         pod = first;
+        // When the container is down at first sight, all its restarts count towards a crash loop. Otherwise none does.
         restartsWhenWorking =
                 start().stage() == Stage.DOWN ? 0 : first.containers().restarts();
         Instant since = start().since().filter(wall::isAfter).orElse(wall);
@@ -109,7 +112,8 @@ final class MemberStart {
     }
 
     /**
-     * Takes the pod's current state, and returns where its start is.
+     * Takes the pod's current state, and returns the phase of its start. A start is PROTECTED from repairs while the
+     * pod initializes or its startup probe has time. An UNPROTECTED start has only {@code patienceSeconds}.
      *
      * @param awaitsReadiness whether a pod without a check is starting until it has been ready
      * @param nodeLost whether the pod's kubelet is silent, so that a start gets no further
@@ -156,6 +160,8 @@ final class MemberStart {
         }
         agentConnected = true;
         checkIsNew |= checks.pending();
+        // A restarted agent reports the check as pending, but the time of the last pass can show that the check has
+        // already passed in this run.
         boolean passedBeforeRestart = checks.pending()
                 && passedNanos.isEmpty()
                 && checks.lastPass().filter(this::isInThisRun).isPresent();
@@ -165,6 +171,7 @@ final class MemberStart {
         }
     }
 
+    /** Returns whether the pass came after the container's start, with a margin for the kubelet's imprecise times. */
     private boolean isInThisRun(Instant pass) {
         return start().since()
                 .filter(since -> pass.isAfter(since.plus(ContainerStart.SLACK)))

@@ -116,7 +116,8 @@ public final class OpenFailureCases {
         List<Vote> voters = voters(suspicion, pods, underSuspicion);
         if (existing != null && existing.epoch() == epoch) {
             // The reports of one verdict arrive one after the other, so a case takes further votes until its epoch
-            // ends.
+            // ends. It is uncorroborated, and so too weak for a repair, until two members that are not suspected
+            // themselves have voted for it.
             boolean uncorroborated = existing.uncorroborated() && suspicion.uncorroborated();
             open.put(suspicion.uid(), existing.with(uncorroborated, voters));
         }
@@ -141,8 +142,8 @@ public final class OpenFailureCases {
     }
 
     /**
-     * Returns the votes against a member. A vote does not count when the fault may be the voter's own: it is suspected
-     * too, or gave its vote the weight 0 because it was starved of CPU.
+     * Returns the votes against a member. A vote is listed but marked as not counting when the fault may be the voter's
+     * own: the voter is suspected too, or gave its vote the weight 0 because it was starved of CPU.
      */
     private static List<Vote> voters(Suspicion suspicion, Map<String, PodFact> pods, Set<String> underSuspicion) {
         return suspicion.standing().stream()

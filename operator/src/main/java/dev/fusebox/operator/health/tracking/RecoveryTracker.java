@@ -84,7 +84,10 @@ public final class RecoveryTracker {
         cluster = facts;
     }
 
-    /** Takes what has become of the table's actions. Returns whether that has changed. */
+    /**
+     * Takes the repair planner's results for the table's actions, such as a refused eviction. Returns whether that has
+     * changed.
+     */
     public boolean repairs(RepairResults newest) {
         boolean changed = !newest.equals(repairs);
         repairs = newest;
@@ -93,7 +96,8 @@ public final class RecoveryTracker {
 
     /**
      * Records that the status now stores the decision, made in that epoch, to leave the job to its workload's
-     * controller. Commands may go on without Fusebox only after that, so that a new leader knows of them.
+     * controller. That decision can let commands run on without Fusebox. They get that order only once it is stored,
+     * because a new leader of the operator could otherwise give their ranks (their numbers in the job) to other pods.
      */
     public void handOverStored(long number) {
         if (number == epoch.number()) {
@@ -147,8 +151,9 @@ public final class RecoveryTracker {
 
     /**
      * Returns whether the new epoch's supervisors are told that no pod was at fault. A supervisor older than 0.6.0
-     * counts each failure of its pod against its limit on restarts, and cannot tell that the job got further. So when
-     * the program reports training steps, and the user has set no limit, the operator does the counting alone.
+     * counts each failure of its pod against its limit on restarts, and cannot tell that the job got further. So the
+     * operator alone counts the failures when the last epoch has reported training steps, the user has set no limit,
+     * and the operator can end the job itself by telling all supervisors to exit.
      */
     private boolean lastRunHadSteps(Commands commands) {
         return state.attempts()
@@ -159,7 +164,10 @@ public final class RecoveryTracker {
                 && commands.userLimit() == 0;
     }
 
-    /** Returns the message for each supervisor that the label {@code fusebox.dev/run} has added, by pod UID. */
+    /**
+     * Returns, by pod UID, the messages that tell the supervisors how the workload behaves and when to exit. Only a
+     * supervisor that was added through the label {@code fusebox.dev/run} gets one.
+     */
     public Map<String, RunAdvice> advice(Evaluation now) {
         return AdviceComposer.compose(
                 observe(now, List.of()), actions, epoch.reports().agentStates());
