@@ -174,6 +174,7 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
     /** Returns what follows when a pod stops answering for good, because it is frozen or its node is lost. */
     private Consequence afterSilence(Scene scene) {
         boolean lostNode = scene == Scene.LOST_NODE;
+        // When all pods are on the lost node, no member is left to notice the loss.
         if (lostNode && setUp.nodes() == 1) {
             return new Consequence(
                     setUp.isSupervised() ? Outcome.WAIT : Outcome.REPORT,
@@ -190,6 +191,8 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
                     "An eviction would end the job, so the pod stays. The job fails unless it returns.",
                     Suggestions.ALLOW_EVICTIONS);
         }
+        // A new pod can come in two ways: by remediation.replace, which needs wrapped commands and a burn, or by
+        // podAction and nodeAction.
         if ((setUp.isSupervised() && spec.fate() != Fate.NONE && acts(obstacle)) || removesPod(scene)) {
             return replaced(
                             setUp.wrapping() == Wrapping.ALL
@@ -268,6 +271,7 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
      */
     private Forecast badNode() {
         Optional<Reason> obstacle = rules.againstMoving();
+        // The failures on a node can only repeat if the programs start again in the same pods after each.
         boolean burns = burn().outcome() == Outcome.RESTART && crash().outcome() == Outcome.RESTART;
         if (setUp.isSupervised() && burns && acts(obstacle)) {
             RecoveryQuestions recovery = new RecoveryQuestions(setUp.weakest());
@@ -355,6 +359,7 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
             return spec.reformsAutomatically() ? ENDS_THE_JOB : AWAITS_RESUME;
         }
         long askedMillis = setUp.reports().saveMillis();
+        // The option --save-within works only under the fate Notify, and the pod's grace period limits its time.
         if (askedMillis > 0 && spec.fate() == Fate.NOTIFY) {
             long millis = Math.min(askedMillis, 1_000 * setUp.graceSeconds());
             return new Consequence(
@@ -370,6 +375,8 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
         return new Consequence(
                 Outcome.REPLACE,
                 "The controller replaces the pod, and all programs start again by themselves.",
+                // A save is suggested only for a job that has not asked for one, and has no option that fusebox-run
+                // ignores, which could be a mistyped --save-within.
                 setUp.isServer()
                                 || askedMillis > 0
                                 || !setUp.reports().ignored().isEmpty()

@@ -25,9 +25,11 @@ import java.util.stream.Collectors;
  * on. {@link Forecaster} predicts from them what each kind of fault would do. Where pods differ, the least protected
  * one counts, so that the forecast holds whichever pod fails.
  *
- * @param weakest the pod for which the fewest repairs are allowed; the forecast assumes that this one fails
+ * @param weakest the pod for which the fewest repairs are allowed, and among equals the one whose workload survives the
+ *     fewest evictions; the forecast assumes that this one fails
  * @param node the node of the weakest pod; empty if the operator does not watch nodes
- * @param hasWorkers whether the cluster has a node outside the control plane
+ * @param hasWorkers whether the cluster has a node outside the control plane; if not, the rules allow repairs of pods
+ *     on the control plane's nodes
  * @param pods the number of pods with a Fusebox agent, or of all pods if none has one
  * @param minMembers the fewest members with which the group can run, which is 1 for a single replica
  * @param nodes the number of nodes that the pods run on; each unscheduled pod counts as one more

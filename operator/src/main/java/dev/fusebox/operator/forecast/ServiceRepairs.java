@@ -119,7 +119,10 @@ record ServiceRepairs(GroupSpec spec, GroupSetUp setUp, Rehearsal rules) {
                 .toList();
     }
 
-    /** Returns what blocks podAction after a lost node, unless it works after a failed check or a frozen pod. */
+    /**
+     * Returns a rule only if podAction is blocked after all three faults: a failed health check (if the spec has one),
+     * a frozen pod and a lost node. The rule is the one that blocks it after the lost node.
+     */
     private Optional<Reason> againstEveryPodAction() {
         boolean afterCheck = spec.application().isPresent()
                 && againstPodAction(Scene.FAILED_APPLICATION).isEmpty();
@@ -189,7 +192,10 @@ record ServiceRepairs(GroupSpec spec, GroupSetUp setUp, Rehearsal rules) {
         return policy().mode() == Mode.ENFORCE && rules.againstNodeAction(scene).isEmpty();
     }
 
-    /** Returns what blocks podAction for good. A PodDisruptionBudget counts only when the action is an eviction. */
+    /**
+     * Returns the rule that blocks podAction however long the fault lasts. A PodDisruptionBudget counts only when the
+     * action is an eviction.
+     */
     private Optional<Reason> againstPodAction(Scene scene) {
         return rules.againstPodAction(scene)
                 .or(() -> setUp.evictions().obstacle().filter(any -> rules.podAction(scene) == Action.Kind.EVICT));

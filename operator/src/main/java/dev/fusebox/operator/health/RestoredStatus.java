@@ -24,7 +24,7 @@ import java.util.Optional;
  * @param fence which pods may still run the job's command, and for how long, so that no restart overlaps with them
  * @param attempts the job's latest runs, from which the rules for recovery count repeated failures
  * @param degraded whether the condition Ready was False for another reason than a planned start of pods, as in a
- *     rollout
+ *     rollout. If so, the group counts as recovering from a failure until all its pods are healthy
  */
 public record RestoredStatus(
         EpochState life,

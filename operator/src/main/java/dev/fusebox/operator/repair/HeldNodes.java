@@ -28,10 +28,11 @@ import org.jspecify.annotations.Nullable;
  * node is called held, and carries a mark: an annotation that names the FailureGroup for which it was done. The mark
  * outlives that group and the operator's leader, so this class finds the nodes by their marks alone.
  *
- * <p>A node is normally released once it has been healthy for {@code healthyDelaySeconds}, doubled for each relapse (a
- * new failure after it was healthy). When a person drains a node that Fusebox has cordoned, only the mark is removed,
- * because an uncordon would let pods return during the maintenance. This class keeps the timers and recognises drains,
- * and {@link Job.Release#isDue} has the conditions. Not thread-safe.
+ * <p>A node is well if it is Ready, renews its Lease, and has none of the group's {@code nodeConditions}. It is
+ * normally released once it has been well for {@code healthyDelaySeconds}, doubled for each relapse (a new failure
+ * after it was well). When a person drains a node that Fusebox has cordoned, only the mark is removed, because an
+ * uncordon would let pods return during the maintenance. This class keeps the timers and recognises drains, and
+ * {@link Job.Release#isDue} has the conditions. Not thread-safe.
  */
 final class HeldNodes {
     /** Evictions within this time count as one drain, which evicts all pods at once and asks again every 5 s. */
@@ -42,9 +43,12 @@ final class HeldNodes {
     private final Map<String, Boolean> ownEvictions = new BoundedMap<>(4_096);
 
     private static final class Held {
-        /** Since when the node has been alive, and without any of the group's {@code nodeConditions}. */
+        /** Since when the node has been well; empty while it is not. */
         Optional<Long> wellNanos = Optional.empty();
-        /** Since when the node has been Ready, and has renewed its Lease. */
+        /**
+         * Since when the node has been Ready, and has renewed its Lease. {@link TaintLimit} counts from this time, so
+         * that a group's own {@code nodeConditions} cannot keep a live node tainted for ever.
+         */
         Optional<Long> aliveNanos = Optional.empty();
         /** How often the node has failed again after it was well. */
         int relapses;

@@ -110,7 +110,8 @@ final class Situations {
     /**
      * Returns whether an action on the pod's node is considered. When the pod is only restarted because another member
      * failed, its node is not at fault. When Fusebox already holds the node for an earlier repair, it is not cordoned
-     * or tainted again.
+     * or tainted again. It can still be handed to another tool (RemediationTemplate), because the object that asks that
+     * tool for the repair may not exist yet.
      */
     private static boolean needsNodeAction(RepairSituation now) {
         Action.Kind kind = now.action().kind();

@@ -65,8 +65,8 @@ final class Command {
     long saveEndNanos = PAST;
 
     /**
-     * Whether the container was seen running when the epoch ended, or later. When it terminated before that, the
-     * kubelet may have restarted it without the status showing so, and the termination proves nothing.
+     * Whether the container was seen running when the epoch ended, or later. If so, a status that shows it terminated
+     * proves that the command has ended. If not, that status may be older than a restart of the container.
      */
     boolean containerRan;
 
@@ -95,7 +95,10 @@ final class Command {
         saveEndNanos = now.nowNanos() + untilKillNanos(Math.min(secondsLeft, deletion.graceSeconds()));
     }
 
-    /** Returns the time from a deletion with that grace period to the kubelet's SIGKILL. */
+    /**
+     * Returns the time from a deletion with that grace period to the kubelet's SIGKILL. A negative period stands for a
+     * deadline that has passed, and shortens the result to no less than zero.
+     */
     static long untilKillNanos(long graceSeconds) {
         return KUBELET_DELAY
                 .plusSeconds(Math.clamp(graceSeconds, -KUBELET_DELAY.toSeconds(), MAX_GRACE_SECONDS))

@@ -75,9 +75,11 @@ public final class CommandBarrier {
     }
 
     /**
-     * Returns whether the pod may be a member of the next epoch. A pod whose old command runs may not. When the
-     * supervisor has not reported within {@link #SUPERVISOR_START_NANOS} although its container runs, the pod is
-     * admitted like one without a supervisor, because its script may never call {@code fusebox-run}.
+     * Returns whether the pod may be a member of the next epoch. It may not while its old command runs, or while its
+     * supervisor has yet to ask for an epoch. When the supervisor has not reported within
+     * {@link #SUPERVISOR_START_NANOS} although its container runs, the pod is admitted like one without a supervisor,
+     * because its script may never call {@code fusebox-run}. A supervisor that reports a pause, as in a back-off, keeps
+     * its pod out for the whole pause.
      */
     public boolean admits(PodFact pod) {
         if (isExpected(pod)) {

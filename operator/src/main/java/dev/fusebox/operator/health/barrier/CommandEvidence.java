@@ -63,7 +63,8 @@ record CommandEvidence(String group, AgentStates agentStates) {
      *
      * <p>A supervisor that runs no command is proof only once its agent knows that the epoch is over, because it could
      * otherwise still start the command. A terminated container is proof only if the kubelet cannot have restarted it
-     * unseen: it terminated after the epoch, or its pod has finished and does not restart it.
+     * unseen: it terminated after the epoch, or its pod has finished and does not restart it. When the pod's agent has
+     * connected and the pod turns out to have no supervisor that reports, there is no command to wait for.
      */
     boolean hasEnded(Command command) {
         PodFact pod = command.pod;

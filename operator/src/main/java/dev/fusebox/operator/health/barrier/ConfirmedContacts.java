@@ -102,6 +102,7 @@ public final class ConfirmedContacts {
 
     /**
      * Returns when the pod's command has been killed, if one witness had stopped answering by {@code witnessedNanos}.
+     * When the operator has confirmed a contact late enough, the hard lease from that contact sets the time instead.
      */
     long endAfterWitnessNanos(String uid, int heldMilliseconds, long witnessedNanos) {
         long byOperatorNanos = of(uid).map(contacts -> contacts.byOperatorNanos).orElse(startNanos);
@@ -138,6 +139,7 @@ public final class ConfirmedContacts {
      */
     void onRosterSent(String uid, long revision, boolean hasHardLease) {
         of(uid).ifPresent(contacts -> {
+            // Revision 1 begins an epoch, so a hard lease that was lifted in the last epoch is forgotten.
             if (!hasHardLease || revision == 1) {
                 contacts.liftedRevision = hasHardLease ? 0 : revision;
             }
@@ -159,6 +161,7 @@ public final class ConfirmedContacts {
 
     /** Records a witness's report that it has answered a pod for the last time. */
     void onLastAnswer(String witness, LastAnswer last, long nowNanos) {
+        // When the reporting pod is not one of the group's, it is no witness.
         if (!byPod.containsKey(witness)) {
             return;
         }
@@ -181,7 +184,8 @@ public final class ConfirmedContacts {
      * if the command is not known to hold a hard lease, or its witnesses may still renew it. When the pod has said
      * itself that its epoch is over, no witness can renew it, so only the operator's last answer counts.
      *
-     * @param possibleWitnesses the pods that this pod still had to hear when its epoch ended; other answers are ignored
+     * @param possibleWitnesses the pods whose heartbeats this pod still expected when its epoch ended; other answers
+     *     are ignored
      * @param reportedRevision the newest revision that any agent reports; used if this leader has sent the pod no
      *     roster
      */
@@ -199,6 +203,8 @@ public final class ConfirmedContacts {
                         && one.getValue().epoch() == epoch)
                 .map(Map.Entry::getValue)
                 .toList();
+        // Only answers under the newest roster that the pod may have count, because with another roster the pod may
+        // have other witnesses, which still answer it.
         long newest = ofEpoch.stream()
                 .mapToLong(Answer::revision)
                 .reduce(contacts.sentRevision > 0 ? contacts.sentRevision : reportedRevision, Math::max);

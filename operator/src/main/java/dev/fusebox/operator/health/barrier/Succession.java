@@ -54,6 +54,8 @@ final class Succession {
         // status write, and an operator of an earlier release keeps the field without updating it.
         stored = stored.filter(fence -> fence.epoch() == current.number());
         takesOver = current.inherited() && (epoch != current.number() || lackedRoster);
+        // The wait begins again whenever this leader takes over another leader's epoch. At the first update, the time
+        // from the constructor stays. An epoch that this leader began needs no wait.
         if (takesOver && (epoch > 0 || sinceNanos.isEmpty())) {
             sinceNanos = Optional.of(input.now().nowNanos());
         } else if (!current.inherited()) {
@@ -104,6 +106,8 @@ final class Succession {
                     if (unseen.isEmpty()) {
                         return 0L;
                     }
+                    // A hard lease ends the command even while it saves its work. Without one, the command of a deleted
+                    // pod may also use the pod's whole grace period.
                     return fence.hardLeaseMilliseconds() > 0 && keepsHardLease
                             ? ConfirmedContacts.afterWitnessNanos(fence.hardLeaseMilliseconds())
                             : Math.max(assumedNanos, Command.untilKillNanos(fence.gracePeriodSeconds()));
@@ -115,7 +119,7 @@ final class Succession {
     /**
      * Returns the record for the next leader. While this leader waits for stored pods that it has never seen, it passes
      * them on. While it waits without a record, it returns none, because an incomplete list would end the next leader's
-     * wait too early.
+     * wait too early. It also returns none before the first epoch, and for more than {@link StoredFence#MAX_PODS} pods.
      */
     Optional<StoredFence> toStore(
             Collection<PodFact> pods, long fenceNanos, int heldMilliseconds, boolean awaitsUnseenPod) {
@@ -131,6 +135,7 @@ final class Succession {
             }
             all.addAll(unseen);
             grace = Math.max(grace, stored.get().gracePeriodSeconds());
+            // The record may promise a hard lease only if the unseen pods hold one too; 0 stands for none.
             held = Math.min(held, stored.get().hardLeaseMilliseconds());
         }
         return Optional.of(new StoredFence(

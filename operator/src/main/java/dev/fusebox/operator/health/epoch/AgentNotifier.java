@@ -69,7 +69,7 @@ public final class AgentNotifier {
     }
 
     /**
-     * Tells all members of pods that have ended, containers that have restarted, and nodes that were deleted. While the
+     * Tells all members which pods have ended, which containers have restarted, and which nodes were deleted. While the
      * epoch is still forming, that is, its members still connect to each other, a restart is not reported as a failure,
      * because no member depends on another yet.
      */
@@ -90,6 +90,7 @@ public final class AgentNotifier {
                 end.how().event().ifPresent(now.events()::add);
             }
         }
+        // When aheadOfEvaluation has already told all members of a deletion, it is not repeated.
         now.pushes()
                 .addAll(broadcast.ofEnds(ends.stream()
                         .filter(end -> !earlyLeaves.isBroadcast(end.uid()))
@@ -108,8 +109,10 @@ public final class AgentNotifier {
      * while many pods of a large group change. They tell of a planned deletion, which peers would otherwise take for a
      * failure.
      *
-     * @return empty if the evaluation must not be put off: a member's pod has failed, finished or restarted, the job
-     *     cannot go on without it, or it leaves while the epoch is forming or being taken over by a new leader
+     * @return empty if the evaluation must not be put off: a member's pod has failed, finished or restarted, or it is
+     *     being deleted while the job needs it, while the epoch is forming, or while a new leader is taking over. An
+     *     end that the members already know, or a needed pod that is still saving its work, does not make the
+     *     evaluation urgent
      */
     public Optional<List<AgentPush>> aheadOfEvaluation(PodFact pod) {
         if (!epoch.members().contains(pod.uid()) || ended.contains(pod.uid()) || ended.saves(pod)) {
@@ -155,6 +158,8 @@ public final class AgentNotifier {
     public void sendRosters(Evaluation now) {
         EpochMembers members = epoch.members();
         members.allow(epoch.spec(), now.pods().withoutRestart());
+        // A hard lease (a time without contact after which a pod's job process is killed) and a ring seed (which sets
+        // who watches whom) must apply to all members. So the roster omits each if an agent is too old for it.
         members.chooseHardLease(agentStates::predatesHardLeases);
         members.dropRingSeedFor(agentStates::predatesRingSeeds);
         boolean needsRoster =
@@ -165,8 +170,9 @@ public final class AgentNotifier {
                     case BURNT -> members.spared();
                     case NONE -> false;
                 };
-        // A new leader first learns the members from the agents. An epoch is normally stored in the status before it is
-        // sent, so that two leaders cannot each start a part of the group.
+        // A new leader first learns the members from the agents. An epoch is stored in the status before it is sent, so
+        // that two leaders cannot each start a part of the group. When the write is slow, and the pods outside the
+        // epoch are too few to form another, the epoch is sent without waiting.
         if (needsRoster && epoch.takeover().isDone() && epoch.persisted().maySend(epoch.number(), now.nowNanos())) {
             members.supersedeOtherLeaders(epoch.reports()::of);
             now.pushes().addAll(members.rostersDue(agentStates::isAttached));

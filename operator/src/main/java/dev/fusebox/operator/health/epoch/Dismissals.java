@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the Fusebox agent in a pod that it is no longer in a group, because the pod has ended, the selector no longer
- * matches it, or the group was deleted. Agents watch their peers without the operator, so an agent keeps a group until
- * it gets this message, a dismissal.
+ * Tells the Fusebox agent in a pod that it is no longer in a group, because the pod terminates or has ended, the
+ * selector no longer matches it, or the group was deleted. Agents watch their peers without the operator, so an agent
+ * keeps a group until it gets this message, a dismissal.
  *
  * <p>The class tracks every agent that may still hold the group, from any of the group's attempts to run (epochs). When
  * a dismissed agent reconnects and names the group again, the dismissal is repeated. A live pod that the selector
@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Dismissals {
     /**
-     * Maximum number of deleted pods remembered; when the agent of a forgotten one reconnects, its dismissal is only
-     * delayed.
+     * The most deleted pods that are remembered. When the agent of such a pod reconnects, it is dismissed again at
+     * once. A forgotten pod counts as unknown, so its agent is dismissed only after a wait.
      */
     private static final int MAX_DELETED = 128;
 
@@ -58,6 +58,8 @@ public final class Dismissals {
     /** Records that an agent has connected and named the group, which shows that no dismissal has reached it. */
     private void attached(String uid, boolean podKnown, long nowNanos) {
         if (podKnown || holders.containsKey(uid) || deleted.contains(uid)) {
+            // A dismissal is sent when the state changes from the recorded one. So recording SELECTED makes the next
+            // update repeat the dismissal, unless the pod really is selected.
             holders.put(uid, PodState.SELECTED);
         } else {
             unknownSinceNanos.putIfAbsent(uid, nowNanos);

@@ -37,7 +37,8 @@ final class ReadinessRules {
     }
 
     /**
-     * Returns the rules that are due. A pod that terminates keeps its rule, so that it does not become ready again.
+     * Returns the rules that are due. When a pod is gone, or the selector no longer matches it, its rule is withdrawn.
+     * A pod that only terminates keeps its rule, so that it does not become ready again.
      *
      * @param saving the number of members whose pods terminate while the job's process in them still runs, to save its
      *     work
@@ -75,6 +76,7 @@ final class ReadinessRules {
         return withdraw(group, List.copyOf(sent.keySet()));
     }
 
+    /** Returns messages without a number, which tell the agents that the group no longer selects their pods. */
     private List<AgentPush> withdraw(String group, Collection<String> uids) {
         uids.forEach(sent::remove);
         return uids.stream()

@@ -51,8 +51,9 @@ public final class LearntLimits {
 
     /**
      * Takes over the limit and places that the agents already have, because an earlier leader of the operator may have
-     * sent them. When the pods belong to another job of the same name, the old job's values are dropped first. Returns
-     * whether that was so.
+     * sent them. When the pods belong to another job of the same name, the old job's values are dropped first.
+     *
+     * @return whether the pods belong to such another job
      */
     public boolean update(Evaluation now) {
         List<PodFact> selected = now.pods().selected();
@@ -62,6 +63,8 @@ public final class LearntLimits {
             seconds = 0;
         }
         run = selected.isEmpty() ? run : Optional.of(WorkloadRun.of(selected));
+        // The epoch's settings count only while one of its members is still selected, so that an old job's values do
+        // not return. When the epoch ended before this leader had learnt its members, the agents' reports supply them.
         if (epoch.phase().hasEpoch()
                 && !Collections.disjoint(PodUids.uids(selected), epoch.members().uids())) {
             add(epoch.members().detection());
@@ -74,7 +77,10 @@ public final class LearntLimits {
         return anotherJob;
     }
 
-    /** Puts the limit and places into the settings that the agents get for the epoch that has just begun. */
+    /**
+     * Puts the limit and places into the settings that the agents get for the epoch that has just begun. When a pause
+     * was the job's last failure, the raised limit and the place that the agents reported with it are included.
+     */
     public void epochBegins() {
         incidents.ofThisRun().ifPresent(last -> add(last.burn));
         epoch.members()

@@ -61,8 +61,8 @@ public final class TimeLostTracker {
     private final Since unseen = new Since();
 
     /**
-     * The hang with which the ongoing interruption began. If the burn turns out to be no failure, the interruption is
-     * dropped, and this is counted as a hang after all.
+     * The hang with which the ongoing interruption began. If the epoch turns out to have ended without a failure, as
+     * when the job was stopped, the interruption is dropped, and this is counted as a hang after all.
      */
     private Optional<Span> burntHang = Optional.empty();
 
@@ -72,7 +72,8 @@ public final class TimeLostTracker {
     /**
      * Continues from the stored status, which an earlier leader may have written.
      *
-     * @param stepEpoch the epoch of that status if it shows a training step, and otherwise 0
+     * @param stepEpoch the epoch in which that status shows a training step; 0 for none. If that epoch burns, its
+     *     interruption lasts until the job's next step, even if this leader has seen no step itself
      */
     public TimeLostTracker(TimeLost stored, long stepEpoch) {
         lost = stored;
@@ -108,7 +109,11 @@ public final class TimeLostTracker {
         return lost.ongoing().filter(one -> one.awaits() == End.PROGRESS).map(Interruption::since);
     }
 
-    /** Returns whether the job's ranks or traffic are watched, and have shown no progress after the given time. */
+    /**
+     * Returns whether the job's ranks or traffic are watched, and have shown no progress after the given time. Progress
+     * that is reported for the first seconds after that time does not count, because the reported times are that
+     * inexact.
+     */
     boolean hasMadeNoProgressSince(long nanos) {
         return work.lastProgressNanos()
                 .filter(last -> last - nanos < EpochWork.SAMPLE_LAG_NANOS + UNREPORTED_PAUSE_NANOS)
@@ -138,7 +143,8 @@ public final class TimeLostTracker {
 
     /**
      * Moves the start of the epoch's interruption back to an earlier sign of the failure, because the time that it took
-     * to detect the failure is lost too.
+     * to detect the failure is lost too. When the interruption has gone on after the group had no pods, its start
+     * stays, because its earlier part is already counted.
      */
     void beganBy(long epoch, long nanos, Evaluation now) {
         Instant since = uncounted(nanos, now);
@@ -150,6 +156,8 @@ public final class TimeLostTracker {
 
     /**
      * Records that the job was suspended or replaced by another, so that later pods do not continue its interruption.
+     * When pods already continue it, the stored remainder stays, because it keeps the interruption from being counted
+     * as a second one.
      */
     void runEnded() {
         if (!isInterrupted()) {

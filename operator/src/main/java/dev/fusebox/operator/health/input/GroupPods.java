@@ -54,9 +54,10 @@ public record GroupPods(
 
     /**
      * Returns whether a workload's only replica may form an epoch alone, although the default {@code minMembers} is 2.
-     * It needs an epoch because the agent checks the application's health only in one. When the pod's command runs
-     * under {@code fusebox-run}, the wrapper that starts it with each epoch, it may not, because a distributed job must
-     * not start with too few pods.
+     * It needs an epoch because the agent checks the application's health only in one. When the spec sets another
+     * {@code minMembers}, that value applies. When the pod's command runs under {@code fusebox-run}, the wrapper that
+     * starts it with each epoch, the pod may not form one alone, because a distributed job must not start with too few
+     * pods.
      */
     private static boolean isSingleReplica(
             List<PodFact> selected, GroupSpec spec, AgentStates agentStates, OptionalInt wanted) {

@@ -9,8 +9,9 @@ import java.util.Optional;
 
 /**
  * One entry in a job's record of {@link Attempts}, from which the operator tells whether restarts help, and whether one
- * pod or node keeps causing failures. It is either an epoch, which is one run of all the job's commands from a common
- * start to their end, or a pod that was replaced because it did not answer.
+ * pod or node keeps causing failures. Most entries are runs: in a run, all the job's commands start together and go on
+ * until they end. Each run has a number, its epoch. The other entries are pods that were replaced because they did not
+ * answer.
  *
  * @param at when it ended
  * @param suspect the pod that alone has caused the end, in a way that may come from the pod or from its node
@@ -31,7 +32,8 @@ public record Attempt(long epoch, Instant at, End end, Run run, Failure failure,
     }
 
     /**
-     * How far the program got.
+     * How far the program got in a run. A run that gets further than the last failed one shows that restarts help.
+     * Without steps, the lengths of the two are compared.
      *
      * @param step the last training step that it reported
      * @param newStage whether its count of steps began anew during the run, as it does in a program with several stages
@@ -113,7 +115,10 @@ public record Attempt(long epoch, Instant at, End end, Run run, Failure failure,
         return suspect.filter(pod -> pod.rank.equals(rank)).isPresent();
     }
 
-    /** Returns whether both describe one event, of which late reports may have changed the details. */
+    /**
+     * Returns whether both describe one event, of which late reports may have changed the details. A run is identified
+     * by its epoch, and the entry of a pod that did not answer by that pod.
+     */
     boolean isVersionOf(Attempt other) {
         return end == End.UNANSWERED || other.end == End.UNANSWERED
                 ? end == other.end && suspect.equals(other.suspect)

@@ -39,6 +39,8 @@ public record MissingMember(String uid, boolean unconnected, boolean refused) {
             } else if (one.refused) {
                 refusing.add(pod.name());
             } else if (one.unconnected) {
+                // When a node's clock is far off, certificates are rejected, which explains the failed connections.
+                // Otherwise the message names the port, which may be blocked.
                 String cause = pod.diagnosis(Kind.WRONG_CLOCK).isPresent()
                         ? "on a node with a wrong clock"
                         : "TCP " + pod.peerPort();
