@@ -38,7 +38,8 @@ final class Suggestions {
      * Returns how to get every command wrapped, which means run under the supervisor {@code fusebox-run} that restarts
      * it. There is no suggestion for a kind of workload whose commands Fusebox never restarts. Nor is there one for an
      * unwrapped server whose pods are ready only while the whole group is, which is better left to its own liveness
-     * probe.
+     * probe. When the group sets {@code remediation.replace}, such a server does get the suggestion, because that
+     * setting needs wrapped commands.
      */
     static String wrap(GroupSpec spec, GroupSetUp setUp) {
         CommandFact command = setUp.weakest().command();
@@ -61,7 +62,9 @@ final class Suggestions {
 
     /**
      * Returns how to get a setting of {@code unattended}, the profile (set of defaults) for jobs that recover without a
-     * person. An administrator must allow that profile for the namespace.
+     * person. An administrator must allow that profile for the namespace. A group that has not asked for the profile is
+     * told to do so only if its pods run a job and not a server, take their ranks from their controller as in a group
+     * that a label has created, and do not tie their readiness to the group.
      *
      * @param byHand the suggestion for a group that cannot use the profile, or has it and still lacks the setting
      */

@@ -37,10 +37,12 @@ public sealed interface Job {
      * Gives back a node that Fusebox has cordoned, tainted or handed to another tool for repair.
      *
      * @param group the {@code namespace/name} of the FailureGroup for which that was done
-     * @param rule for how long the node has been healthy, and how often it has failed again after that
+     * @param rule for how long the node has been healthy, and how often it has recovered and failed again. Each such
+     *     relapse doubles the time for which it must be healthy, up to a limit
      * @param drained whether a person is draining the node, so that it keeps its cordon and loses only the annotation
      *     by which Fusebox holds it
-     * @param earlyReason why a bad node, which was tainted because a job kept failing there, is given back early
+     * @param earlyReason why a bad node, which was tainted because a job kept failing there, is given back before its
+     *     taint's time is over, for example because a pod of the job fits no other node; empty if it is not
      * @param expired whether the taint has lasted as long as the administrator allows, which ends it whatever the
      *     group's spec says
      */

@@ -29,8 +29,8 @@ public record AwaitedPod(String name, Reason reason) {
          */
         FENCED("the command may still run, until the fence time has passed", true),
         /**
-         * The pod is out of contact, and no other member has confirmed that the job stopped. The pods may be cut off
-         * from the operator together, and still be working.
+         * The pod is out of contact, and no other member has reported that it ended the epoch, which would force this
+         * pod's command to end too. The pods may be cut off from the operator together, and still be working.
          */
         UNWITNESSED(
                 "the command may still run, and no member can tell; delete the pod by force once it has ended", true),

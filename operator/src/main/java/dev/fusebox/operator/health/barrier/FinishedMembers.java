@@ -56,6 +56,10 @@ final class FinishedMembers {
         return !finished.isEmpty() && members.size() - finished.size() < minMembers && unfinished < minMembers;
     }
 
+    /**
+     * Returns whether the pod has completed its work. Until the pod has ended, its agent's report counts, but only if a
+     * container of the pod can complete without being restarted.
+     */
     private boolean isFinished(PodFact pod) {
         return pod.finished()
                 ? pod.failure().isEmpty()

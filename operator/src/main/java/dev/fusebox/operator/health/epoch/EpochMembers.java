@@ -42,8 +42,8 @@ public final class EpochMembers {
     static final int PROTOCOL_VERSION = 1;
 
     /**
-     * When an agent reports a revision above this, it is ignored: it comes from a broken agent, and leaves no room for
-     * later ones.
+     * A reported revision above this is ignored, because it comes from a broken agent, and would leave no room for
+     * later revisions.
      */
     private static final long MAX_ADOPTED_REVISION = 1L << 52;
 
@@ -125,9 +125,9 @@ public final class EpochMembers {
     }
 
     /**
-     * Restores an epoch after a change of leader, with those pods whose agents report it. Keeps the detection settings
-     * that most of these report, because the spec may have changed since the epoch began. Keeps the {@link #RING_SEED}
-     * if all report it.
+     * Restores an epoch after a change of leader, with those pods whose agents report it. When more than half of these
+     * agents report the same detection settings, the epoch keeps them, because the spec may have changed since it
+     * began. It keeps the {@link #RING_SEED} only if all report it, because all members must compute the same rings.
      */
     static EpochMembers reported(
             long epoch, GroupSpec spec, List<PodFact> candidates, Function<String, Optional<GroupReport>> report) {
@@ -163,7 +163,8 @@ public final class EpochMembers {
     /**
      * Returns whether the next epoch would leave out fewer than {@code minMembers} pods. A second leader of the
      * operator could then form no rival epoch from them, so the next epoch may begin before the group's status records
-     * it.
+     * it. The pods left out are the candidates and this epoch's members that are not in {@code ready}. When this epoch
+     * has no known members, they cannot be counted, so the answer is false.
      */
     boolean leavesTooFewOut(Set<String> candidates, Set<String> ready, int minMembers) {
         Set<String> leftOut = new HashSet<>(candidates);
@@ -321,8 +322,9 @@ public final class EpochMembers {
     }
 
     /**
-     * Returns the hard lease that the spec asks for: how long after a pod's last answer from its peers or the operator
-     * the job's process in it is killed. When any member's agent is too old to give those answers, returns 0 for none.
+     * Returns the hard lease that the spec asks for, in milliseconds. When a pod has had no answer from its peers or
+     * the operator for that long, the job's process in it is killed, so that it cannot run beside its replacement. When
+     * any member's agent is too old to give those answers, the result is 0, which means no hard lease.
      */
     public int hardLeaseFor(GroupSpec current, Predicate<String> predatesHardLeases) {
         int length = ConfirmedContacts.hardLeaseMilliseconds(current, detection);

@@ -58,7 +58,8 @@ record NextEpoch(
      * Returns whether the pause after the failure has yet to pass. Under {@code fate: Notify}, Fusebox only tells the
      * other applications of a failure, and restarts none. The pause is then skipped if no further application will go
      * down: each pod's supervisor, {@code fusebox-run}, already waits for the next epoch, or the failure was an
-     * unreachable member. Such a member is recorded as Isolated if its own report arrived before those of its peers.
+     * unreachable member. The verdict Isolated counts as unreachable too, because a member that is cut off gets it when
+     * its own report arrives before those of its peers.
      */
     boolean isTooSoon() {
         boolean unreachable = eligibility.cases().stream()

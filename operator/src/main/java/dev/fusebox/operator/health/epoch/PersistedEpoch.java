@@ -15,8 +15,8 @@ import dev.fusebox.operator.health.model.EpochState;
  */
 public final class PersistedEpoch {
     /**
-     * How long an epoch waits for the status write if it leaves out too few pods for another leader's epoch. A write
-     * normally takes a fraction of this.
+     * When an epoch leaves out fewer than {@code minMembers} pods, it waits only this long for the status write,
+     * because another leader could form no epoch from those pods. A write normally takes a fraction of this.
      */
     private static final long WRITE_NANOS = 200_000_000L;
 
@@ -33,15 +33,17 @@ public final class PersistedEpoch {
     /** When the API server last counted as unavailable. */
     private long lastOutageNanos;
 
+    /** When the API server last stored a new epoch or fuse of any group, which shows that it works. */
     private long otherStoredNanos;
+    /** Whether the current epoch left out fewer than {@code minMembers} pods when it began. */
     private boolean leftTooFewOut;
 
     PersistedEpoch(EpochState stored, long nowNanos) {
         this.stored = stored;
         this.upToDateNanos = nowNanos;
         this.lastOutageNanos = nowNanos - WATCH_RECONNECT_NANOS;
-        // CurrentEpoch dates a burn from the stored status at this same time. The two must be equal, so that mayBegin
-        // sees no write after that burn until one has happened.
+        // When the stored status shows a burn, CurrentEpoch takes this same time as the time of that burn. With a later
+        // time here, mayBegin would assume that the API server has stored a status since the burn.
         this.otherStoredNanos = nowNanos - NextEpoch.REFORM_DELAY_NANOS;
     }
 
@@ -50,7 +52,7 @@ public final class PersistedEpoch {
         otherStoredNanos = atNanos;
     }
 
-    /** Records that an epoch begins, and whether it leaves out too few pods for another leader's epoch. */
+    /** Records that an epoch begins, and whether it leaves out fewer than {@code minMembers} pods. */
     void epochBegins(boolean tooFewOut) {
         leftTooFewOut = tooFewOut;
     }
@@ -79,7 +81,8 @@ public final class PersistedEpoch {
     /**
      * Returns whether the epoch after {@code ended} may begin.
      *
-     * @param tooFewOut whether it would leave out too few pods for another leader's epoch
+     * @param tooFewOut whether the new epoch would leave out fewer than {@code minMembers} pods, so that another leader
+     *     could form no epoch from them
      */
     boolean mayBegin(EpochState ended, long burntNanos, boolean tooFewOut, long nowNanos) {
         // When the API server has stored another group's status since the burn, it works, and this burn only waits its
@@ -88,7 +91,10 @@ public final class PersistedEpoch {
         return matches(ended) || burnIsQueued || (isOverdue(nowNanos) && tooFewOut);
     }
 
-    /** Returns whether agents may receive the current epoch. */
+    /**
+     * Returns whether agents may receive the current epoch. Its number must be stored first, unless the write is
+     * overdue and the epoch left out fewer than {@code minMembers} pods.
+     */
     boolean maySend(long epoch, long nowNanos) {
         return includes(epoch) || (isOverdue(nowNanos) && leftTooFewOut);
     }

@@ -48,11 +48,12 @@ final class TakeoverWait {
     }
 
     /**
-     * Ends the wait if all agents have connected or the time is over, and returns whether it has ended.
+     * Ends the wait if all agents have connected or the time is over, and returns whether it has ended. A group that
+     * has never had an epoch has no members to restore, and does not wait.
      *
      * <p>When the stored epoch is under way, only its agents know what has become of it. The time then counts only from
      * the arrival of an agent that knows the group, or of most agents. Otherwise a new pod could be let in while the
-     * members are out of contact; they would not know it, so it would find itself isolated and end the epoch.
+     * members are out of contact; they would not know the new pod, so it would find itself isolated and end the epoch.
      *
      * @param life the stored epoch and its state
      * @param candidates the UIDs of the pods that could be members

@@ -26,14 +26,15 @@ import java.util.stream.Stream;
  * cause:
  *
  * <ol>
- *   <li>a process that was killed by a signal, unless its pod had just been lost (deleted, evicted, failed, or declared
- *       failed by its peers);
+ *   <li>a process that was killed by a signal, at most 5 s after the first failure of a command, unless its pod had
+ *       just been lost (deleted, evicted, failed, or declared failed by its peers);
  *   <li>a pod that was lost shortly before the first command failed;
  *   <li>a member that the Fusebox agents in the pods still reported as hung when a rank that waited for it failed;
  *   <li>a process that ended, and is no victim;
  *   <li>a pod whose loss the operator saw just after the first command failed;
  *   <li>the pod to which the addresses in the victims' errors lead;
- *   <li>a pod that was lost earlier in the epoch, or up to 30 s later without having reported the epoch's end.
+ *   <li>a pod that was lost at any earlier time in the epoch, or one that has not reported the epoch's end and was lost
+ *       up to 30 s after the first command failed.
  * </ol>
  *
  * <p>Otherwise the cause is unclear. docs/reference/incidents.md has these rules as a table.
@@ -160,7 +161,7 @@ final class CauseRule {
         return afterNanos >= -GRACE_NANOS && afterNanos <= LATE_LOSS_NANOS;
     }
 
-    /** Of the losses that count, takes that of the pod which the victims' errors name, or else the earliest. */
+    /** Chooses among the matching losses: that of the pod which the victims' errors name, or else the earliest. */
     private Optional<Finding> lostPod(Predicate<PodLoss> counts) {
         return losses.stream()
                 .filter(counts)
@@ -251,7 +252,7 @@ final class CauseRule {
                         unclear(earliest, false, first(other -> !other.uid().equals(earliest.uid()))));
     }
 
-    /** When several commands have raised the same exception, all of their pods are at fault, not only the first. */
+    /** Names the command as the cause. All pods whose commands have raised the same exception are at fault too. */
     private Finding ofCommand(CommandReport failed) {
         List<String> atFault = Stream.concat(Stream.of(failed), reports.stream().filter(failed::raisedSameAs))
                 .map(CommandReport::uid)

@@ -40,7 +40,7 @@ public final class AgentStates {
     /** Maximum number of member reports kept per agent, over all its groups. */
     static final int MAX_MEMBERS = 4_096;
 
-    /** A higher epoch comes from a broken agent. It is ignored, because counting on could exceed the CRD's limit. */
+    /** An epoch above this comes from a broken agent, and is ignored, as its successors may exceed the CRD's limit. */
     private static final long MAX_ADOPTED_EPOCH = 1L << 52;
 
     /** The size of the largest report that {@link #shared} keeps. */
@@ -91,7 +91,7 @@ public final class AgentStates {
         boolean ringSeeds;
         String version = "";
         Set<String> refusedGroups = Set.of();
-        /** The pod's IP on the API server when the agent attached. */
+        /** The pod's IP on the API server at the first call of {@link #address} after the hello. */
         Optional<String> addressAtHello = Optional.empty();
 
         final Map<String, GroupReport> groups = new BoundedMap<>(MAX_GROUPS);
@@ -171,7 +171,7 @@ public final class AgentStates {
 
     private record SubjectKey(String group, String subject) {}
 
-    /** Records that an agent attached, and replaces its state with that of the hello. */
+    /** Replaces an attaching agent's state with that of its hello. Ignores groups outside its pod's namespace. */
     public void attached(AgentHello hello, long nowNanos) {
         AgentState agent = agents.computeIfAbsent(hello.getMember(), uid -> new AgentState());
         attachedCount += agent.attached ? 0 : 1;
@@ -304,9 +304,8 @@ public final class AgentStates {
         boolean well =
                 report.getState() == MemberReport.State.HEALTHY || report.getState() == MemberReport.State.HAS_LEFT;
         if (well && report.getBlindObserversCount() == 0) {
-            // When a member is well, and none of the peers that watch it is unable to reach it (blind), its report is
-            // not stored, because older agents report every healthy member, which makes a million reports in a group of
-            // 1000.
+            // When a member is healthy or has left, and no peer that watches it is blind (unable to reach it), the
+            // report is not stored. Older agents report every healthy member: a million reports in a group of 1000.
             agent.ifPresent(a -> a.members.remove(about));
         } else {
             agent.ifPresent(a -> a.members.put(about, report));
@@ -316,9 +315,9 @@ public final class AgentStates {
 
     /**
      * Stores the agent's own statement about a member that it watches, the subject. A vote says that the subject cannot
-     * be reached, and replaces the previous vote; a vouch (it can be reached) or a withdrawal removes it. Returns false
-     * for a statement about another epoch, about the agent itself, or in the name of another agent, because only the
-     * stream identifies the reporter.
+     * be reached, and replaces the previous vote; a vouch (it can be reached) or a withdrawal removes it. Loss votes,
+     * which say only that most heartbeats are lost, are not stored. Returns false for a statement about another epoch,
+     * about the agent itself, or in the name of another agent, because only the stream identifies the reporter.
      */
     public boolean report(String uid, Evidence evidence) {
         Optional<AgentState> agent = agent(uid)
@@ -444,7 +443,7 @@ public final class AgentStates {
         return agent(uid).map(a -> a.epochOf(group)).orElse(0L);
     }
 
-    /** Returns the highest epoch that these agents report in the group; 0 if they report none. */
+    /** Returns the highest epoch up to {@link #MAX_ADOPTED_EPOCH} that these agents report in the group, or 0. */
     public long newestEpoch(Set<String> uids, String group) {
         return uids.stream()
                 .mapToLong(uid -> epochOf(uid, group))
@@ -453,7 +452,7 @@ public final class AgentStates {
                 .orElse(0);
     }
 
-    /** Forgets a deleted group. Returns its highest epoch or 0, from which a new group of that name counts on. */
+    /** Forgets a deleted group. Returns its highest epoch or 0; a new group of that name starts above it. */
     public long forgetGroup(String group) {
         long highest = 0;
         for (AgentState agent : agents.values()) {

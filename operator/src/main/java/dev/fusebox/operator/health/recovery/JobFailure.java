@@ -15,6 +15,8 @@ import java.util.stream.Collectors;
  *
  * @param attempts the job's record, which ends with {@code attempt}
  * @param pods the job's live pods
+ * @param culprit the pod whose command failed first; empty if no live pod is known as that
+ * @param suspect the pod that a new pod or another node might cure; not every failure with a culprit has one
  * @param requested whether the program has asked for the restart
  * @param userLimit the number of failures that the user allows with {@code --restarts} or {@code --give-up-after}; 0 if
  *     the user has set none
@@ -41,11 +43,14 @@ public record JobFailure(
     public record Culprit(PodFact pod, int exitCode, boolean mayHaveLeftovers) {}
 
     /**
-     * The pod that alone has caused the failure, in a way that a new pod or another node might cure. A failure has none
-     * if all pods failed, if the program ran out of memory, or once the pod has been replaced for it.
+     * The pod that alone has caused the failure, in a way that a new pod or another node might cure. A failure has no
+     * suspect if all pods failed, if the program ran out of memory, if the pod's command does not run under the
+     * supervisor {@code fusebox-run}, or once the failure has led to more than a restart of the commands, such as a new
+     * pod.
      *
      * @param nodeHasCondition whether its node has a condition that the spec lists as a fault in {@code nodeConditions}
-     * @param nodeIsClosed whether its node takes no new pods, while a node without a pod of the job does
+     * @param nodeIsClosed whether its node takes no new pods, while a worker node without a pod of the job does, so
+     *     that a replacement would land on another node
      */
     public record Suspect(PodFact pod, boolean nodeHasCondition, boolean nodeIsClosed) {}
 

@@ -17,6 +17,10 @@ import java.util.Optional;
  */
 record Obstacle(Rule<?, ?> rule, RunAdvice.Action action, String why, long seconds) {
 
+    /**
+     * Returns the message that tells the pod's waiting command what to do. Its exit code is, if possible, one after
+     * which the pod's workload allows a retry.
+     */
     RunAdvice order(PodFact pod) {
         return RunAdvice.newBuilder()
                 .setAction(action)
@@ -36,6 +40,7 @@ record Obstacle(Rule<?, ?> rule, RunAdvice.Action action, String why, long secon
         };
     }
 
+    /** Returns the record that this rule has matched, with its action in words, for the job as a whole. */
     Actions.Match match() {
         String words =
                 switch (action) {

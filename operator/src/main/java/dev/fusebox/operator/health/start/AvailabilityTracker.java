@@ -57,7 +57,8 @@ public final class AvailabilityTracker {
 
     /**
      * The most pods that have been ready at once. A recovery waits for no more than these to be ready, because some
-     * services keep their standby members unready.
+     * services keep their standby members unready. When a new leader inherits a pod's failure, the earlier number is
+     * unknown, so there is no such limit.
      */
     private int mostReady;
 
@@ -100,14 +101,16 @@ public final class AvailabilityTracker {
         afterFailure |= trackStarts(now, spec) || newestFailure(incidents) > lastIncident;
         lastIncident = newestFailure(incidents);
 
+        // While fewer pods are ready than before the failure, a pod without a check is starting until it is ready.
         boolean recovers = afterFailure && ready < mostReady;
         // Fewer pods exist than are wanted, as when a StatefulSet creates each only once the last is ready.
         boolean oneByOne = selected.size() < Math.min(wanted.orElse(0), spec.minMembers());
         Map<String, Startup> startups = new HashMap<>();
         starts.forEach((uid, start) -> {
-            // An agent runs its checks only from the pod's first epoch on. Until then, the pod's readiness must show
-            // the end of its start. When the application is already connected to its agent, readiness is not awaited,
-            // because the application may itself be waiting for the group.
+            // An agent runs its checks only from the pod's first epoch on. So when the group has a check, or its pods
+            // are created one by one, the pod's readiness must show the end of its start. When the application has
+            // passed a check or is connected to its agent, readiness is not awaited outside a recovery, because the
+            // application may itself be waiting for the group.
             boolean unchecked = oneByOne || spec.application().isPresent();
             boolean awaitsReadiness = recovers || (unchecked && !agents.applicationHealthy(uid));
             PodFact pod = Objects.requireNonNull(now.byUid().get(uid));

@@ -24,8 +24,9 @@ import java.util.function.Predicate;
  * probes show the operator whether a failure lasts, before it repairs the pod or lets it back into its group.
  *
  * <p>A failed member, the subject, is assigned to the members that reported it as unreachable, its voters, and to any
- * others whose probes the operator wants as evidence for a repair. An agent has one list of subjects for all its
- * groups, which is sent when it changes or the agent reconnects. Not thread-safe.
+ * others whose probes the operator wants as evidence for a repair. The names in this class call all of these members
+ * voters. An agent has one list of at most {@link Case#MAX_OPEN} subjects for all its groups, which is sent when it
+ * changes or the agent reconnects. Not thread-safe.
  */
 public final class ProbeAssignments {
     private final Map<String, CaseWatch> sent = new HashMap<>();

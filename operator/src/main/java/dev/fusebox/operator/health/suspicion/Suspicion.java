@@ -19,7 +19,8 @@ import java.util.List;
  *     failure detector, which grows while heartbeats are overdue
  * @param uncorroborated whether every agent that reports the verdict says that it rests on fewer than two votes, which
  *     is enough to stop the job, but not to repair the pod
- * @param standing the current votes, each reported by the observer that cast it
+ * @param standing the votes against the member that have not been withdrawn, each as reported by the observer that cast
+ *     it
  */
 public record Suspicion(
         String uid,
