@@ -37,8 +37,9 @@ record Consequence(Outcome outcome, String follows, String improve) {
     }
 
     /**
-     * Returns this consequence followed by a later one. The later outcome counts, unless it is only that the status
-     * reports the fault. The later suggestion counts, unless it is empty.
+     * Returns this consequence followed by a later one. The result has the later outcome, except when that is
+     * {@code REPORT}, which only shows the fault and changes nothing for the job. It has the later {@code improve},
+     * unless that is empty.
      */
     Consequence then(Consequence later) {
         return new Consequence(

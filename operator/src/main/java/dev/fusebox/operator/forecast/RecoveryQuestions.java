@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Answers the questions that the forecast in {@code status.protection}, which tells users what each kind of fault would
- * do to their job, has about the job's recovery. It imagines a fault of the given pod, and asks the code that would
+ * Answers the forecast's questions about a job's recovery. The forecast, in {@code status.protection}, tells users what
+ * each kind of fault would do to their job. This record imagines a fault of the given pod, and asks the code that would
  * really decide, so that forecast and recovery cannot drift apart. Pure.
  */
 record RecoveryQuestions(PodFact pod) {
@@ -30,7 +30,8 @@ record RecoveryQuestions(PodFact pod) {
     }
 
     /**
-     * Returns whether the pod would be moved to another node if it crashed where the pod that it replaced had crashed.
+     * Returns whether the pod would be moved to another node after two crashes on its node: first one of the pod that
+     * it replaced, and then its own.
      */
     boolean leavesBadNode(Evictions evictions) {
         Attempt last = crash(2, Attempt.Suspect.of(pod));

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * @param key the group's {@code namespace/name}
  * @param generation the generation of the spec that was evaluated
  * @param epoch the number of the current epoch; 0 before the first
- * @param fuse whether that epoch is forming, intact or burnt
+ * @param fuse whether that epoch is forming, intact or burnt; none before the first, or if the operator has given it up
  * @param minMembers how many members an epoch needs
  * @param selected the live pods that the selector matches
  * @param roster the pod UIDs of the current epoch's members
@@ -58,7 +58,7 @@ import java.util.stream.Stream;
  * @param protection the forecast of what Fusebox would do after each kind of fault
  * @param fence which pods may run the job's command, and for how long, so that the operator's next leader starts no
  *     second copy of the job beside them
- * @param attempts the job's latest runs, from which the rules for recovery count repeated failures
+ * @param attempts the job's latest epochs and how each ended, from which the rules for recovery count repeated failures
  * @param availability the members whose applications are still starting, and how many pods the group lacks since a
  *     failure
  */
@@ -179,7 +179,10 @@ public record GroupState(
                 && availability.startups().isEmpty();
     }
 
-    /** Returns the number of roster members that are present, not missing or starting, and have no open case. */
+    /**
+     * Returns the number of roster members that are present, not missing or starting, and have no open case. When the
+     * fuse is none, the group has no epoch, so the number is 0.
+     */
     public int healthy() {
         return healthyMembers().size();
     }

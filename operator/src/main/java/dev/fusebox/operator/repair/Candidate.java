@@ -52,7 +52,8 @@ final class Candidate {
     /** Whether the planner has dropped this candidate. The worker's thread reads it. */
     private volatile boolean withdrawn;
     /**
-     * Whether {@code remediation.replace} calls for the action, with complete evidence. The worker's thread reads it.
+     * Whether the action removes a pod for a job's recovery ({@code remediation.replace}), and the rules for recovery
+     * have no reason left to delay it. The worker's thread reads it.
      */
     private volatile boolean removes;
 
@@ -97,7 +98,7 @@ final class Candidate {
 
     /**
      * Returns the work for the worker, if the action is allowed and its back-off is over. The worker gives that work up
-     * if the candidate is withdrawn, or the evidence for a removal stops being complete, before the request is sent.
+     * if the candidate is withdrawn, or {@link #removes} turns false, before the request is sent.
      */
     Optional<Job> job(long nowNanos) {
         boolean planned = removes;
@@ -121,7 +122,10 @@ final class Candidate {
         return isOpen() && !refused;
     }
 
-    /** Returns whether the action is done, or has no obstacle but one that passes by itself within a minute. */
+    /**
+     * Returns whether the action is done, or has no obstacle but one that passes by itself within a minute. After a dry
+     * run it returns false, because the action will not be carried out.
+     */
     boolean isComing() {
         return !is(Result.DRY_RUN)
                 && byRules.or(() -> byWorker.flatMap(Result::blockedBy))

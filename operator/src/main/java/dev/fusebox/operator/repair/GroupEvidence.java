@@ -42,7 +42,8 @@ final class GroupEvidence {
 
     /**
      * The running members that should be connected to the operator: all but the suspects whose agents report nothing.
-     * When too few of them are connected, the rules allow no repair.
+     * When under 60 % of them are connected, the fault may lie in the network to the operator instead of in a suspect,
+     * so the rules allow no repair.
      */
     final List<PodFact> others;
 
@@ -100,6 +101,7 @@ final class GroupEvidence {
         boolean credible = cluster.agents().connection(pod.uid()).isPresent()
                 || spec.remediation().actOnPeersOnly();
         boolean stale = cluster.stale().contains(pod.node());
+        // A missing member is absent from the epoch: it has never answered its peers in it.
         if (state.missing().stream().anyMatch(member -> member.uid().equals(pod.uid()))) {
             return stale || credible;
         }
@@ -190,6 +192,7 @@ final class GroupEvidence {
         if (stream.isEmpty()) {
             return SelfReport.NOTHING;
         }
+        // This member has not failed. It has a case only because fate RestartPods replaces the survivors of a burn.
         if (open.filter(Case::isOfFate).isPresent()) {
             return SelfReport.BURNT;
         }

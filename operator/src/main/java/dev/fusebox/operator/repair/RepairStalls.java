@@ -111,8 +111,8 @@ final class RepairStalls {
     }
 
     /**
-     * Returns a stall when the spec has a {@code nodeAction} that the administrator does not allow in the group's
-     * namespace. It is reported before any node has failed.
+     * Returns a stall when the mode is Enforce, and the spec has a {@code nodeAction} that the administrator does not
+     * allow in the group's namespace. It is reported before any node has failed.
      */
     private static Optional<Stall> ofNodeActions(GroupSpec spec, ClusterView cluster) {
         RemediationPolicy policy = spec.remediation();

@@ -9,7 +9,8 @@ import java.util.Optional;
  * its replacement can overwrite each other's checkpoints. Making sure that the old one has stopped is called fencing.
  *
  * <p>An answer is possible because {@code fusebox-run} kills the command by itself when its pod loses contact with the
- * other members. docs/develop/fence.md has the argument. No call changes an answer. Times are monotonic.
+ * other members. It does so within a known time, the sum of the timeout for detecting that loss and the command's grace
+ * period. docs/develop/fence.md has the details. The methods only read, and times are monotonic.
  */
 public interface Fence {
     /** Returns the time until which the pod's command may run. New evidence can move it either way. */

@@ -61,6 +61,7 @@ final class WorkingWitnesses {
         Optional<ReceivedBurn> burn = agentStates.burn(uid, epoch);
         Optional<GroupReport> report = agentStates.report(uid, epoch.getGroup(), epoch());
         boolean member = current.members().contains(uid);
+        // Revision 1 of the member list is the first one, so an agent that reports it has been a member from the start.
         if (!known.contains(uid)
                 && report.isPresent()
                 && ((member && !current.hasJoinedLate().test(uid))
@@ -116,7 +117,8 @@ final class WorkingWitnesses {
 
     /**
      * Returns whether a witness has ended the epoch, or has been in contact with the operator since the command's pod
-     * was dropped from it. The epoch must be over for that pod.
+     * was dropped from it. Only a witness counts whose heartbeats that pod still expected, because the pod would not
+     * miss any other. Call this only once the epoch has ended, or has dropped the pod.
      */
     boolean anyHasExcluded(Command command) {
         long fenceStartNanos = command.fenceStartNanos.orElseThrow();

@@ -15,8 +15,8 @@ import java.util.List;
 /**
  * The operator's record of a group's current epoch, which is one attempt of the group's pods to run together. An epoch
  * has a number, members, and a state that is called its fuse: forming while the members connect, intact while they
- * watch each other, and burnt once a failure has ended it (a burn). The operator learns of that state from the Fusebox
- * agent in each pod.
+ * watch each other, and burnt once a failure has ended it (a burn). Before the first epoch, and after the operator has
+ * given one up, the fuse is none. The operator learns of that state from the Fusebox agent in each pod.
  *
  * <p>This class holds that state and offers its transitions. Other classes, such as {@link EpochFormation} and
  * {@link EpochTakeover}, decide when a transition happens. Not thread-safe; time is an argument.
@@ -96,7 +96,10 @@ public final class CurrentEpoch {
         resumeAtBurn = spec.resume();
     }
 
-    /** Drops the epoch without recording a failure. The group has no fuse until its next epoch begins. */
+    /**
+     * Drops the epoch without recording a failure, as when no pod is meant to run, or a new leader cannot learn its
+     * members. The group has no fuse until its next epoch begins.
+     */
     void giveUp() {
         fuse = Fuse.NONE;
     }
@@ -153,7 +156,10 @@ public final class CurrentEpoch {
         return new EpochState(number, fuse);
     }
 
-    /** Returns the epoch's identity for messages to agents. Before the first epoch, it names epoch 1. */
+    /**
+     * Returns the epoch's identity for messages to agents. Before the first epoch, it names epoch 1, because the
+     * protocol's epochs start at 1.
+     */
     public GroupEpoch groupEpoch() {
         return GroupEpoch.newBuilder()
                 .setGroup(spec.key())
@@ -194,7 +200,7 @@ public final class CurrentEpoch {
 
     /**
      * Returns the job's size, for the account of the time that failures cost. That is the number of members, or of
-     * {@code pods} while no members are known, and 0 without pods.
+     * {@code pods} while no members are known. When {@code pods} is empty, it is 0 even if members are known.
      */
     public int size(List<PodFact> pods) {
         return (pods.isEmpty() || members.isEmpty() ? pods : members.uids()).size();

@@ -44,7 +44,9 @@ record FactBroadcast(GroupEpoch groupEpoch, Fuse fuse, Set<String> members, Agen
 
     /**
      * Returns the messages about these ended members. When a pod that the job needs has left as planned (a departure),
-     * the epoch must end. An agent that is too old to know that rule is told directly that the epoch is over.
+     * the epoch must end. An agent that is too old to know that rule is told directly that the epoch is over. That
+     * message concerns the supervisor {@code fusebox-run}, so it is left out if the agent is also too old to report on
+     * supervisors.
      */
     List<AgentPush> ofEnds(List<EndedMembers.End> ends) {
         List<AgentPush> pushes = new ArrayList<>();

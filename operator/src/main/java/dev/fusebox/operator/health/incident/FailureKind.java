@@ -69,8 +69,9 @@ enum FailureKind {
     }
 
     /**
-     * When the peers disagree, the pod is silent only if most of them got no answer from its kernel. They need not all
-     * agree, because a lossy link may let one attempt through. In a tie, the peers that got an answer decide.
+     * Classifies an unreachable pod. When the peers disagree, the pod is silent only if most of them got no answer from
+     * its kernel. They need not all agree, because a lossy link may let one attempt through. Otherwise the pod counts
+     * as killed if any peer was refused, and else as frozen if its kernel accepted a connection.
      */
     private static FailureKind ofSymptoms(Collection<LostContact.Symptom> symptoms) {
         int refused = Collections.frequency(symptoms, LostContact.Symptom.REFUSED);

@@ -18,7 +18,7 @@ import java.util.List;
  * @param name the pod's name
  * @param node the pod's node
  * @param verdict the kind of failure as the status names it, such as {@code Unreachable}
- * @param votes how many members voted against the member
+ * @param votes how many members had voted against the member when the case opened
  * @param observers how many members watch it
  * @param levelMilli the highest value of the observers' phi accrual failure detectors, in thousandths. It grows while
  *     the member's heartbeats are overdue
@@ -27,7 +27,8 @@ import java.util.List;
  * @param since the same by the wall clock, for display
  * @param uncorroborated whether fewer than two members that are not suspected themselves voted for the verdict. Such a
  *     verdict ends the epoch, but is too weak for a repair
- * @param voters the current votes, each reported by the observer that cast it
+ * @param voters the votes so far, also those that arrived after the case opened, each reported by the observer that
+ *     cast it
  */
 public record Case(
         String uid,

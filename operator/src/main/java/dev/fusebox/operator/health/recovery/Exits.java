@@ -40,7 +40,10 @@ public record Exits(
      */
     private static final long LEAD_SECONDS = 30;
 
-    /** A command waits this long for the status to store that it may run on. After that time it exits instead. */
+    /**
+     * A command waits this long for the status to store that it may run on, which a new leader must know. After that
+     * time it exits instead.
+     */
     private static final long STORE_SECONDS = 30;
 
     /**
@@ -62,8 +65,11 @@ public record Exits(
      * commands have already followed an earlier hand-over for it, which may have been another leader's.
      */
     static Optional<Exits> afterFailure(HandOver handOver, JobFailure failure, Observation seen) {
+        // When the user has set a limit of failures (--restarts or --give-up-after), the cause never exits alone.
         boolean mayBeAlone = handOver.manner() == HandOver.Manner.CAUSE_MAY_EXIT_ALONE && failure.userLimit() == 0;
         Optional<PodFact> culprit = failure.culprit().map(JobFailure.Culprit::pod);
+        // A supervisor for which hasRun holds has yet to exit. When an earlier hand-over may have ended the cause
+        // alone, the victims' supervisors are still there, so only the cause shows whether it was followed.
         boolean onlyCauseCounts = mayBeAlone
                 && seen.failure().exitCode() > 0
                 && failure.attempts().tries().handOvers() > 0;
@@ -128,6 +134,7 @@ public record Exits(
                 .build());
     }
 
+    /** Returns whether the hand-over applies to the pod's supervisor, and that supervisor has not exited yet. */
     private boolean concerns(PodFact pod, Observation seen) {
         return unstarted.containsKey(pod.uid())
                 || (seen.commands().hasRun(pod) && only.stream().allMatch(pod.uid()::equals));

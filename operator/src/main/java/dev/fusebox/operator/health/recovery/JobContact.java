@@ -20,7 +20,7 @@ import java.util.Optional;
  *
  * @param verdicts which pods their peers have declared failed
  * @param heard the live pods whose agents report to the operator
- * @param hearsTooFew whether the heard pods are fewer than half of the started ones
+ * @param hearsTooFew whether the heard pods are fewer than half of the live pods whose agents have started
  * @param mostAreSilent whether more than half of the pods are silent. It takes at least three, because one broken link
  *     between two pods makes both silent
  * @param repairs the group's recent repairs
@@ -38,7 +38,7 @@ record JobContact(
     /** A pod must fail its peers' probes for this long, so that a short fault of the network replaces nothing. */
     private static final long SILENCE_SECONDS = 30;
 
-    /** Takes the pods whose agents have started. */
+    /** Builds the snapshot. {@code started} has the pods whose agents have started, and only they are counted. */
     static JobContact of(
             Observation seen, Attempts attempts, Agents.Verdicts verdicts, Silences silences, List<PodFact> started) {
         List<PodFact> live = started.stream().filter(PodFact::live).toList();
@@ -66,11 +66,15 @@ record JobContact(
         if (!pod.live() || (isPoweredOff(pod) && !heardNow)) {
             return true;
         }
+        // A pod that the operator and its peers reach holds up only a job that has to restart, and only if its Node is
+        // deleted, or its kubelet has yet to start its supervisor, fusebox-run, which has ended or not reported.
         if (heardNow && !silences.isSilent(pod)) {
             Supervisor supervisor = seen.commands().state(pod);
             boolean needsKubelet = supervisor == Supervisor.EXPECTED || supervisor == Supervisor.ENDED;
             return !seen.isIntact() && (needsKubelet || hasLostItsNodeObject(pod));
         }
+        // A pod that is out of contact holds up any restart. An intact epoch has gone on without it if the pod is
+        // declared failed or is outside that epoch, and also does not run or has stayed silent.
         boolean leftOut =
                 verdicts.accused().contains(pod.uid()) || !seen.agents().isInEpoch(pod);
         return !seen.isIntact() || (leftOut && (!pod.running() || hasStayedSilent(pod)));
@@ -88,7 +92,10 @@ record JobContact(
         return seen.nodes().state(pod.node()) == NodeState.OFF;
     }
 
-    /** When the operator knows no Node at all, it does not watch them, so none counts as deleted. */
+    /**
+     * Returns whether the pod's Node is deleted. When the operator knows no Node at all, it does not watch Nodes, so
+     * none counts as deleted.
+     */
     boolean hasLostItsNodeObject(PodFact pod) {
         return seen.nodes().named(pod.node()).isEmpty() && !seen.nodes().all().isEmpty();
     }

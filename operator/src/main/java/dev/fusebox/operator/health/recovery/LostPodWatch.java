@@ -20,7 +20,7 @@ import java.util.function.Function;
  * @param confirmed by UID, why each pod is lost for which the evidence is complete. The reason is kept while the
  *     evicted pod terminates, so that it can still be deleted by force
  * @param agentsUnreachable runs while so many of the pods' Fusebox agents are out of reach that no single pod can be
- *     called lost
+ *     called lost. When that lasts, the condition Stalled tells the user
  */
 record LostPodWatch(Silences silences, Map<String, Ground> confirmed, Stopwatch agentsUnreachable) {
     static final LostPodWatch IDLE = new LostPodWatch(Silences.NONE, Map.of(), Stopwatch.STOPPED);
@@ -29,9 +29,9 @@ record LostPodWatch(Silences silences, Map<String, Ground> confirmed, Stopwatch 
     record Result(LostPodWatch next, List<Replacement> lost) {}
 
     /**
-     * Asks the rules about each pod that is on a node and has not ended, also if it terminates. Nothing is lost if the
-     * spec allows no replacements or leaves the restart to a person, or if no command runs under {@code fusebox-run},
-     * which would restart it.
+     * Asks the rules ({@code rows}) about each pod that is on a node and has not ended, also if it terminates. Nothing
+     * is lost if the spec allows no replacements or leaves the restart to a person, or if no command runs under
+     * {@code fusebox-run}, which would restart it.
      */
     Result search(
             Observation seen, Attempts attempts, Function<LostPodRule.Candidate, Optional<LostPodRule.Loss>> rows) {
@@ -74,6 +74,8 @@ record LostPodWatch(Silences silences, Map<String, Ground> confirmed, Stopwatch 
                         }
                     });
         }
+        // When no agent has started and containers keep exiting, there are no agents to count, but all are out of
+        // reach.
         boolean agentsCrash = started.isEmpty()
                 && pods.stream().anyMatch(pod -> pod.containers().comingBack().isPresent());
         Stopwatch unreachable =
@@ -92,9 +94,9 @@ record LostPodWatch(Silences silences, Map<String, Ground> confirmed, Stopwatch 
     }
 
     /**
-     * Adds the lost pods that have been evicted from live nodes to the job's record, so that a second loss on the same
-     * node shows that node to be bad. Only a few are added, because many pods that are lost together would push the
-     * job's earlier runs out of the record, whose length is limited.
+     * Adds the lost pods that have been evicted from live nodes to the job's record of attempts to run, so that a
+     * second loss on the same node shows that node to be bad. Only a few are added, because many pods that are lost
+     * together would push the job's earlier attempts out of the record, whose length is limited.
      */
     static Attempts withEvicted(Attempts attempts, List<Replacement> lost) {
         List<Attempt> evicted = lost.stream()

@@ -15,10 +15,11 @@ import java.util.function.Predicate;
  * Finds out when a job's pods can never start together, so that their commands do not wait for ever. The label
  * {@code fusebox.dev/run} wraps each pod's command, and makes it wait until the operator begins an epoch: a common
  * start of enough pods (members) of the group. Each constant is one rule (row) of the {@link RecoveryTable}. The first
- * that matches wins, and its order replaces any other for the commands.
+ * that matches wins, and the commands then get its order instead of any other order of the table.
  *
  * <p>Commands <em>step aside</em> if they can: they run as they would without Fusebox. Commands that get their ranks
- * (their numbers within the job) from Fusebox cannot, because each would take itself for rank 0.
+ * (their numbers within the job) from Fusebox cannot, because each would take itself for rank 0. Where a rule lets
+ * commands step aside if they can, such commands keep waiting, unless the rule says that they exit.
  */
 enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
     /**
@@ -39,8 +40,8 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
     },
 
     /**
-     * When the command of one member has stepped aside, the others follow at once. Otherwise its program would wait for
-     * theirs, while they wait for it to join an epoch.
+     * When the command of one member has stepped aside, the others follow at once if they can. Otherwise its program
+     * would wait for theirs, while they wait for it to join an epoch.
      */
     MEMBER_STEPPED_ASIDE {
         @Override
@@ -85,6 +86,7 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
                         long succeeded = pods.all().stream()
                                 .filter(PodFact::hasSucceeded)
                                 .count();
+                        // A pod that has succeeded gets no successor, so only the rest of the workload can join.
                         return rules.state() == WorkloadState.SHRUNK
                                 || (succeeded > 0 && rules.size() - succeeded < pods.minMembers());
                     })
@@ -111,13 +113,15 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
 
     /**
      * When the controller creates further pods only after this one is ready, and its readiness probe needs the program,
-     * the command steps aside. Otherwise the command would wait for its peers, and they for the command. The probe
-     * first gets the time to pass, because one that needs no program holds up no pod.
+     * the command steps aside if it can. Otherwise the command would wait for its peers, and they for the command. The
+     * probe first gets the time to pass, because one that needs no program holds up no pod.
      */
     PEERS_WAIT_FOR_READINESS {
         @Override
         public Optional<Obstacle> match(Start start) {
             Observation seen = start.seen;
+            // When enough pods with an agent are running, the controller holds none back that the group needs. Once the
+            // group has had an epoch, it is enough that those pods exist.
             boolean hasRun = seen.epoch().number() > 0;
             if (!start.isGathering() || start.hasEnough(pod -> pod.injected() && (pod.running() || hasRun))) {
                 return Optional.empty();
@@ -141,9 +145,9 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
     },
 
     /**
-     * When the group is too small because a pod has no Fusebox agent container, the commands step aside. Otherwise they
-     * would wait for a member that cannot join. The pods of a StatefulSet do not count, because its rolling update
-     * brings their agents.
+     * When the group is too small because a pod has no Fusebox agent container, the commands step aside if they can.
+     * Otherwise they would wait for a member that cannot join. The pods of a StatefulSet do not count, because its
+     * rolling update brings their agents.
      */
     MEMBER_WITHOUT_AGENT {
         @Override
@@ -164,7 +168,7 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
     private static final long SETTLE_SECONDS = 10;
 
     /**
-     * A group whose last commands have all ended.
+     * The input of these rules: a group in which no command of an earlier epoch can still run.
      *
      * @param wrapped the live pods with a wrapped command; not empty
      */
@@ -177,6 +181,7 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
                     .findFirst();
         }
 
+        /** Returns whether the group waits for the members of its next epoch, and its workload has been read. */
         boolean isGathering() {
             return seen.isGathering() && workload().isPresent();
         }
@@ -196,11 +201,13 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
                     .anyMatch(WrappedCommand::needsRanks);
         }
 
+        /** Lets the commands step aside. While they need ranks, or the workload has not been read, they wait. */
         RunAdvice.Action asideIfPossible() {
             return needRanks() || workload().isEmpty() ? RunAdvice.Action.WAIT : RunAdvice.Action.STEP_ASIDE;
         }
     }
 
+    /** Returns an obstacle that takes effect once it has lasted for {@link #SETTLE_SECONDS}. */
     Obstacle settled(RunAdvice.Action action, String why) {
         return new Obstacle(this, action, why, SETTLE_SECONDS);
     }

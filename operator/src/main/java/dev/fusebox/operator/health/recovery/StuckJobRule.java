@@ -14,7 +14,8 @@ import java.util.Optional;
 enum StuckJobRule implements Rule<StuckJobRule.Job, List<Replacement>> {
     /**
      * When a job that used to make progress shows no sign of life after a restart in its old pods, all its pods are
-     * replaced, once. Otherwise it would wait for ever for a lock file that its last start has left in a container.
+     * replaced, once. Otherwise it would wait for ever for a lock file that its last start has left in a container. The
+     * pods stay if the spec leaves restarts to a person, or if their eviction would make the workload fail.
      */
     LIFELESS_RESTART {
         @Override
@@ -38,7 +39,8 @@ enum StuckJobRule implements Rule<StuckJobRule.Job, List<Replacement>> {
     /**
      * When a pod was replaced because it did not answer (it was lost), and the new pod is lost on the same live node
      * before it has run a command, the node is tainted, so that the next pod lands on another. Otherwise each new pod
-     * would land on a node whose pod network is broken.
+     * would land on a node whose pod network is broken. The rule does not apply if the eviction would make the workload
+     * fail, the pod is pinned to its node, or too many moves have not helped.
      */
     SECOND_POD_LOST_ON_NODE {
         @Override
