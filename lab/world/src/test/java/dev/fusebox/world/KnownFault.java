@@ -22,6 +22,8 @@ public enum KnownFault {
     EVICTS_WITHOUT_A_SPARE,
     /** One crash on a cordoned node brings an eviction, because a node that the job does not fit counts as room. */
     UNFIT_NODE_COUNTS_AS_ROOM,
+    /** Two broken GPUs within six hours raise the same error, so a job without steps is given up as if it had a bug. */
+    GPU_FAULTS_READ_ALIKE,
     /** Without an operator, agents still burn and end the commands, but nothing starts them again. */
     NO_RESTART_WITHOUT_OPERATOR,
     /** A new pod that cannot reach the operator waits for it, and so its controller never replaces it. */

@@ -2,6 +2,7 @@ package dev.fusebox.world.life;
 
 import static dev.fusebox.world.KnownFault.BROKEN_SPARE;
 import static dev.fusebox.world.KnownFault.EVICTS_WITHOUT_A_SPARE;
+import static dev.fusebox.world.KnownFault.GPU_FAULTS_READ_ALIKE;
 import static dev.fusebox.world.KnownFault.HANG_HAS_NO_SUSPECT;
 import static dev.fusebox.world.KnownFault.HANG_LIMIT_GROWS;
 import static dev.fusebox.world.KnownFault.JOB_BACKOFF;
@@ -69,11 +70,7 @@ class LivesTest {
                 "steps=no",
                 Map.ofEntries(
                         entry("no call after dead link", LINK_HAS_NO_SUSPECT),
-                        entry("cost of dead link", LINK_HAS_NO_SUSPECT),
-                        // A dead link comes 17 s before that crash.
-                        entry("no call after crash", LINK_HAS_NO_SUSPECT),
-                        entry("cost of GPU raises", BROKEN_SPARE),
-                        entry("no call after drain", BROKEN_SPARE),
+                        entry("no call after GPU raises", GPU_FAULTS_READ_ALIKE),
                         entry("no call after lost node", BROKEN_SPARE),
                         entry("cost of GPU hangs", HANG_HAS_NO_SUSPECT),
                         entry("no call after out of memory", THREE_RESTARTS),
