@@ -158,8 +158,8 @@ public record Attempts(List<String> owners, List<Entry> entries, Tries tries) {
 
     /**
      * Returns the failures that no remedy has cured so far, newest first: those of the streak, or those with the same
-     * error if they are more. When a job's runs vary in length, they can seem to get further and so end the streak. If
-     * only the streak counted, such a job would get a new pod at each failure.
+     * error if they are more. When a job's runs vary in length, they can seem to get further and so end the streak. With
+     * the streak, the record would forget that a new pod has been tried, and the job would get another at each failure.
      */
     List<Entry> uncured() {
         List<Entry> sameError = withSameError();

@@ -28,7 +28,7 @@ public record HandOver(Rule<?, ?> rule, Manner manner, String why) implements Re
          * Pods that still wait for their command's first start exit too, because they take up room that new pods need.
          */
         WAITERS_EXIT,
-        /** No command exits. Each goes on by itself, and Fusebox no longer restarts it. */
+        /** No command exits, because restarting all together may be what fails. Each goes on as without Fusebox. */
         ALL_RUN_ON
     }
 

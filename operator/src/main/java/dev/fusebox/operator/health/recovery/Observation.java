@@ -48,7 +48,7 @@ public record Observation(
      * work runs twice. That wait is the barrier. {@code fence} knows until when a command may run whose pod cannot be
      * asked.
      *
-     * @param commandsMayRun whether the group still waits for a command to end, or for a pod to start
+     * @param commandsMayRun whether a pod may still run a command, or has yet to report that it runs none
      * @param unkillable the names of the pods whose commands have survived SIGKILL
      */
     public record Barrier(boolean commandsMayRun, List<String> unkillable, Fence fence) {}
@@ -56,7 +56,7 @@ public record Observation(
     /**
      * The details of the failure that has ended the current epoch, beyond those that its {@link Attempt} stores.
      *
-     * @param podName the pod whose command caused it; empty if none is known
+     * @param podName the pod whose command failed first, also if all ranks have the fault; empty if none is known
      * @param exitCode that command's own; 0 if it did not exit by itself
      * @param killed whether a signal has killed one of its processes
      * @param requested whether the program has asked for the restart

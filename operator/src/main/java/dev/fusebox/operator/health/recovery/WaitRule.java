@@ -16,10 +16,11 @@ import java.util.Optional;
  */
 enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
     /**
-     * When a pod of the last run is still there, it may hold the room that a missing pod needs, or be the one that is
-     * cut off. New pods for all would mend that at once, so the job is handed over after two minutes, in two cases. In
-     * the first, the controller would recreate all pods, and could do so once more afterwards. In the second, one pod
-     * has been replaced twice and still does not answer, and the workload has a retry left for each pod.
+     * When a pod of the last run is still there, it may hold the room that a missing pod needs, or be unable to reach
+     * the new pods. New pods for all would mend that at once, so the job is handed over after two minutes, in two
+     * cases. In the first, the controller would recreate all pods, and this would not be its last restart, which the
+     * job needs for its next fault. In the second, one pod has been replaced twice and still does not answer, and the
+     * workload has a retry left for each pod.
      */
     NEW_PODS_MAY_HELP {
         @Override
