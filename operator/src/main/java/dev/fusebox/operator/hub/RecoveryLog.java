@@ -15,8 +15,12 @@ final class RecoveryLog {
     /** Takes a group that has just been evaluated, and the table's actions before that. */
     static void newMatches(GroupController group, Actions before) {
         Set<Actions.Match> known = Set.copyOf(before.matches());
+        // When all pods have ended, the last failure still matches a row, but an action on the whole job means nothing.
+        boolean hasPods =
+                group.state().filter(state -> !state.selected().isEmpty()).isPresent();
         group.recovery().actions().matches().stream()
-                .filter(match -> !known.contains(match))
+                .filter(match ->
+                        !known.contains(match) && (hasPods || !match.object().isEmpty()))
                 .forEach(match -> LOG.info(
                         "group={} epoch={} the recovery rule \"{}\" matches: {}",
                         group.spec().key(),
