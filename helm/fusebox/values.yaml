@@ -58,6 +58,10 @@ nodeActions:
   # Whether the operator shares the Leases in the namespace medik8s-leases with other operators that repair nodes. If
   # that namespace exists, set true, or no repair is made. If it does not, leave false, or the installation fails.
   sharedLeases: false
+  # Whether a node that pods have left after failures stays the scheduler's last choice, by a PreferNoSchedule taint that
+  # steers the pods of all tenants. It applies to unattended.namespaces too. With false, the operator removes these
+  # taints, and still records failures and closes bad nodes for a time.
+  avoidBadNodes: true
 
 identity:
   # Whether agents get certificates from the operator, which verifies their tokens, and use TLS with all peers that have

@@ -65,3 +65,8 @@ seccompProfile:
 {{- define "fusebox.groupsByLabel" -}}
 {{- if ne (toString (.Values.groupsByLabel).enabled) "false" }}true{{ end }}
 {{- end }}
+
+{{/* Not empty if bad nodes get a PreferNoSchedule taint. The value is absent after an upgrade with --reuse-values. */}}
+{{- define "fusebox.avoidsBadNodes" -}}
+{{- if ne (toString .Values.nodeActions.avoidBadNodes) "false" }}true{{ end }}
+{{- end }}

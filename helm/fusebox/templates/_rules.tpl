@@ -73,6 +73,10 @@
 - apiGroups: [""]
   resources: [pods/status]
   verbs: [patch]
+# A pod is not moved if its claim is bound to a volume on its node. rbac.yaml has the right to read that volume.
+- apiGroups: [""]
+  resources: [persistentvolumeclaims]
+  verbs: [get]
 {{- end }}
 
 {{/*

@@ -31,9 +31,10 @@ spec:
   - name: oldMark
     expression: "variables.oldAnnotations[?'fusebox.dev/cordoned-by'].orValue('')"
   validations:
-  - message: the operator may set and remove its own taint only, with the effect NoSchedule
+  {{- $effects := ternary (list "NoSchedule") (list "NoSchedule" "PreferNoSchedule") (empty (include "fusebox.avoidsBadNodes" .)) }}
+  - message: the operator may set and remove its own taint only, with the effect {{ join " or " $effects }}
     expression: >-
-      variables.taints.all(t, t.key == 'fusebox.dev/unreachable' && t.effect == 'NoSchedule' || variables.oldTaints.exists(o, o == t)) &&
+      variables.taints.all(t, t.key == 'fusebox.dev/unreachable' && t.effect in ['{{ join "', '" $effects }}'] || variables.oldTaints.exists(o, o == t)) &&
       variables.oldTaints.all(o, o.key == 'fusebox.dev/unreachable' || variables.taints.exists(t, t == o))
   - message: the operator may change its own annotations only
     expression: >-

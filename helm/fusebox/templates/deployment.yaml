@@ -63,6 +63,9 @@ spec:
         - --no-node-actions
         {{- end }}
         {{- end }}
+        {{- if not (include "fusebox.avoidsBadNodes" .) }}
+        - --no-avoid-bad-nodes
+        {{- end }}
         {{- if not .Values.leaderElection }}
         - --no-leader-election
         {{- end }}

@@ -51,6 +51,13 @@ rules:
   resources: [namespaces]
   resourceNames: [medik8s-leases]
   verbs: [get]` }}
+{{- if or (.Values.podActions).enabled (.Values.unattended).namespaces }}
+{{- $rules = print $rules `
+# A pod is not moved if one of its volumes exists only on its node.
+- apiGroups: [""]
+  resources: [persistentvolumes]
+  verbs: [get]` }}
+{{- end }}
 {{- include "fusebox.grant" (dict "root" $ "name" (printf "%s-node-facts" $name) "namespace" "" "rules" $rules) }}
 {{- $rules = `
 - apiGroups: [coordination.k8s.io]

@@ -123,6 +123,11 @@ public final class Main implements Callable<Integer> {
     private boolean noNodeActions;
 
     @Option(
+            names = "--no-avoid-bad-nodes",
+            description = "Give bad nodes no PreferNoSchedule taint, and remove those that exist.")
+    private boolean noAvoidBadNodes;
+
+    @Option(
             names = "--no-leader-election",
             description = "Lead without an election. Only for a single replica that may not use Leases.")
     private boolean noLeaderElection;
@@ -217,7 +222,8 @@ public final class Main implements Callable<Integer> {
                                 Set.copyOf(nodeActionNamespaces),
                                 Set.copyOf(unattendedNamespaces),
                                 !noPodActions,
-                                !noNodeActions),
+                                !noNodeActions,
+                                !noAvoidBadNodes),
                         moments,
                         orders -> liveness.timed(new RepairWorker(
                                 new KubernetesApi(client, namespace, instance, candidacy::holdsLease),

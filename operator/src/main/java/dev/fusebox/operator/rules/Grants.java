@@ -14,11 +14,25 @@ import java.util.Set;
  * @param unattendedNamespaces whose groups with remediation.replace may remove pods and taint nodes
  * @param podActions whether other groups may remove pods, as far as RBAC allows it
  * @param nodeActions whether other groups may act on nodes, as far as RBAC allows it
+ * @param avoidsBadNodes whether a node that pods have left may get a taint with the effect PreferNoSchedule
  */
 public record Grants(
-        Set<String> nodeActionNamespaces, Set<String> unattendedNamespaces, boolean podActions, boolean nodeActions) {
+        Set<String> nodeActionNamespaces,
+        Set<String> unattendedNamespaces,
+        boolean podActions,
+        boolean nodeActions,
+        boolean avoidsBadNodes) {
     /** Leaves every decision to RBAC. */
     public static final Grants DEFAULT = new Grants(Set.of(), Set.of(), true, true);
+
+    /** Creates grants under which bad nodes are avoided. */
+    public Grants(
+            Set<String> nodeActionNamespaces,
+            Set<String> unattendedNamespaces,
+            boolean podActions,
+            boolean nodeActions) {
+        this(nodeActionNamespaces, unattendedNamespaces, podActions, nodeActions, true);
+    }
 
     /** Returns whether the group needs the right to evict pods. {@code withFallback} counts restarts that become evictions. */
     public static boolean needsEviction(GroupSpec spec, boolean withFallback) {
