@@ -40,6 +40,7 @@ spec:
     podAction: Restart                       # None | Restart | Evict | Delete
     forceDelete: false                       # of pods on a dead node; docs/guides/repairs.md states the risk
     replace: false                           # lost pods and bad nodes, as under the profile unattended
+    maxSecondsWithoutProgress: 3300          # for which a job that has worked may keep failing, in every mode
     patienceSeconds: 30                      # for the kubelet to mend a pod first
     nodeAction: None                         # None | Cordon | Taint | RemediationTemplate
     # Goes with nodeAction RemediationTemplate, and with no other:

@@ -410,6 +410,15 @@ spec:
                     maximum: 1000.0
                     minimum: 0.0
                     type: "integer"
+                  maxSecondsWithoutProgress:
+                    description: "How long a job under fusebox-run that has worked\
+                      \ may keep failing without progress. Until then it restarts\
+                      \ with growing pauses, and after that Fusebox hands it over\
+                      \ to its controller. Applies in every mode. 60 to 604800 s;\
+                      \ 3300 if absent."
+                    maximum: 604800.0
+                    minimum: 60.0
+                    type: "integer"
                   maxUnhealthy:
                     anyOf:
                     - type: "integer"

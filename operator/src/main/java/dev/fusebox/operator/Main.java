@@ -11,7 +11,7 @@ import dev.fusebox.operator.ingest.AgentGateway;
 import dev.fusebox.operator.kubernetes.GroupReconciler;
 import dev.fusebox.operator.kubernetes.events.EventQueue;
 import dev.fusebox.operator.kubernetes.releases.DefinitionCheck;
-import dev.fusebox.operator.kubernetes.releases.ReplaceSupport;
+import dev.fusebox.operator.kubernetes.releases.FieldSupport;
 import dev.fusebox.operator.kubernetes.requests.ApiRequests;
 import dev.fusebox.operator.kubernetes.requests.ExitAnswers;
 import dev.fusebox.operator.kubernetes.requests.KubernetesApi;
@@ -301,10 +301,12 @@ public final class Main implements Callable<Integer> {
             GroupReconciler groups,
             EventQueue events,
             BooleanSupplier mayWrite) {
-        ReplaceSupport replace = new ReplaceSupport(client, System::nanoTime);
+        FieldSupport replace = FieldSupport.ofReplace(client, System::nanoTime);
+        FieldSupport progressLimit = FieldSupport.ofProgressLimit(client, System::nanoTime);
         GroupsByLabel.Environment environment = new GroupsByLabel.Environment(
                 !noGroupsByLabel,
-                namespace -> new ProfileGate(unattendedNamespaces.contains(namespace), replace::inAllReplicas),
+                namespace -> new ProfileGate(
+                        unattendedNamespaces.contains(namespace), replace::isKnown, progressLimit::isKnown),
                 ApiRequests.of(client),
                 events::offer,
                 loop.orElseThrow()::submit,

@@ -46,6 +46,12 @@ public final class RemediationSpec {
             "If true, a group under fusebox-run gets a new pod for each lost one, and leaves a node on which one pod keeps failing, whatever podAction and nodeAction say. In mode Enforce, a command is killed 30 s after its pod's last contact. Off if absent.")
     public Boolean replace;
 
+    @Min(60)
+    @Max(604_800)
+    @JsonPropertyDescription(
+            "How long a job under fusebox-run that has worked may keep failing without progress. Until then it restarts with growing pauses, and after that Fusebox hands it over to its controller. Applies in every mode. 60 to 604800 s; 3300 if absent.")
+    public Integer maxSecondsWithoutProgress;
+
     @Default("\"None\"")
     @JsonPropertyDescription(
             "The repair of a failed node. RemediationTemplate creates an object from remediationTemplate, for a fencing operator. Needs the chart's nodeActions.enabled.")

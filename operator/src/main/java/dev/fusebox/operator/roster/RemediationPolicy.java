@@ -11,6 +11,7 @@ import java.util.Set;
  * @param podAction the action allowed on a pod
  * @param forceDelete whether a pod that terminates on a dead node may be deleted by force; never with podAction NONE
  * @param replace whether lost pods are replaced and bad nodes are left, whatever podAction and nodeAction say
+ * @param maxSecondsWithoutProgress how long a job that has worked may keep failing without progress, in every mode
  * @param patienceSeconds how long the kubelet gets to recover a pod first
  * @param nodeAction the action allowed on a node
  * @param template the {@code RemediationTemplate} to instantiate, {@code apiVersion/kind/name}; empty unless nodeAction
@@ -32,6 +33,7 @@ public record RemediationPolicy(
         PodAction podAction,
         boolean forceDelete,
         boolean replace,
+        int maxSecondsWithoutProgress,
         int patienceSeconds,
         NodeAction nodeAction,
         String template,
@@ -52,6 +54,7 @@ public record RemediationPolicy(
             PodAction.RESTART,
             false,
             false,
+            3_300,
             30,
             NodeAction.NONE,
             "",

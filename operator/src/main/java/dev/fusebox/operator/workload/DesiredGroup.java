@@ -73,9 +73,12 @@ record DesiredGroup(Workload workload, Owner owner, Membership membership, boole
                     .ifPresent(state -> before.put(Unattended.ANNOTATION, state));
             Optional.ofNullable(group.annotations().get(Retention.KEEP_SECONDS))
                     .ifPresent(seconds -> before.put(Retention.KEEP_SECONDS, seconds));
-            // The definition of release 0.3.0 drops these fields during a rollback.
+            // An older definition drops these fields during a rollback.
             if (!group.hasReplaceField() && applied.path("remediation") instanceof ObjectNode remediation) {
                 remediation.remove("replace");
+            }
+            if (!group.hasProgressLimit() && applied.path("remediation") instanceof ObjectNode remediation) {
+                remediation.remove(Profile.PROGRESS_LIMIT);
             }
             if (!group.hasLifelessField() && applied.at("/detection/hang") instanceof ObjectNode hang) {
                 hang.remove(Profile.LIFELESS);

@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param collectable whether it has an owner reference, so that the garbage collector may delete it
  * @param hasReplaceField whether remediation.replace is set, to either value
  * @param hasLifelessField whether detection.hang.burnWhenLifelessAfterSeconds is set, to any value
+ * @param hasProgressLimit whether remediation.maxSecondsWithoutProgress is set
  */
 public record ExistingGroup(
         String name,
@@ -31,7 +32,8 @@ public record ExistingGroup(
         boolean collectable,
         boolean paused,
         boolean hasReplaceField,
-        boolean hasLifelessField) {
+        boolean hasLifelessField,
+        boolean hasProgressLimit) {
     static final String PROFILE = "fusebox.dev/profile";
     static final String OWNER = "fusebox.dev/owner";
     static final String APPLIED = "fusebox.dev/applied";
@@ -63,6 +65,9 @@ public record ExistingGroup(
                 spec.map(s -> s.detection)
                         .map(d -> d.hang)
                         .map(h -> h.burnWhenLifelessAfterSeconds)
+                        .isPresent(),
+                spec.map(s -> s.remediation)
+                        .map(r -> r.maxSecondsWithoutProgress)
                         .isPresent());
     }
 

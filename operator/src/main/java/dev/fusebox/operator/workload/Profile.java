@@ -18,6 +18,7 @@ public record Profile(JsonNode spec, Unattended unattended) {
     static final String UNATTENDED = "unattended";
 
     static final String LIFELESS = "burnWhenLifelessAfterSeconds";
+    static final String PROGRESS_LIMIT = "maxSecondsWithoutProgress";
 
     /** A job that fails on Friday evening can still be looked into on Monday. */
     private static final int UNATTENDED_KEEP_SECONDS = 3 * 24 * 60 * 60;
@@ -34,6 +35,16 @@ public record Profile(JsonNode spec, Unattended unattended) {
 
     Profile withheld(Unattended why) {
         return new Profile(spec, why);
+    }
+
+    boolean hasProgressLimit() {
+        return spec.path("remediation").has(PROGRESS_LIMIT);
+    }
+
+    Profile withoutProgressLimit() {
+        JsonNode rest = spec.deepCopy();
+        rest.withObjectProperty("remediation").remove(PROGRESS_LIMIT);
+        return new Profile(rest, unattended);
     }
 
     List<String> groupBy() {
@@ -76,8 +87,9 @@ public record Profile(JsonNode spec, Unattended unattended) {
         merge(spec.deepCopy(), settings);
         boolean withheld = unattended.whyWithheld().isPresent();
         if (withheld && isBasedOn(UNATTENDED)) {
-            // Without the inherited fields, its own would select other repairs than its author meant.
-            settings.remove("remediation");
+            // Without the inherited fields, its own would select other repairs than its author meant. The limit selects
+            // none.
+            settings.withObjectProperty("remediation").retain(PROGRESS_LIMIT);
         } else if (withheld || !asksForReplacements()) {
             settings.withObjectProperty("remediation").remove("replace");
         }

@@ -6,14 +6,25 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Withholds the replacements that a profile asks for, until administrator and operator are ready for them.
+ * Withholds the replacements and new fields that a profile asks for, until administrator and operator are ready for them.
  *
  * @param granted whether the chart's unattended.namespaces names the namespace
  * @param replicasKnowReplace whether all replicas of the operator know remediation.replace; empty if that is unknown
+ * @param progressLimitIsKnown whether they and the definition know remediation.maxSecondsWithoutProgress; empty likewise
  */
-public record ProfileGate(boolean granted, Supplier<Optional<Boolean>> replicasKnowReplace) {
+public record ProfileGate(
+        boolean granted,
+        Supplier<Optional<Boolean>> replicasKnowReplace,
+        Supplier<Optional<Boolean>> progressLimitIsKnown) {
     /** Returns the profile as it applies to a workload with these groups. A failed request changes no group. */
     Profile apply(Profile profile, List<ExistingGroup> groups) {
+        boolean limitMustWait = profile.hasProgressLimit()
+                && !progressLimitIsKnown.get().orElseGet(() -> groups.stream()
+                        .anyMatch(ExistingGroup::hasProgressLimit));
+        return gateReplacements(limitMustWait ? profile.withoutProgressLimit() : profile, groups);
+    }
+
+    private Profile gateReplacements(Profile profile, List<ExistingGroup> groups) {
         if (profile.unattended() == Unattended.ACTIVE && !granted) {
             return profile.withheld(Unattended.NOT_GRANTED);
         }

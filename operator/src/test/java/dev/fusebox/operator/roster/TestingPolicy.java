@@ -17,6 +17,7 @@ public final class TestingPolicy {
     private int restartDelayMilliseconds;
     private boolean forceDelete;
     private boolean replace;
+    private int maxSecondsWithoutProgress = RemediationPolicy.DEFAULT.maxSecondsWithoutProgress();
     private Unattended unattended = Unattended.NOT_ASKED;
     private boolean actOnPeersOnly;
     private int maxActions = RemediationPolicy.DEFAULT.maxActions();
@@ -40,6 +41,11 @@ public final class TestingPolicy {
 
     public TestingPolicy replace() {
         replace = true;
+        return this;
+    }
+
+    public TestingPolicy maxSecondsWithoutProgress(int seconds) {
+        maxSecondsWithoutProgress = seconds;
         return this;
     }
 
@@ -110,6 +116,7 @@ public final class TestingPolicy {
                 podAction,
                 forceDelete,
                 replace,
+                maxSecondsWithoutProgress,
                 patienceSeconds,
                 nodeAction,
                 template,

@@ -60,7 +60,10 @@ final class LabelledWorkload {
         NamespaceView view = new NamespaceView(
                 List.of(WorkloadPod.of(pod, PodReader.fact(pod)).orElseThrow()), List.of());
         Workload workload = new WorkloadFinder(
-                        view, Read.Absent::new, Read.Absent::new, new ProfileGate(true, () -> Optional.of(true)))
+                        view,
+                        Read.Absent::new,
+                        Read.Absent::new,
+                        new ProfileGate(true, () -> Optional.of(true), () -> Optional.of(true)))
                 .find()
                 .getFirst();
         JsonNode object = parse(objectJson);

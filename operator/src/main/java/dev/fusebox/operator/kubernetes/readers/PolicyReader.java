@@ -34,6 +34,7 @@ final class PolicyReader {
                 named(spec.podAction, standard.podAction()),
                 given(spec.forceDelete, standard.forceDelete()),
                 given(spec.replace, standard.replace()),
+                given(spec.maxSecondsWithoutProgress, standard.maxSecondsWithoutProgress()),
                 given(spec.patienceSeconds, standard.patienceSeconds()),
                 named(spec.nodeAction, standard.nodeAction()),
                 template(spec.remediationTemplate),

@@ -26,14 +26,18 @@ final class ServedSchema {
     /** Returns the written fields and values that the document lacks; none if it does not describe the status. */
     static List<String> missing(JsonNode openApi) {
         JsonNode status = openApi.at(STATUS);
-        Stream<String> ofSpec = Release.specPaths()
-                .filter(path -> openApi.at(GROUP + "/" + path.replace(".", "/properties/"))
-                        .isMissingNode());
+        Stream<String> ofSpec = Release.specPaths().filter(path -> lacks(openApi, path));
         return status.has("properties")
                 ? Stream.concat(ofSpec, missing("status", FailureGroupStatus.class, status))
                         .sorted()
                         .toList()
                 : List.of();
+    }
+
+    /** Returns whether the document describes the FailureGroup without the field at that path of the spec. */
+    static boolean lacks(JsonNode openApi, String path) {
+        return openApi.at(STATUS).has("properties")
+                && openApi.at(GROUP + "/" + path.replace(".", "/properties/")).isMissingNode();
     }
 
     private static Stream<String> missing(String path, Type type, JsonNode schema) {

@@ -2,6 +2,7 @@ package dev.fusebox.operator.kubernetes.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.api.v1alpha1.FenceStatus;
 import dev.fusebox.api.v1alpha1.HangStatus;
@@ -9,12 +10,14 @@ import dev.fusebox.api.v1alpha1.IncidentStatus;
 import dev.fusebox.api.v1alpha1.ProblemStatus;
 import dev.fusebox.api.v1alpha1.ProtectionStatus;
 import dev.fusebox.api.v1alpha1.RunTimeStatus;
+import dev.fusebox.operator.kubernetes.EmbeddedCluster;
 import dev.fusebox.operator.kubernetes.TestingApi;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.NamespacedKubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -210,20 +213,38 @@ class MixedReplicasTest {
     @CsvSource({"operator:0.3.0, 0.4.0, false", "operator:own-tag, 0.3.0, false", "operator:0.5.0, 0.5.0, true"})
     void replaceIsSupportedOnceNoOlderReplicaRuns(String image, String chart, boolean supported) throws IOException {
         AtomicLong nanos = new AtomicLong();
-        ReplaceSupport support = new ReplaceSupport(client, nanos::get);
+        FieldSupport support = FieldSupport.ofReplace(client, nanos::get);
         replica("a", "operator:0.4.0", "Running", "0.4.0");
         replica("b", image, "Running", chart);
-        assertThat(support.inAllReplicas()).contains(supported);
+        assertThat(support.isKnown()).contains(supported);
         replica("b", image, "Failed", chart);
-        assertThat(support.inAllReplicas()).as("from the previous answer").contains(supported);
+        assertThat(support.isKnown()).as("from the previous answer").contains(supported);
         nanos.addAndGet(10_000_000_000L);
-        assertThat(support.inAllReplicas()).contains(true);
+        assertThat(support.isKnown()).contains(true);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.5.0, true, false", "0.6.0, false, false", "0.6.0, true, true"})
+    void progressLimitNeedsAllReplicasAndTheDefinition(String other, boolean defined, boolean known)
+            throws IOException {
+        replica("a", "operator:0.6.0", "Running", "0.6.0");
+        replica("b", "operator:" + other, "Running", other);
+        ObjectNode schema = EmbeddedCluster.crd().withObject("/spec/versions/0/schema/openAPIV3Schema");
+        if (!defined) {
+            schema.withObject("/properties/spec/properties/remediation/properties")
+                    .remove("maxSecondsWithoutProgress");
+        }
+        Map<String, ?> components = Map.of("schemas", Map.of("dev.fusebox.v1alpha1.FailureGroup", schema));
+        api.put(ServedSchema.PATH, Serialization.asJson(Map.of("metadata", Map.of(), "components", components)));
+
+        assertThat(FieldSupport.ofProgressLimit(client, () -> 0).isKnown()).contains(known);
+        assertThat(DefinitionCheck.missing(client)).as("what holds up a start").isEmpty();
     }
 
     @Test
     void supportOfReplaceIsUnknownIfTheReplicasCannotBeListed() {
         api.close();
-        assertThat(new ReplaceSupport(client, () -> 0).inAllReplicas()).isEmpty();
+        assertThat(FieldSupport.ofReplace(client, () -> 0).isKnown()).isEmpty();
     }
 
     private static FailureGroupStatus withHistory() {

@@ -54,6 +54,7 @@ final class TestingNamespace implements ApiRequests {
     private final Map<String, RunRules> rules = new HashMap<>();
     final PodIndex index = new PodIndex();
     boolean granted;
+    Optional<Boolean> progressLimitIsKnown = Optional.of(true);
     Optional<Boolean> replicasKnowReplace = Optional.of(true);
     boolean leads = true;
     boolean podWatchWorks = true;
@@ -84,7 +85,7 @@ final class TestingNamespace implements ApiRequests {
                 () -> groupWatchWorks ? groups().stream() : Stream.empty(),
                 new GroupsByLabel.Environment(
                         enabled,
-                        namespace -> new ProfileGate(granted, () -> replicasKnowReplace),
+                        namespace -> new ProfileGate(granted, () -> replicasKnowReplace, () -> progressLimitIsKnown),
                         this,
                         (namespace, subject, event) -> events.add(
                                 event.reason() + " " + subject.kind() + "/" + subject.name() + ": " + event.message()),

@@ -132,6 +132,46 @@ class UnattendedProfileTest {
         assertThat(lifelessSeconds()).isEqualTo(120);
     }
 
+    @ParameterizedTest
+    @CsvSource({"training, true, OBSERVE", "unattended, true, ENFORCE", "unattended, false, OBSERVE"})
+    void profileThatSetsOnlyTheProgressLimitInheritsTheRest(String base, boolean granted, RemediationPolicy.Mode mode) {
+        ml.granted = granted;
+        workloads.customProfile("extends: " + base + ", remediation: {maxSecondsWithoutProgress: 7200}");
+        start(CUSTOM);
+
+        assertThat(policy().maxSecondsWithoutProgress()).isEqualTo(7_200);
+        assertThat(policy().mode()).isEqualTo(mode);
+    }
+
+    @Test
+    void progressLimitWaitsForTheUpgradeWhileReplacementsGoOn() {
+        ml.progressLimitIsKnown = Optional.of(false);
+        workloads.customProfile("extends: unattended, remediation: {maxSecondsWithoutProgress: 7200}");
+        start(CUSTOM);
+        ml.progressLimitIsKnown = Optional.empty();
+        ml.run(3);
+        assertThat(ml.group().getSpec().remediation.maxSecondsWithoutProgress).isNull();
+        assertThat(policy().maxSecondsWithoutProgress()).isEqualTo(3_300);
+        assertThat(policy().replace()).isTrue();
+
+        ml.progressLimitIsKnown = Optional.of(true);
+        ml.run(3);
+        ml.progressLimitIsKnown = Optional.empty();
+        ml.restartOperator(true);
+        ml.run(3);
+        assertThat(policy().maxSecondsWithoutProgress()).isEqualTo(7_200);
+    }
+
+    @Test
+    void progressLimitThatARollbackHasDroppedReturns() {
+        workloads.customProfile("extends: training, remediation: {maxSecondsWithoutProgress: 7200}");
+        start(CUSTOM);
+        ml.editGroup("spec: {remediation: {maxSecondsWithoutProgress: null}}");
+        ml.run(3);
+
+        assertThat(policy().maxSecondsWithoutProgress()).isEqualTo(7_200);
+    }
+
     private int lifelessSeconds() {
         return SpecReader.spec(ml.group()).detection().getHangBurnWhenLifelessAfterSeconds();
     }
