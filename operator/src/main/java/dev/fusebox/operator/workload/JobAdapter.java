@@ -9,12 +9,18 @@ import dev.fusebox.operator.roster.WorkloadState;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A Job, or the template of one. */
 record JobAdapter(JsonNode object) implements WorkloadAdapter {
     private static final int DEFAULT_BACKOFF_LIMIT = 6;
+
+    /** The Job's controller waits this long after a failed pod, and twice as long after each further one. */
+    private static final long FIRST_DELAY_SECONDS = 10;
+
+    private static final long LONGEST_DELAY_SECONDS = 600;
 
     /** A limit, and the reason with which the Job fails beyond it. That is empty if only one index is given up. */
     record Failure(String reason, ReplacementLimit limit) {}
@@ -102,6 +108,26 @@ record JobAdapter(JsonNode object) implements WorkloadAdapter {
     }
 
     @Override
+    public OptionalLong failuresSurvived(String role, String container) {
+        return failuresByFault(container)
+                .mapToLong(failure -> failure.limit().survived())
+                .min();
+    }
+
+    /**
+     * Without a limit for each index, all pods share one count, which a pod's success resets. The status shows that
+     * count only in part, because it omits the failures that the podFailurePolicy ignores.
+     */
+    @Override
+    public long delaySeconds(String role, String container, IndexFailures earlier) {
+        JsonNode status = object.path("status");
+        int lacking = status.path("active").asInt(Integer.MAX_VALUE) < pods().orElse(0) ? 1 : 0;
+        int shared = status.path("succeeded").asInt() > 0 ? 0 : spentRetries() - lacking;
+        int doublings = spec().has("backoffLimitPerIndex") ? earlier.all() : Math.max(0, shared);
+        return (long) Math.min(LONGEST_DELAY_SECONDS, Math.scalb((double) FIRST_DELAY_SECONDS, doublings));
+    }
+
+    @Override
     public int spentRetries() {
         return spec().has("backoffLimitPerIndex")
                 ? 0
@@ -118,12 +144,28 @@ record JobAdapter(JsonNode object) implements WorkloadAdapter {
         Stream<JsonNode> onLiveNode = ReplacementLimit.EXIT_CODES.stream()
                 .map(code -> firstRule(rule -> matchesDisruption(rule) || matchesExit(rule, container, code)));
         return Stream.concat(Stream.of(firstRule(JobAdapter::matchesDisruption)), onLiveNode)
-                .flatMap(rule -> switch (rule.path("action").asText()) {
-                    case "Ignore" -> Stream.<Failure>empty();
-                    case "FailJob" -> Stream.of(failure("PodFailurePolicy", 0, "matches a rule FailJob"));
-                    case "FailIndex" -> Stream.of(failure(reasonOfFailedIndex(), 0, "matches a rule FailIndex"));
-                    default -> countedFailures();
-                });
+                .flatMap(this::failuresUnder);
+    }
+
+    /**
+     * A pod that its node has refused has no exit code, so it matches no rule. Under restartPolicy OnFailure, the Job
+     * fails with the container restart that reaches backoffLimit.
+     */
+    Stream<Failure> failuresByFault(String container) {
+        if (spec().at("/template/spec/restartPolicy").asText().equals("OnFailure")) {
+            int restarts = spec().path("backoffLimit").asInt(DEFAULT_BACKOFF_LIMIT);
+            return Stream.of(failure("BackoffLimitExceeded", Math.max(0, restarts - 1), "counts against backoffLimit"));
+        }
+        return Stream.concat(countedFailures(), failuresUnder(ruleFor(container, ReplacementLimit.KILLED)));
+    }
+
+    private Stream<Failure> failuresUnder(JsonNode rule) {
+        return switch (rule.path("action").asText()) {
+            case "Ignore" -> Stream.empty();
+            case "FailJob" -> Stream.of(failure("PodFailurePolicy", 0, "matches a rule FailJob"));
+            case "FailIndex" -> Stream.of(failure(reasonOfFailedIndex(), 0, "matches a rule FailIndex"));
+            default -> countedFailures();
+        };
     }
 
     private Stream<Failure> countedFailures() {

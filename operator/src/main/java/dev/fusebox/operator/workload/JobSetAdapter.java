@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.operator.roster.WorkloadState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -113,11 +114,32 @@ record JobSetAdapter(JsonNode object) implements WorkloadAdapter {
 
     @Override
     public Stream<ReplacementLimit> replacementLimits(String role, String container) {
+        return job(role).failuresByReplacement(container).flatMap(failure -> limitsAfter(role, failure));
+    }
+
+    @Override
+    public OptionalLong failuresSurvived(String role, String container) {
         return job(role)
-                .failuresByReplacement(container)
-                .flatMap(failure -> failure.reason().isEmpty()
-                        ? Stream.of(failure.limit())
-                        : limitsAfter(actionsAfter(role, failure.reason()), failure.limit()));
+                .failuresByFault(container)
+                .flatMap(failure -> limitsAfter(role, failure))
+                .mapToLong(ReplacementLimit::survived)
+                .min();
+    }
+
+    /** When an eviction fails the Job, the JobSet creates new Jobs at once. The status of its Jobs is not read. */
+    @Override
+    public long delaySeconds(String role, String container, IndexFailures earlier) {
+        JobAdapter job = job(role);
+        return job.failuresByReplacement(container)
+                        .anyMatch(failure -> failure.limit().survived() == 0)
+                ? 0
+                : job.delaySeconds(role, container, earlier);
+    }
+
+    private Stream<ReplacementLimit> limitsAfter(String role, JobAdapter.Failure failure) {
+        return failure.reason().isEmpty()
+                ? Stream.of(failure.limit())
+                : limitsAfter(actionsAfter(role, failure.reason()), failure.limit());
     }
 
     private Stream<ReplacementLimit> limitsAfter(List<String> actions, ReplacementLimit ofJob) {

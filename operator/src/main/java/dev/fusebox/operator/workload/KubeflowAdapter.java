@@ -8,6 +8,7 @@ import dev.fusebox.operator.roster.LabelRequirement.Operator;
 import dev.fusebox.operator.roster.WorkloadState;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /** A job of Kubeflow's training operator or MPI operator. Its roles are its replica types, in lower case. */
@@ -70,6 +71,16 @@ record KubeflowAdapter(WorkloadKind kind, JsonNode object) implements WorkloadAd
         return object.at("/spec/runPolicy/backoffLimit").asInt(1) == 0
                 ? Stream.of(new ReplacementLimit(0, "Its runPolicy.backoffLimit allows no failed pod. Raise it."))
                 : Stream.empty();
+    }
+
+    /** The job fails with the container restart that reaches backoffLimit. */
+    @Override
+    public OptionalLong failuresSurvived(String role, String container) {
+        if (restartPolicy(role).equals("Never")) {
+            return OptionalLong.of(0);
+        }
+        JsonNode limit = object.at("/spec/runPolicy/backoffLimit");
+        return limit.isNumber() ? OptionalLong.of(Math.max(0, limit.asLong() - 1)) : OptionalLong.empty();
     }
 
     /** The workers' init container waits for the master's Service, which hides an unready pod. */

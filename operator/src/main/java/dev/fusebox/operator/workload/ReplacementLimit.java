@@ -9,6 +9,9 @@ import java.util.List;
  * @param why whole sentences that name the setting, and what the user can do
  */
 record ReplacementLimit(long survived, String why) {
+    /** The exit code of a container that is killed, as for its memory under cgroup v2. */
+    static final int KILLED = 137;
+
     /** Those of a container that the kubelet ends with SIGKILL or SIGTERM. */
-    static final List<Integer> EXIT_CODES = List.of(137, 143);
+    static final List<Integer> EXIT_CODES = List.of(KILLED, 143);
 }

@@ -2,8 +2,10 @@ package dev.fusebox.operator.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.operator.roster.NewPodRules;
+import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.operator.roster.RunRules.NoGroup;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +35,7 @@ record RulePlanner(Workload workload, NamespaceView view, WorkloadAdapter adapte
     Map<String, RunRules> rules(long seenNanos, Optional<String> problem) {
         long asideNanos =
                 seenNanos + (workload.key().kind() == WorkloadKind.OTHER ? UNKNOWN_KIND_NANOS : KNOWN_KIND_NANOS);
+        Optional<IndexFailures> ofLacking = failuresOfLackingPod();
         Map<Object, RunRules> alike = new HashMap<>();
         Map<String, RunRules> byPod = new HashMap<>();
         for (WorkloadPod pod : workload.pods()) {
@@ -43,8 +46,8 @@ record RulePlanner(Workload workload, NamespaceView view, WorkloadAdapter adapte
                     .ifPresent(command -> byPod.put(
                             pod.uid(),
                             alike.computeIfAbsent(
-                                    List.of(workload.roleOf(pod), command, view.groupsOf(pod)),
-                                    same -> ofRole(workload.roleOf(pod), command.container())
+                                    List.of(workload.roleOf(pod), command, view.groupsOf(pod), pod.earlier()),
+                                    same -> ofPod(pod, command.container(), ofLacking)
                                             .with(noGroup(pod, asideNanos)
                                                     .or(() ->
                                                             problem.map(why -> new NoGroup(why, Optional.empty())))))));
@@ -52,7 +55,21 @@ record RulePlanner(Workload workload, NamespaceView view, WorkloadAdapter adapte
         return byPod;
     }
 
-    private RunRules ofRole(String role, String container) {
+    /** Returns the longest history among the pods that have no successor yet; empty if no such pod is known. */
+    private Optional<IndexFailures> failuresOfLackingPod() {
+        Set<Owner> controllers =
+                workload.pods().stream().map(WorkloadPod::controller).collect(Collectors.toSet());
+        List<WorkloadPod> selected = view.selectedBy(membership.selector());
+        return selected.stream()
+                .filter(pod -> pod.ending() && controllers.contains(pod.controller()))
+                .map(WorkloadPod::earlier)
+                .max(Comparator.comparingInt(IndexFailures::all))
+                .filter(any -> selected.stream().filter(pod -> !pod.ending()).count() < membership.size());
+    }
+
+    private RunRules ofPod(WorkloadPod pod, String container, Optional<IndexFailures> ofLacking) {
+        String role = workload.roleOf(pod);
+        long spent = (long) adapter.spentRetries() + pod.earlier().counted();
         Set<Integer> fatal = IntStream.rangeClosed(1, 255)
                 .filter(code -> adapter.isFatal(role, container, code))
                 .boxed()
@@ -72,8 +89,13 @@ record RulePlanner(Workload workload, NamespaceView view, WorkloadAdapter adapte
                                 .mapToLong(limit -> limit.survived() - adapter.spentRetries())
                                 .min()
                                 .orElse(Long.MAX_VALUE),
+                        adapter.failuresSurvived(role, container).stream()
+                                .map(survived -> Math.max(0, survived - spent))
+                                .findFirst()
+                                .orElse(Long.MAX_VALUE),
                         adapter.hasSpareRestart(role),
-                        placement(adapter.roleSpec(role))));
+                        placement(adapter.roleSpec(role)),
+                        adapter.delaySeconds(role, container, ofLacking.orElse(pod.earlier()))));
     }
 
     private static NewPodRules.Placement placement(JsonNode roleSpec) {

@@ -6,6 +6,7 @@ import static dev.fusebox.operator.workload.WorkloadAdapter.named;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.operator.roster.WorkloadState;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -121,6 +122,16 @@ record VolcanoAdapter(JsonNode object) implements WorkloadAdapter {
                 .map(action -> ENDING_ACTIONS.contains(action)
                         ? new ReplacementLimit(0, "An evicted pod leads to " + action + ". Remove that policy.")
                         : new ReplacementLimit(retries, "Each " + action + " counts against maxRetry. Raise it."));
+    }
+
+    /** Without a policy that restarts something, a failed pod stays, and the group cannot form again. */
+    @Override
+    public OptionalLong failuresSurvived(String role, String container) {
+        if (restartsContainers(role)) {
+            return OptionalLong.empty();
+        }
+        int retries = Math.max(0, object.at("/spec/maxRetry").asInt(DEFAULT_MAX_RETRY) - 1);
+        return OptionalLong.of(allowsRetry(role) && !isFatal(role, container, ReplacementLimit.KILLED) ? retries : 0);
     }
 
     @Override

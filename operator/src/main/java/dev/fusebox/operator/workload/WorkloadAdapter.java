@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.fusebox.operator.roster.WorkloadState;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
@@ -46,6 +47,16 @@ interface WorkloadAdapter {
     /** Returns the limits against which the eviction or forced deletion of such a pod can count. */
     default Stream<ReplacementLimit> replacementLimits(String role, String container) {
         return Stream.empty();
+    }
+
+    /** Returns how many failed pods or killed containers a new run survives in the worst case; empty if any number. */
+    default OptionalLong failuresSurvived(String role, String container) {
+        return OptionalLong.empty();
+    }
+
+    /** Returns how long the controller waits at least before it replaces a pod with these predecessors. */
+    default long delaySeconds(String role, String container, IndexFailures earlier) {
+        return 0;
     }
 
     /** Returns how much of those limits this run is known to have used. */

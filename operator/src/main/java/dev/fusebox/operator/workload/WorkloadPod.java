@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The fields of an unfinished pod that decide about its group.
+ * The fields of an unfinished pod that decide about its group. A failed pod counts as ending while its Job keeps it for
+ * its {@link IndexFailures}, because they tell how long the successor takes.
  *
  * @param controller its direct controller, or the pod itself if it has none
  * @param injected whether it has an agent
@@ -34,7 +35,8 @@ public record WorkloadPod(
         int replicaSize,
         String service,
         boolean supervised,
-        Optional<WrappedCommand> wrapped) {
+        Optional<WrappedCommand> wrapped,
+        IndexFailures earlier) {
     /** The label by which a pod or namespace names a profile. */
     public static final String GROUP = "fusebox.dev/group";
 
@@ -42,15 +44,19 @@ public record WorkloadPod(
     static final String INJECT = "fusebox.dev/inject";
     static final String SIZE = "fusebox.dev/size";
 
+    private static final String JOB_FINALIZER = "batch.kubernetes.io/job-tracking";
+
     /** Reads a pod, and shares the strings of its fact. Returns empty if it has finished or matters to no group. */
     public static Optional<WorkloadPod> of(Pod pod, PodFact fact) {
         String phase =
                 Optional.ofNullable(pod.getStatus()).map(PodStatus::getPhase).orElse("");
-        if (phase.equals("Succeeded") || phase.equals("Failed")) {
-            return Optional.empty();
-        }
         Map<String, String> annotations =
                 Objects.requireNonNullElse(pod.getMetadata().getAnnotations(), Map.of());
+        IndexFailures earlier = IndexFailures.in(annotations);
+        boolean failed = phase.equals("Failed");
+        if (phase.equals("Succeeded") || (failed && !(earlier.all() > 0 && pod.hasFinalizer(JOB_FINALIZER)))) {
+            return Optional.empty();
+        }
         Owner controller = Stream.ofNullable(pod.getMetadata().getOwnerReferences())
                 .flatMap(List::stream)
                 .filter(owner -> Boolean.TRUE.equals(owner.getController()))
@@ -65,7 +71,7 @@ public record WorkloadPod(
                         fact.labels(),
                         controller.equals(fact.owner()) ? fact.owner() : controller,
                         fact.injected(),
-                        fact.ending(),
+                        failed || fact.ending(),
                         down,
                         number(annotations.getOrDefault(SIZE, "")),
                         number(annotations.getOrDefault("leaderworkerset.sigs.k8s.io/size", "")),
@@ -75,7 +81,8 @@ public record WorkloadPod(
                         // A change of readiness must not cause a read of the workload.
                         fact.command()
                                 .wrapped()
-                                .map(its -> new WrappedCommand(its.container(), its.needsRanks(), its.restarts()))))
+                                .map(its -> new WrappedCommand(its.container(), its.needsRanks(), its.restarts())),
+                        earlier))
                 .filter(read ->
                         read.mayNeedGroup() || WorkloadKind.of(controller).isKnown());
     }

@@ -25,8 +25,9 @@ public final class IndexedWorkload {
     private final World world;
     private final SimGroup group;
     private final List<Place> places = new ArrayList<>();
-    private final Map<List<Integer>, RunRules> rulesByCounts = new HashMap<>();
+    private final Map<LabelledWorkload.Counts, RunRules> rulesByCounts = new HashMap<>();
     private boolean deletesAll;
+    private boolean givenUp;
     private boolean failed;
     private int restarts;
     private int created;
@@ -36,6 +37,9 @@ public final class IndexedWorkload {
         Optional<SimPod> pod = Optional.empty();
         int failures;
         int countedFailures;
+        /** The counted failures at the creation of its latest pod. */
+        int annotatedFailures;
+
         double createAt;
     }
 
@@ -79,13 +83,13 @@ public final class IndexedWorkload {
     }
 
     RunRules rules() {
-        int counted = sum(place -> place.countedFailures);
+        LabelledWorkload.Counts counts = new LabelledWorkload.Counts(
+                sum(place -> place.countedFailures),
+                restarts,
+                sum(place -> place.pod.isEmpty() && place.unscheduled.isEmpty() ? 1 : 0),
+                places.stream().mapToInt(place -> place.annotatedFailures).max().orElse(0));
         return rulesByCounts.computeIfAbsent(
-                List.of(counted, restarts),
-                any -> LabelledWorkload.rules(
-                        group,
-                        LabelledWorkload.object(
-                                group.owner, group.replicas, policy, counted, restarts, scheduler.pinned)));
+                counts, any -> LabelledWorkload.rules(group, policy, counts, scheduler.pinned));
     }
 
     boolean lacksRoom() {
@@ -107,9 +111,9 @@ public final class IndexedWorkload {
         if (!deletesAll
                 && (group.owner == SimOwner.LEADER_WORKER_SET
                         ? disturbed
-                        : group.owner.isJob() && exceedsLimit(containerRestarts))) {
+                        : group.owner.isJob() && (givenUp || exceedsLimit(containerRestarts)))) {
             deletesAll = true;
-            failed = group.owner.isJob() && restarts >= policy.maxRestarts();
+            failed = group.owner.isJob() && (givenUp || restarts >= policy.maxRestarts());
             restarts += failed ? 0 : 1;
             world.log(failed ? "the workload has failed" : "the controller recreates all pods");
         }
@@ -148,10 +152,13 @@ public final class IndexedWorkload {
             pod.giveUpName();
         }
         place.pod = Optional.empty();
+        givenUp |= !deletesAll && policy.endsAtGiveUp() && pod.hasExitedWith(FailurePolicy.GIVEN_UP);
         place.failures++;
+        // Admission removes the count of ignored failures from labelled pods.
+        int ofIndex = group.job.filter(job -> job.labelled).isPresent() ? place.countedFailures + 1 : place.failures;
         place.countedFailures += policy.ignoresDisruptions() && !pod.hasExited() ? 0 : 1;
         if (group.owner.isJob()) {
-            int failures = policy.perIndex() ? place.failures : sum(each -> each.failures);
+            int failures = policy.perIndex() ? ofIndex : sum(each -> each.failures);
             double at = world.now()
                     + Math.min(LONGEST_JOB_BACKOFF_SECONDS, Math.scalb((double) JOB_BACKOFF_SECONDS, failures - 1));
             (policy.perIndex() ? List.of(place) : places).forEach(each -> each.createAt = at);
@@ -165,6 +172,7 @@ public final class IndexedWorkload {
                 || (place.unscheduled.isEmpty() && (world.now() < place.createAt || world.isOutOfHosts()))) {
             return;
         }
+        place.annotatedFailures = policy.perIndex() ? place.countedFailures : 0;
         created += place.unscheduled.isEmpty() ? 1 : 0;
         PodManifest manifest =
                 place.unscheduled.orElseGet(() -> new PodManifest(group, world.nextHost(), OptionalInt.of(index)));

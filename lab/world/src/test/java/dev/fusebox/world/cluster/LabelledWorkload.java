@@ -21,14 +21,23 @@ import java.util.OptionalInt;
 /** Asks the operator's own profiles and workload adapters what a labelled workload gets. */
 final class LabelledWorkload {
     private static final String JOB =
-            "{'spec':{'parallelism':%1$d,'completions':%1$d,'selector':{'matchLabels':{'app':'job'}},%2$s},'status':{'failed':%3$d}}";
+            "{'spec':{'parallelism':%1$d,'completions':%1$d,'selector':{'matchLabels':{'app':'job'}},%2$s},'status':{'failed':%3$d,'active':%4$d}}";
     private static final String JOB_SET =
-            "{'spec':{'failurePolicy':{'maxRestarts':%d},'replicatedJobs':[{'name':'worker','template':%s}]},'status':{'restartsCountTowardsMax':%d}}";
+            "{'spec':{'failurePolicy':{%s},'replicatedJobs':[{'name':'worker','template':%s}]},'status':{'restartsCountTowardsMax':%d}}";
     private static final String POD_OF_A_JOB = """
         {'metadata':{'name':'m0','uid':'m0','namespace':'job','labels':{'app':'job'},'ownerReferences':
            [{'apiVersion':'batch/v1','kind':'Job','name':'job','uid':'owner-job','controller':true}]},
          'spec':{'containers':[{'name':'app'}]}}
         """;
+
+    /**
+     * What the controller has counted.
+     *
+     * @param failed the failed pods that count against a Job's limit
+     * @param lacking the pods that it has yet to create
+     * @param ofIndex the highest count of failures in the annotation of an index's latest pod
+     */
+    record Counts(int failed, int restarts, int lacking, int ofIndex) {}
 
     private LabelledWorkload() {}
 
@@ -37,26 +46,29 @@ final class LabelledWorkload {
         WorkloadPlan plan = planner(
                         profile,
                         POD_OF_A_JOB,
-                        object(SimOwner.JOB, 2, FailurePolicy.unlimited(SimOwner.JOB), 0, 0, false),
-                        2)
+                        object(SimOwner.JOB, 2, FailurePolicy.unlimited(SimOwner.JOB), new Counts(0, 0, 0, 0), false),
+                        2,
+                        0)
                 .plan("m0");
         return ((WorkloadPlan.Create) plan.write().orElseThrow()).document().path("spec");
     }
 
     /** Returns the rules of the group's pods. A ReplicaSet has no adapter, so its group is written by hand. */
-    static RunRules rules(SimGroup group, String object) {
+    static RunRules rules(SimGroup group, FailurePolicy policy, Counts counts, boolean volumes) {
         PodManifest first = new PodManifest(group, 0, OptionalInt.of(0));
+        String object = object(group.owner, group.replicas, policy, counts, volumes);
         return group.owner == SimOwner.REPLICA_SET
                 ? RunRules.NONE
-                : Objects.requireNonNull(planner("unattended", first.json(""), object, group.replicas)
+                : Objects.requireNonNull(planner("unattended", first.json(""), object, group.replicas, counts.ofIndex())
                         .rules(0, Optional.empty())
                         .get(first.uid()));
     }
 
-    private static WorkloadPlanner planner(String profile, String podJson, String objectJson, int size) {
+    private static WorkloadPlanner planner(String profile, String podJson, String objectJson, int size, int ofIndex) {
         Pod pod = ApiServer.convert(parse(podJson), Pod.class);
         pod.getMetadata().getLabels().put(WorkloadPod.GROUP, profile);
         pod.getMetadata().getAnnotations().put("leaderworkerset.sigs.k8s.io/size", String.valueOf(size));
+        pod.getMetadata().getAnnotations().put("batch.kubernetes.io/job-index-failure-count", String.valueOf(ofIndex));
         NamespaceView view = new NamespaceView(
                 List.of(WorkloadPod.of(pod, PodReader.fact(pod)).orElseThrow()), List.of());
         Workload workload = new WorkloadFinder(
@@ -71,13 +83,13 @@ final class LabelledWorkload {
         return new WorkloadPlanner(workload, view, new Read.Found<>(object), new Read.Absent<>());
     }
 
-    /** Returns the workload's object, with the counts of its failed pods and its restarts. */
-    static String object(SimOwner owner, int size, FailurePolicy policy, int failed, int restarts, boolean volumes) {
+    private static String object(SimOwner owner, int size, FailurePolicy policy, Counts counts, boolean volumes) {
         String claims = "'volumeClaimTemplates':" + (volumes ? "[{}]" : "[]");
         return switch (owner) {
-            case JOB -> JOB.formatted(size, policy.jobFields(), failed);
+            case JOB -> JOB.formatted(size, policy.jobFields(), counts.failed(), size - counts.lacking());
             case JOB_SET, RESTARTING_JOB_SET ->
-                JOB_SET.formatted(policy.maxRestarts(), JOB.formatted(size, policy.jobFields(), 0), restarts);
+                JOB_SET.formatted(
+                        policy.jobSetFields(), JOB.formatted(size, policy.jobFields(), 0, size), counts.restarts());
             case PYTORCH_JOB ->
                 "{'spec':{'pytorchReplicaSpecs':{'Worker':{'replicas':%d,'restartPolicy':'OnFailure'}}}}"
                         .formatted(size);

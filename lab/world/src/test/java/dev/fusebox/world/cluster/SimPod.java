@@ -134,6 +134,17 @@ public final class SimPod {
         return lastStatus.equals(exitStatus);
     }
 
+    boolean hasExitedWith(int code) {
+        return lastStatus.equals(ENDED.formatted("'Failed'", code));
+    }
+
+    /** Sets the code with which the container is about to exit. */
+    void setExitCode(int code) {
+        if (!terminating) {
+            exitStatus = ENDED.formatted("'Failed'", code);
+        }
+    }
+
     int restarts() {
         return Math.max(0, application.starts() - 1);
     }

@@ -127,6 +127,7 @@ final class SimSupervisor {
             if (answer.filter(advice -> advice.getAction() == RunAdvice.Action.EXIT
                             && (advice.getExitEpoch() == 0 || (lastEpoch > 0 && lastEpoch <= advice.getExitEpoch())))
                     .isPresent()) {
+                pod.setExitCode(answer.orElseThrow().getExitCode());
                 exit("hands over");
                 job.handedOver();
             } else if (answer.filter(advice -> advice.getAction() == RunAdvice.Action.STEP_ASIDE)

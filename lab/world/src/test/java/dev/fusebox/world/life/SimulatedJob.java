@@ -24,9 +24,8 @@ final class SimulatedJob {
     static final int PERSON_SECONDS = 3_600;
 
     /** As deploy/samples/jobset.yaml. */
-    private static final int MAX_RESTARTS = 3;
-
     private static final int GRACE_SECONDS = 10;
+
     private static final int LATEST_DEFECT_STEP = 600;
 
     final Program program;
@@ -69,8 +68,9 @@ final class SimulatedJob {
     void submit() {
         UnattendedJob.Shape shape = new UnattendedJob.Shape(
                 SimOwner.JOB_SET, settings.pods(), 1, settings.pods(), GRACE_SECONDS, false, false);
-        FailurePolicy policy =
-                new FailurePolicy(false, 0, true, true, rival == Rival.CHECKED ? Integer.MAX_VALUE : MAX_RESTARTS);
+        FailurePolicy policy = rival == Rival.CHECKED
+                ? new FailurePolicy(false, 0, true, true, Integer.MAX_VALUE)
+                : FailurePolicy.RECOMMENDED_JOB_SET;
         if (rival == Rival.FUSEBOX) {
             UnattendedJob ours = new UnattendedJob(world, namespace(number), shape, "unattended", policy, 0);
             ours.run(program);

@@ -5,11 +5,11 @@ import dev.fusebox.world.cluster.SimOwner;
 
 /** Workloads as people write them. */
 enum Manifest {
-    /** As deploy/samples/jobset.yaml. */
+    /** As deploy/samples/jobset.yaml of release 0.5.0. */
     SAMPLE_JOB_SET(SimOwner.JOB_SET, new FailurePolicy(false, 0, true, true, 3)),
     RESTARTING_JOB_SET(SimOwner.RESTARTING_JOB_SET, new FailurePolicy(false, 0, false, false, 3)),
     JOB_SET_WITH_ONE_RESTART(SimOwner.RESTARTING_JOB_SET, new FailurePolicy(false, 0, false, false, 1)),
-    /** As docs/workloads/job.md. */
+    /** As docs/workloads/job.md of release 0.5.0. */
     GUIDES_JOB(SimOwner.JOB, new FailurePolicy(false, 3, true, true, 0)),
     DEFAULT_JOB(SimOwner.JOB, new FailurePolicy(false, 6, false, false, 0)),
     JOB_WITHOUT_RETRY(SimOwner.JOB, new FailurePolicy(false, 0, false, false, 0)),

@@ -21,6 +21,8 @@ final class StoryWorkload {
     boolean recreatesAllPods;
     boolean hasSpareRestart;
     long evictionsLeft = Long.MAX_VALUE;
+    long failuresLeft = Long.MAX_VALUE;
+    long delaySeconds;
     Placement placement = Placement.FREE;
     final Set<Integer> fatalCodes = new HashSet<>();
 
@@ -35,6 +37,6 @@ final class StoryWorkload {
                 failsAlone,
                 Set.copyOf(fatalCodes),
                 recreatesAllPods,
-                new NewPodRules(evictionsLeft, hasSpareRestart, placement));
+                new NewPodRules(evictionsLeft, failuresLeft, hasSpareRestart, placement, delaySeconds));
     }
 }
