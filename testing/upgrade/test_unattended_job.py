@@ -4,7 +4,7 @@ import json
 import sys
 
 import pytest
-from driver.cluster import ONE_OPERATOR, OPERATOR_NODE
+from driver.cluster import ONE_OPERATOR, OPERATOR_NODE, RECORD
 from driver.manifests import FUSEBOX_API, GROUP, true_condition
 from release_changes import change_release, roll_back
 from released_clients import PROGRAMS
@@ -86,7 +86,7 @@ class Stored:
     def marks(self):
         node = self.job.cluster.get("node", self.bad_node)
         annotations = node["metadata"]["annotations"].items()
-        own = {key: text for key, text in annotations if key.startswith("fusebox.dev/")}
+        own = {key: text for key, text in annotations if key.startswith("fusebox.dev/") and key != RECORD}
         return own, [taint["key"] for taint in node["spec"].get("taints", [])]
 
     def read(self):
@@ -161,8 +161,10 @@ def test_fence_attempts_bad_node_and_kept_group_of_0_5_0_outlast_an_upgrade_and_
     stored.assert_is_kept()
     job.until("the same forecast", lambda: train.report() == report)
 
-    attempts = train.attempts()
+    attempts, avoided = train.attempts(), train.ranks[other].node
+    cluster.avoid(avoided, f"{job.namespace}/{train.group()['metadata']['name']}")
     change_release(job, lambda: roll_back(cluster))
+    job.until("the release to remove the soft taint and its mark", lambda: cluster.node_marks(avoided) == {RECORD})
     train.crash(moved, exit_code=6)
     assert train.attempts()[: len(attempts)] == attempts
     stored.assert_is_kept()

@@ -84,7 +84,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: "Fusebox has kept nodes cordoned, tainted or with a remediator for an hour. Nodes held now: {{ $value }}."
-      description: "It releases a silent node when it is healthy again, and a bad node after an hour or more. Repair or delete the nodes that have the annotation fusebox.dev/cordoned-by or fusebox.dev/remediated-by."
+      description: "It releases a silent node when it is healthy again, and a bad node after an hour or more. Repair or delete the nodes that have the annotation fusebox.dev/cordoned-by or fusebox.dev/remediated-by. A mark that ends in avoid.taint is that of a node that is only avoided, and does not count."
   - alert: FuseboxBreakerOpen
     expr: fusebox_breaker_state == 2
     for: 1m

@@ -186,7 +186,7 @@ tests:
     - exp_labels: {severity: warning, pod: operator-a}
       exp_annotations:
         summary: "Fusebox has kept nodes cordoned, tainted or with a remediator for an hour. Nodes held now: 2."
-        description: "It releases a silent node when it is healthy again, and a bad node after an hour or more. Repair or delete the nodes that have the annotation fusebox.dev/cordoned-by or fusebox.dev/remediated-by."
+        description: "It releases a silent node when it is healthy again, and a bad node after an hour or more. Repair or delete the nodes that have the annotation fusebox.dev/cordoned-by or fusebox.dev/remediated-by. A mark that ends in avoid.taint is that of a node that is only avoided, and does not count."
   - eval_time: 90m
     alertname: FuseboxBreakerOpen
     exp_alerts:

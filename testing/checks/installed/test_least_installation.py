@@ -12,17 +12,19 @@ from pathlib import Path
 
 import pytest
 from driver import ROOT, Cluster, Json, until
-from driver.cluster import SYSTEM
+from driver.cluster import RECORD, SYSTEM, TAINT
 from driver.manifests import GROUP, INJECT, RUN, STAY, TRAINING, batch_job, manifest, pair_of
 from embedded import binaries
 
 AS_OPERATOR = "--as=system:serviceaccount:fusebox-system:fusebox-operator"
 OF_CORDON, OF_TAINT = "default/train/id", "default/train/id.taint"
+OF_AVOIDANCE = "default/train/avoid.taint"
+VALUES = "--set=unattended.namespaces={default},injection=off,crds.enabled=false"
 JOB = batch_job("train", 2, STAY, TRAINING)
 
 
-def node(mark: str | None = None, cordoned: bool = False, effect: str = "") -> Json:
-    taints = [{"key": "fusebox.dev/unreachable", "value": "true", "effect": effect}] if effect else []
+def node(mark: str | None = None, cordoned: bool = False, effect: str = "", key: str = TAINT) -> Json:
+    taints = [{"key": key, "value": "true", "effect": effect}] if effect else []
     marks = {"fusebox.dev/cordoned-by": mark}
     return {"metadata": {"annotations": marks}, "spec": {"unschedulable": cordoned, "taints": taints}}
 
@@ -54,8 +56,7 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
             until("the API server", lambda: made.kubeconfig.exists() or process.poll() is not None)
             assert process.poll() is None, "the API server has not started; its output says why"
             until("its namespaces", lambda: "namespace/default" in made.namespaces())
-            values = "--set=unattended.namespaces={default},injection=off,crds.enabled=false"
-            made.output("helm", "install", "fusebox", "helm/fusebox", SYSTEM, "--create-namespace", values)
+            made.output("helm", "install", "fusebox", "helm/fusebox", SYSTEM, "--create-namespace", VALUES)
             made.apply("default", manifest("v1", "Node", "gpu"))
             until("the policy for nodes", lambda: "denied request" in refusal(made, node(), node(cordoned=True)))
             until("the policy for warnings", lambda: warning(made, json.dumps(JOB)))
@@ -67,13 +68,16 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
 REFUSED = {
     "evict-by-taint": (node(), node(OF_TAINT, effect="NoExecute"), "NoSchedule"),
     "change-the-effect": (node(OF_TAINT, effect="NoSchedule"), node(OF_TAINT, effect="NoExecute"), "NoSchedule"),
-    "other-effect": (node(), node(OF_TAINT, effect="PreferNoSchedule"), "NoSchedule"),
+    "avoid-by-another-key": (node(), node(OF_TAINT, effect="PreferNoSchedule", key="example.com/a"), "its own taint"),
     "lift-another-cordon": (node(cordoned=True), node(), "its own cordon only"),
     "lift-it-with-its-taint": (node(OF_TAINT, True, "NoSchedule"), node(), "its own cordon only"),
     "claim-it-first": (node(cordoned=True), node(OF_CORDON, cordoned=True), "mark a cordon"),
 }
 ALLOWED = {
     "taint": (node(), node(OF_TAINT, effect="NoSchedule")),
+    "avoid": (node(OF_TAINT, effect="NoSchedule"), node(OF_AVOIDANCE, effect="PreferNoSchedule")),
+    "close-an-avoided-node": (node(OF_AVOIDANCE, effect="PreferNoSchedule"), node(OF_TAINT, effect="NoSchedule")),
+    "record": (node(), {"metadata": {"annotations": {RECORD: "[]"}}}),
     "taint-a-cordoned-node": (node(cordoned=True), node(OF_TAINT, True, "NoSchedule")),
     "lift-its-taint-of-any-effect": (node(OF_TAINT, True, "NoExecute"), node(cordoned=True)),
     "lift-its-cordon-from-earlier-values": (node(OF_CORDON, cordoned=True), node()),
@@ -90,6 +94,18 @@ def test_operator_may_not_evict_by_a_taint_or_lift_another_tools_cordon(server: 
 @pytest.mark.parametrize("case", ALLOWED)
 def test_operator_may_taint_a_node_and_undo_its_own_marks(server: Cluster, case: str) -> None:
     assert refusal(server, *ALLOWED[case]) == ""
+
+
+def test_operator_may_only_remove_soft_taints_once_they_are_switched_off(server: Cluster) -> None:
+    upgrade = ["helm", "upgrade", "fusebox", "helm/fusebox", SYSTEM, VALUES]
+    avoided = node(OF_AVOIDANCE, effect="PreferNoSchedule")
+    server.output(*upgrade, "--set=nodeActions.avoidBadNodes=false")
+    try:
+        until("the stricter policy", lambda: "its own taint only" in refusal(server, node(), avoided))
+        assert refusal(server, avoided, node()) == ""
+    finally:
+        server.output(*upgrade)
+        until("the earlier policy", lambda: refusal(server, node(), avoided) == "")
 
 
 @pytest.mark.parametrize(

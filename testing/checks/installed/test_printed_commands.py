@@ -5,7 +5,7 @@ import subprocess
 
 import pytest
 from driver import until
-from driver.cluster import TIMEOUT
+from driver.cluster import MARK, RECORD, TIMEOUT
 from driver.host_pods import host_spec
 from driver.manifests import failure_group
 from driver.waiting import WAIT_SECONDS
@@ -136,10 +136,19 @@ def test_printed_helm_upgrade_leaves_a_ready_operator(cluster, version, name):
     await_rollout(cluster, "fusebox-system", "fusebox-operator")
 
 
-def test_uninstall_page_removes_the_operator_its_namespace_and_the_definition(cluster):
+def test_uninstall_page_removes_the_operator_its_namespace_the_definition_and_the_marks_of_nodes(cluster):
     page = Page(cluster, "docs/operate/upgrade.md")
-    cluster.install()
+    # Without replicas, only the chart's hook can clean the node.
+    cluster.install("--set=replicas=0,unattended.namespaces={default}")
+    cluster.kubectl("label", "namespace", "fusebox-system", "pod-security.kubernetes.io/enforce=restricted")
+    cluster.avoid("node2", "default/train")
+    assert cluster.node_marks("node2") >= {MARK, RECORD, "PreferNoSchedule"}
     page.run("helm uninstall")
+    assert cluster.node_marks("node2") == set()
+    cluster.avoid("node2", "default/train")
+    page.run("kubectl get nodes")
+    page.run("kubectl annotate nodes")
+    assert cluster.node_marks("node2") == set()
     for kind in ("customresourcedefinition", "configmaps", "namespace"):
         page.run(f"kubectl delete {kind}")
     assert "namespace/fusebox-system" not in cluster.namespaces()

@@ -23,6 +23,7 @@ SYSTEM = "--namespace=fusebox-system"
 # The operator of the tests' shared installation runs there, so no case takes that node away.
 OPERATOR_NODE = "node1"
 ONE_OPERATOR = rf"--set=replicas=1,nodeSelector.kubernetes\.io/hostname={OPERATOR_NODE}"
+TAINT, MARK, RECORD = "fusebox.dev/unreachable", "fusebox.dev/cordoned-by", "fusebox.dev/record"
 IMAGE_ARCHIVES = {
     module.name: ROOT / module / f"target/{module.name}-image.tar"
     for module in map(Path, ("agent", "operator", "testing/sample"))
@@ -154,10 +155,12 @@ class Cluster:
 
     def uninstall(self, with_manifest: bool = False) -> None:
         """The manifest names the definitions, which helm keeps, and the objects of an installation without helm."""
-        self.output("helm", "uninstall", "fusebox", SYSTEM, "--ignore-not-found", "--wait", TIMEOUT)
+        # The chart's hook needs the operator's image, which a case may have made absent. The driver does its work.
+        self.output("helm", "uninstall", "fusebox", SYSTEM, "--ignore-not-found", "--no-hooks", "--wait", TIMEOUT)
         if with_manifest:
             self.kubectl("delete", "--ignore-not-found", "-f", "deploy/fusebox.yaml")
         until("the operator and the injection to end", lambda: not self.operators() and not self._injected_tag())
+        until("nodes without records", self._forget_bad_nodes)
 
     def _injected_tag(self) -> str:
         pod = manifest("v1", "Pod", "trial", containers=[{"name": "trial", "image": "none"}])
@@ -218,4 +221,33 @@ class Cluster:
         """Returns when all nodes run and accept pods again."""
         self.heal()
         self.kubectl("uncordon", "--selector=kubernetes.io/os")
-        until("nodes without taints", lambda: not self.kubectl("get", "nodes", "-o=jsonpath={..taints}"))
+        taints = "get", "nodes", "-o=jsonpath={..taints}"
+        until("nodes without taints", lambda: self._forget_bad_nodes() and not self.kubectl(*taints))
+
+    def avoid(self, node: str, group: str) -> None:
+        """Gives a node without taints what the operator writes after a pod of that NAMESPACE/NAME has left it."""
+        boot = self.get("node", node)["status"]["nodeInfo"]["bootID"][:8]
+        left = {"at": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()), "what": "Left", "group": group, "boot": boot}
+        patch = {
+            "metadata": {"annotations": {MARK: f"{group}/avoid.taint", RECORD: json.dumps([left])}},
+            "spec": {"taints": [{"key": TAINT, "value": "true", "effect": "PreferNoSchedule"}]},
+        }
+        self.kubectl("patch", "node", node, "--type=merge", "--patch", json.dumps(patch))
+
+    def node_marks(self, name: str) -> set[str]:
+        """Fusebox's annotations on the node, and the effects of its taints there."""
+        node = api.request("GET", f"/api/v1/nodes/{name}")
+        effects = {taint["effect"] for taint in node["spec"].get("taints", []) if taint["key"] == TAINT}
+        return effects | {key for key in node["metadata"].get("annotations", {}) if key.startswith("fusebox.dev/")}
+
+    def _forget_bad_nodes(self) -> bool:
+        """Removes records and soft taints, which would steer the next case. Returns whether there were none."""
+        names = [node["metadata"]["name"] for node in api.request("GET", "/api/v1/nodes")["items"]]
+        found = {name: marks for name in names if (marks := self.node_marks(name)) & {RECORD, "PreferNoSchedule"}}
+        for name, marks in found.items():
+            # The operator may be faster, so these commands can fail.
+            self.run("kubectl", "annotate", "node", name, f"{RECORD}-")
+            if "PreferNoSchedule" in marks:
+                self.run("kubectl", "taint", "node", name, f"{TAINT}:PreferNoSchedule-")
+                self.run("kubectl", "annotate", "node", name, f"{MARK}-")
+        return not found

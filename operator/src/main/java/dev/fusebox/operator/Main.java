@@ -64,6 +64,7 @@ import picocli.CommandLine.Option;
         name = "fusebox-operator",
         mixinStandardHelpOptions = true,
         versionProvider = Main.Version.class,
+        subcommands = CleanNodesCommand.class,
         description =
                 "Sends each FailureGroup's roster to its agents, writes its status, and repairs failed members if allowed.")
 public final class Main implements Callable<Integer> {

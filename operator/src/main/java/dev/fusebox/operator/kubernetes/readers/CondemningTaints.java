@@ -17,6 +17,12 @@ public final class CondemningTaints {
             "nvidia.com/gpu-xid-error",
             "nvidia.com/gpu-nvlink-error",
             "nvidia.com/syslog-xid-error",
+            // AMD GPU Operator
+            "amd-gpu-unhealthy",
+            // medik8s FenceAgentsRemediation
+            "remediation.medik8s.io/fence-agents-remediation",
+            // CoreWeave
+            "node.coreweave.cloud/evict",
             // aws-node-termination-handler. Its rebalance-recommendation is left out, because such a node may stay.
             "aws-node-termination-handler/spot-itn",
             "aws-node-termination-handler/scheduled-maintenance",
