@@ -1,6 +1,6 @@
 """The demanding job goes through random faults, none of which heals before the job runs again.
 
-It is a PyTorchJob. A Job would double its wait for each replacement of a rank, up to ten minutes.
+It is a PyTorchJob. Its nodes lose their records after each fault, so each fault replaces only the pods that it hits.
 """
 
 import itertools
@@ -24,10 +24,10 @@ _LOSSES = ("lost node", "stopped machine", "deleted Node", "two lost nodes", "cu
 def draw(chance: random.Random, count: int) -> list[tuple[str, int]]:
     """The kind of each fault, and the index of the pod that it hits.
 
-    No pod meets two bad nodes, because Fusebox would take that for a bug of its rank. Bad nodes come in the last
-    third, because another case holds one until then.
+    The job reports no steps, so Fusebox would take a third bad node for a bug. Bad nodes come in the last third,
+    because other cases close nodes until then.
     """
-    bad = [("bad node", index) for index in chance.sample(range(_PODS), min(_PODS, count // (len(_LOSSES) + 1)))]
+    bad = [("bad node", index) for index in chance.sample(range(_PODS), min(2, count // (len(_LOSSES) + 1)))]
     plan = [(kind, chance.randrange(_PODS)) for kind in itertools.islice(itertools.cycle(_LOSSES), count - len(bad))]
     chance.shuffle(plan)
     for fault in bad:
@@ -58,6 +58,7 @@ def _survive(bed: Testbed, job: UnattendedJob, kind: str, index: int, title: str
     assert len(replaced) == (2 if kind == "two lost nodes" else 1), f"{title}: {len(replaced)} pods were replaced"
     # A replacement has its predecessor's name, by which the next fault finds its target.
     job.until("the replaced pods to end", lambda: not any(map(processes_in, replaced)))
+    bed.release(*_NODES)
 
 
 def _fault(bed: Testbed, job: UnattendedJob, kind: str, index: int) -> AbstractContextManager[float]:
@@ -75,9 +76,5 @@ def _fault(bed: Testbed, job: UnattendedJob, kind: str, index: int) -> AbstractC
 
 @contextmanager
 def _bad_node(bed: Testbed, job: UnattendedJob, node: str) -> Iterator[float]:
-    with bed.bad_node_turn:
-        # A lost node that is back counts against the cap until Fusebox has released it.
-        bed.until_untainted(_NODES)
-        with faults.defect(bed, job, node) as began:
-            yield began
-        bed.release(node)
+    with bed.bad_node_turn, faults.defect(bed, job, node) as began:
+        yield began

@@ -36,7 +36,6 @@ def installed_for_unattended(large_cluster, empty_cluster):
 
 @pytest.fixture
 def bed(cluster, installed_for_unattended, job_folder, report):
-    cluster.add_controllers("lws", "trainjob", "pytorchjob")
     cluster.until_warm()
     with contextlib.closing(Testbed(cluster, job_folder, report)) as made:
         yield made

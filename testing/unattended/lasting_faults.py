@@ -11,6 +11,7 @@ from testbed import Testbed
 from unattended_job import UnattendedJob
 
 _SHUTDOWN = "node.cloudprovider.kubernetes.io/shutdown:NoSchedule"
+_HEALTH_CHECKER = "nvidia.com/gpu-xid-error"
 
 
 @contextmanager
@@ -50,6 +51,41 @@ def deleted_node(bed: Testbed, node: str) -> Iterator[float]:
             yield began
         finally:
             boot.enter_context(injected(bed, "kill", [f"node/{node}"]))
+
+
+@contextmanager
+def cordoned_node(bed: Testbed, node: str) -> Iterator[float]:
+    bed.note(f"{node} is cordoned")
+    bed.cluster.kubectl("cordon", node)
+    try:
+        yield time.monotonic()
+    finally:
+        bed.cluster.kubectl("uncordon", node)
+
+
+@contextmanager
+def condemned_node(bed: Testbed, node: str) -> Iterator[float]:
+    """A health checker taints the node, and its pods run on."""
+    bed.note(f"{node} is condemned")
+    bed.cluster.kubectl("taint", "node", node, f"{_HEALTH_CHECKER}=true:NoSchedule")
+    try:
+        yield time.monotonic()
+    finally:
+        bed.cluster.kubectl("taint", "node", node, f"{_HEALTH_CHECKER}-")
+
+
+@contextmanager
+def lost_driver(bed: Testbed, job: UnattendedJob, node: str) -> Iterator[float]:
+    """A file takes the place of a folder that the job mounts, so its new containers end there with StartError."""
+    bed.note(f"{node} starts no container of {job.driver.namespace}")
+    driver = job.folder / f"driver-{node}"
+    away = driver.rename(job.folder / f"lost-{node}")
+    driver.touch()
+    try:
+        yield time.monotonic()
+    finally:
+        driver.unlink()
+        away.rename(driver)
 
 
 @contextmanager

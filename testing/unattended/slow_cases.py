@@ -1,6 +1,6 @@
 """Cases that mostly wait, and so run beside the bad night. Those that use its nodes, 2 to 6, run before it.
 
-Nodes 7 and 8 have no faults. Node 9 is the bad one. Cases that break nodes 10 and 11 must take turns.
+A failure counts against its node for all jobs, so cases that share nodes take turns.
 """
 
 import signal
@@ -12,12 +12,11 @@ from contextlib import ExitStack
 import lasting_faults as faults
 from driver.host import processes_in, send
 from fault_injection import agent_stopped
-from testbed import TAINT, Testbed, nodes
+from testbed import Testbed, nodes
 from unattended_job import UnattendedJob
 from workloads import Workload
 
-SOUND_NODES = nodes(7, 8)
-_NIGHT_NODES = nodes(2, 3, 4, 5, 6)
+NIGHT_NODES, PAIR_NODES, CUT_NODES = nodes(2, 3, 4, 5, 6), nodes(7, 8), nodes(9, 10, 11)
 _PEER_PORT, _OPERATOR_PORT = "7946", "7443"
 # The deadline for what Fusebox does after ten minutes.
 _LONG_WAIT_SECONDS = 900
@@ -37,7 +36,7 @@ def assert_undisturbed(bed: Testbed, job: UnattendedJob, what: str, seconds: flo
 
 
 def long_save(bed: Testbed) -> None:
-    with bed.running("save", Workload("JobSet", SOUND_NODES)) as (job,):
+    with bed.running("save", Workload("JobSet", NIGHT_NODES[:2])) as (job,):
         (job.folder / "save-seconds").write_text("90")
         began = time.monotonic()
         send(signal.SIGUSR1, [job.pid(job.pods[1], job.epoch)])
@@ -48,30 +47,22 @@ def long_save(bed: Testbed) -> None:
 
 
 def no_spare_node(bed: Testbed) -> None:
-    with bed.running("no-spare", Workload("Job", nodes(8, 9))) as (job,), bed.bad_node_turn, ExitStack() as stack:
-        stack.callback(bed.release, "node9")
-        with faults.defect(bed, job, "node9") as began:
+    """The first wait for room takes 20 s, and only the next one ten minutes."""
+    with bed.running("no-spare", Workload("Job", PAIR_NODES)) as (job,), bed.bad_node_turn:
+        with faults.defect(bed, job, "node8") as began:
             job.driver.until("the taint", lambda: bed.ever_tainted(job))
-        job.driver.until("the release", lambda: TAINT not in bed.taints("node9"), _LONG_WAIT_SECONDS, 2)
-        bed.report("no spare node", job.kind, f"the node is released after {time.monotonic() - began:.0f} s")
+        job.driver.until("the node to be reopened", lambda: not bed.closed(job), 120, 1)
+        bed.report("no spare node", job.kind, f"the node is reopened after {time.monotonic() - began:.0f} s")
         bed.report("no spare node", job.kind, f"runs there again after {job.recovery_seconds(began):.0f} s")
-
-
-def assert_ends_and_holds_no_node(bed: Testbed, job: UnattendedJob, what: str, began: float) -> None:
-    job.driver.until("the job to fail", lambda: job.owner_is("Failed"), _LONG_WAIT_SECONDS, 1)
-    tainted = sorted(bed.ever_tainted(job))
-    assert len(tainted) <= 1, f"{what}: {tainted} were tainted"
-    bed.until_untainted(tainted)
-    result = f"ends after {time.monotonic() - began:.0f} s; tainted and released: {''.join(tainted) or 'no node'}"
-    bed.report(what, job.kind, result)
+        assert (job.evictions(), "NoRoom" in bed.record("node8")) == (1, True)
 
 
 def agents_cut_from_peers(bed: Testbed) -> None:
-    _block_ports(bed, "agents-cut-from-peers", nodes(7, 10, 11), [_PEER_PORT])
+    _block_ports(bed, "agents-cut-from-peers", CUT_NODES, [_PEER_PORT])
 
 
 def agents_cut_from_all(bed: Testbed) -> None:
-    _block_ports(bed, "agents-cut-from-all", nodes(10, 11), [_PEER_PORT, _OPERATOR_PORT])
+    _block_ports(bed, "agents-cut-from-all", CUT_NODES[1:], [_PEER_PORT, _OPERATOR_PORT])
 
 
 def _block_ports(bed: Testbed, name: str, on: list[str], ports: list[str]) -> None:
@@ -87,11 +78,7 @@ def all_agents_crash(bed: Testbed) -> None:
 
 
 def one_agent_crashes(bed: Testbed) -> None:
-    """Two pods in a row fail on one node, which is then held as bad."""
-    with bed.bad_node_turn, ExitStack() as stack:
-        for node in SOUND_NODES:
-            stack.callback(bed.release, node)
-        _crash_agents(bed, "one-agent-crashes", 1)
+    _crash_agents(bed, "one-agent-crashes", 1)
 
 
 def _crash_agents(bed: Testbed, name: str, count: int) -> None:
@@ -102,7 +89,8 @@ def _crash_agents(bed: Testbed, name: str, count: int) -> None:
             if pod["metadata"]["name"] in job.pods[:count]:
                 send(signal.SIGKILL, processes_in(pod["metadata"]["uid"], "java"))
 
-    with bed.running(name, Workload("StatefulSet", SOUND_NODES)) as (job,):
+    # Two pods in a row are lost on a node, which is then closed.
+    with bed.bad_node_turn, bed.running(name, Workload("StatefulSet", PAIR_NODES)) as (job,):
         bed.note(name)
         _assert_stalls(bed, job, name, crash)
 
@@ -131,22 +119,20 @@ def other_controllers(bed: Testbed) -> None:
         jobs = []
         # They start in turn, because twelve pods at once overload a small machine.
         for kind in ("TrainJob", "PyTorchJob", "StatefulSet", "LeaderWorkerSet"):
-            jobs += running.enter_context(bed.running("others", Workload(kind, _NIGHT_NODES[:3], _NIGHT_NODES[3:])))
+            jobs += running.enter_context(bed.running("others", Workload(kind, NIGHT_NODES[:3], NIGHT_NODES[3:])))
         with faults.lost_node(bed, "node4") as began:
             for job in jobs:
                 bed.report("lost node", job.kind, f"{job.recovery_seconds(began):.1f} s")
         # Some replacements have their predecessors' names, by which a fault finds its target.
         jobs[0].until("the replaced pods to end", lambda: not processes_in("/node4/kubepods/"))
+        bed.release(*NIGHT_NODES)
         with ExitStack() as frozen:
             for job, began in [(job, frozen.enter_context(faults.frozen_pod(bed, job, 1))) for job in jobs]:
                 bed.report("frozen pod", job.kind, f"{job.recovery_seconds(began):.1f} s")
-    # On a busy machine, four replacements can starve each other, and their node is then held as bad too.
-    for node in _NIGHT_NODES:
-        bed.release(node)
 
 
 def hiccups(bed: Testbed) -> None:
-    with bed.running("hiccups", Workload("JobSet", _NIGHT_NODES[:3], _NIGHT_NODES[3:])) as (job,):
+    with bed.running("hiccups", Workload("JobSet", NIGHT_NODES[:3], NIGHT_NODES[3:])) as (job,):
         job.driver.fault("cut", job.pods[0], "--for=8s")
         assert_undisturbed(bed, job, "8 s without network")
         job.driver.fault("kill", job.pods[1], "--container=fusebox-agent")

@@ -16,15 +16,12 @@ from testbed import Testbed
 
 CASES = [
     promised_faults.emergency_stop,
+    promised_faults.faults_in_a_row,
     promised_faults.hung_rank,
-    promised_faults.bad_node,
-    promised_faults.lost_node,
     silent_ranks.ranks_on_a_lost_node,
     silent_ranks.silent_then_deleted,
     double_faults.no_rank_twice_on_a_deleted_node,
     double_faults.no_rank_twice_with_a_stalled_agent,
-    promised_faults.frozen_pod,
-    promised_faults.killed_pod,
     promised_faults.killed_rank,
 ]
 

@@ -15,7 +15,6 @@ import slow_cases as slow
 from testbed import nodes
 from workloads import Workload
 
-# Each round hits another rank, because a Job doubles its wait for each replacement of the same one.
 FIRST, SPARES = nodes(2, 3, 4), nodes(8, 9, 10, 11)
 JOB_AND_JOBSET = Workload("Job", FIRST, SPARES), Workload("JobSet", FIRST, SPARES)
 
@@ -41,11 +40,6 @@ class Times:
 @pytest.mark.long
 @pytest.mark.timeout(0)  # The first case builds the controllers, and each wait has its own deadline.
 class TestUnattended:
-    @pytest.mark.parametrize("place", ["rank-1", "everywhere"])
-    def test_bug_ends_the_job_and_keeps_no_node_tainted(self, bed, place):
-        with bed.running("bug", Workload("JobSet", FIRST, SPARES)) as (job,), faults.defect(bed, job, place) as began:
-            slow.assert_ends_and_holds_no_node(bed, job, f"a bug: {place}", began)
-
     @pytest.mark.measurement
     @pytest.mark.parametrize("fault", [faults.lost_node, faults.stopped_machine, faults.deleted_node])
     def test_jobs_run_again_in_time_without_one_of_their_nodes(self, bed, fault):
@@ -67,6 +61,7 @@ class TestUnattended:
                 with ExitStack() as stack:
                     for job, began in [(job, stack.enter_context(fault(bed, job, index))) for job in jobs]:
                         times.take(fault.__name__.replace("_", " "), job, began, bound=60)
+                bed.release(*FIRST, *SPARES)
             assert [len(job.removed_pods()) for job in jobs] == [3, 3]
         times.assert_medians_within_bounds()
 
@@ -77,8 +72,7 @@ class TestUnattended:
             for lost in nodes(2, 3), nodes(4, 5), nodes(6, 7):
                 with faults.lost_node(bed, *lost) as began:
                     times.take("two of six nodes", job, began, bound=80)
-                for node in lost:
-                    bed.release(node)
+                bed.release(*lost)
         times.assert_medians_within_bounds()
 
     @pytest.mark.measurement
@@ -99,23 +93,24 @@ class TestUnattended:
 
         def run_lane(number, lane):
             time.sleep(10 * number)  # The first jobs of the lanes do not start at once.
-            for case in (case for case in lane if case.__name__ in chosen):
+            own_nodes, cases = lane
+            for case in (case for case in cases if case.__name__ in chosen):
                 try:
                     case(bed)
                 except Exception as error:
                     bed.report(case.__name__, "FAILED", repr(error)[:300])
                     failures.append(traceback.format_exc())
+                bed.release(*own_nodes)
 
         lanes = [
-            [slow.no_spare_node],
-            [slow.agents_cut_from_peers, slow.agents_cut_from_all],
-            [slow.long_save, slow.one_agent_crashes],
-            [slow.all_agents_crash],
-            [slow.other_controllers, slow.hiccups, night],
+            (slow.PAIR_NODES, [slow.no_spare_node, slow.one_agent_crashes, slow.all_agents_crash]),
+            (slow.CUT_NODES, [slow.agents_cut_from_peers, slow.agents_cut_from_all]),
+            (slow.NIGHT_NODES, [slow.long_save, slow.other_controllers, slow.hiccups, night]),
         ]
-        names, failures = {case.__name__ for lane in lanes for case in lane}, []
+        names, failures = {case.__name__ for _, cases in lanes for case in cases}, []
         chosen = set(filter(None, pytestconfig.getoption("cases").split(","))) or names
         assert chosen <= names, f"--cases takes some of {','.join(sorted(names))}"
+        bed.cluster.add_controllers("lws", "trainjob", "pytorchjob")
         with ThreadPoolExecutor(len(lanes)) as pool:
             list(pool.map(run_lane, range(len(lanes)), lanes))
         assert not failures, "\n".join(failures)

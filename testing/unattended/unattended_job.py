@@ -16,6 +16,13 @@ def jobset_restarts(driver: Job) -> int:
     return int(jobset["status"].get("restarts", 0))
 
 
+def assert_told(driver: Job, epoch: int, pods: list[str], failed: str) -> None:
+    """The agent of each pod has logged one burn, and the incident names the pod that has failed."""
+    assert {pod: len(driver.logs.lines(f"#{epoch} fuse burnt: ", pod)) for pod in pods} == dict.fromkeys(pods, 1)
+    (incident,) = driver.until("the incident", lambda: [each for each in driver.incidents() if each["epoch"] == epoch])
+    assert [member["name"] for member in incident.get("members", [])] == [failed], incident
+
+
 class UnattendedJob(RunningJob):
     def __init__(self, driver: Job, workload: Workload, objects: list[Json] | None = None) -> None:
         """Applies the workload, or those objects in its place."""
@@ -68,6 +75,23 @@ class UnattendedJob(RunningJob):
         versions = [(change.type, change.object["metadata"]) for change in self._pod_changes]
         removed = [pod for change, pod in versions if change == "DELETED" or "deletionTimestamp" in pod]
         return list({pod["uid"]: pod["name"] for pod in removed}.values())
+
+    def evictions(self) -> int:
+        pods = (change.object for change in self._pod_changes)
+        return len({pod["metadata"]["uid"] for pod in pods if true_condition(pod, "DisruptionTarget")})
+
+    def seconds_to_new_pod(self, since: float) -> float:
+        """From that time on the wall clock until the next pod was created. The machine's load hardly changes it."""
+        return min(change.at for change in self._pod_changes if change.type == "ADDED" and change.at > since) - since
+
+    def until_steps(self, count: int) -> None:
+        """Returns when each rank has made that many steps in the epoch in which the test last saw all run."""
+
+        def has_worked() -> bool:
+            assert self.training_epoch() == self.epoch, f"the job was interrupted without a fault; see {self.folder}"
+            return any(line.what == "step" and line.value > count for line in self.events(self.epoch))
+
+        self.until(f"{count} steps", has_worked)
 
     def owner_is(self, condition: str) -> bool:
         (owner,) = self.driver.items(_OWNERS[self.kind], f"{self.kind.lower()}s")

@@ -23,6 +23,10 @@ class Workload:
     spares: Sequence[str] = ()
     # With an environment of PyTorch it runs the demanding job, and otherwise the light program.
     torch: Path | None = None
+    # Whether the light program tells Fusebox its steps, so that a failure after some work is no repetition.
+    reports_steps: bool = False
+    # Whether the container mounts the folder `driver-NODE`, which lasting_faults.lost_driver takes away.
+    needs_driver: bool = False
 
     def objects(self, folder: Path) -> list[Json]:
         sample = yaml.safe_load_all((ROOT / f"deploy/samples/{self.kind.lower()}.yaml").read_text(encoding="utf-8"))
@@ -32,10 +36,21 @@ class Workload:
         for template in pod_templates(objects):
             template["metadata"]["labels"] |= {GROUP: "unattended", RUN: "torchrun"}
             spec = pod_spec(command, folder, self.torch or Path("/usr"))
-            spec["containers"][0]["name"] = template["spec"]["containers"][0]["name"]
-            spec["containers"][0]["env"].append(field_variable("JOB_NODE", "spec.nodeName"))
+            (container,), own = spec["containers"], template["spec"]["containers"][0]
+            container |= {key: value for key, value in own.items() if key == "name" or key.startswith("restart")}
+            container["env"].append(field_variable("JOB_NODE", "spec.nodeName"))
+            if self.reports_steps:
+                container["env"].append({"name": "JOB_REPORTS_STEPS", "value": "1"})
+            if self.needs_driver:
+                self._mount_driver(container, folder)
             template["spec"] |= spec | {"terminationGracePeriodSeconds": GRACE_SECONDS, "affinity": self.affinity()}
         return objects
+
+    def _mount_driver(self, container: Json, folder: Path) -> None:
+        for name in "driver", *(f"driver-{node}" for node in (*self.nodes, *self.spares)):
+            (folder / name).mkdir()
+        (shared,) = (mount for mount in container["volumeMounts"] if mount["mountPath"] == "/shared")
+        container["volumeMounts"].append(shared | {"mountPath": "/shared/driver", "subPathExpr": "driver-$(JOB_NODE)"})
 
     def _resize(self, spec: Json) -> None:
         size = len(self.nodes)

@@ -4,7 +4,8 @@ import json
 import sys
 
 import pytest
-from driver.cluster import ONE_OPERATOR, OPERATOR_NODE, RECORD
+from driver import node_marks
+from driver.cluster import ONE_OPERATOR, OPERATOR_NODE
 from driver.manifests import FUSEBOX_API, GROUP, true_condition
 from release_changes import change_release, roll_back
 from released_clients import PROGRAMS
@@ -86,7 +87,8 @@ class Stored:
     def marks(self):
         node = self.job.cluster.get("node", self.bad_node)
         annotations = node["metadata"]["annotations"].items()
-        own = {key: text for key, text in annotations if key.startswith("fusebox.dev/") and key != RECORD}
+        # The new leader may add a record, which no release reads.
+        own = {key: text for key, text in annotations if key.startswith("fusebox.dev/") and key != node_marks.RECORD}
         return own, [taint["key"] for taint in node["spec"].get("taints", [])]
 
     def read(self):
@@ -149,14 +151,13 @@ def test_fence_attempts_bad_node_and_kept_group_of_0_5_0_outlast_an_upgrade_and_
 
     change_release(job, lambda: cluster.install(*options))
     # A restart in the same pods makes the new leader write a fence of its own.
-    train.crash(moved, exit_code=5)
+    train.crash(other, exit_code=5)
     assert train.fence() == fence | {"epoch": train.epoch}
     # The new leader replaces a pod of the release, after the first minute in which it would release no node either.
     train.freeze_until_replaced(moved)
-    # Only the release's history shows that this pod has had this error before.
-    failed_twice = train.ranks[other].uid
-    train.crash(other, exit_code=4)
-    assert train.ranks[other].uid != failed_twice
+    # A second failure on this node would close it. The job would then find no room, and reopen the bad node too.
+    node_marks.clear(train.ranks[other].node)
+    train.crash(other, exit_code=7)
     assert train.attempts()[: len(attempts)] == attempts
     stored.assert_is_kept()
     job.until("the same forecast", lambda: train.report() == report)
@@ -164,7 +165,7 @@ def test_fence_attempts_bad_node_and_kept_group_of_0_5_0_outlast_an_upgrade_and_
     attempts, avoided = train.attempts(), train.ranks[other].node
     cluster.avoid(avoided, f"{job.namespace}/{train.group()['metadata']['name']}")
     change_release(job, lambda: roll_back(cluster))
-    job.until("the release to remove the soft taint and its mark", lambda: cluster.node_marks(avoided) == {RECORD})
+    job.until("the release to remove the soft taint", lambda: cluster.node_marks(avoided) == {node_marks.RECORD})
     train.crash(moved, exit_code=6)
     assert train.attempts()[: len(attempts)] == attempts
     stored.assert_is_kept()

@@ -78,10 +78,11 @@ class Case:
         self.began = time.time()
 
     def victim(self):
-        return self.pods[LOST_NODE if self.fault == "LostNode" else "node2"]
+        """Each kind of fault has its own node, because a second failure on one would move the pod."""
+        return self.pods[{"LostNode": LOST_NODE, "FrozenPod": "node2", "Crash": OPERATOR_NODE}[self.fault]]
 
     def survivor(self):
-        return self.pods["node2" if self.fault == "LostNode" else OPERATOR_NODE]["uid"]
+        return self.pods[OPERATOR_NODE if self.fault == "FrozenPod" else "node2"]["uid"]
 
     def observed(self):
         """The outcome in the words of check, from the processes and their logs."""

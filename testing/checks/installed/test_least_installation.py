@@ -12,8 +12,9 @@ from pathlib import Path
 
 import pytest
 from driver import ROOT, Cluster, Json, until
-from driver.cluster import RECORD, SYSTEM, TAINT
+from driver.cluster import SYSTEM
 from driver.manifests import GROUP, INJECT, RUN, STAY, TRAINING, batch_job, manifest, pair_of
+from driver.node_marks import RECORD, TAINT
 from embedded import binaries
 
 AS_OPERATOR = "--as=system:serviceaccount:fusebox-system:fusebox-operator"

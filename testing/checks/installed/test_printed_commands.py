@@ -5,9 +5,10 @@ import subprocess
 
 import pytest
 from driver import until
-from driver.cluster import MARK, RECORD, TIMEOUT
+from driver.cluster import TIMEOUT
 from driver.host_pods import host_spec
 from driver.manifests import failure_group
+from driver.node_marks import MARK, RECORD
 from driver.waiting import WAIT_SECONDS
 from printed_page import Page, until_prints
 

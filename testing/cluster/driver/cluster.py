@@ -13,9 +13,10 @@ from typing import Any, NamedTuple
 from embedded import record
 from embedded.layout import KUBECONFIG
 
-from . import api
+from . import api, node_marks
 from .host import BUILD_SECONDS, ROOT, tool
 from .manifests import INJECT, Json, manifest
+from .node_marks import MARK, RECORD, TAINT
 from .waiting import WAIT_SECONDS, until
 
 TIMEOUT = f"--timeout={WAIT_SECONDS}s"
@@ -23,7 +24,6 @@ SYSTEM = "--namespace=fusebox-system"
 # The operator of the tests' shared installation runs there, so no case takes that node away.
 OPERATOR_NODE = "node1"
 ONE_OPERATOR = rf"--set=replicas=1,nodeSelector.kubernetes\.io/hostname={OPERATOR_NODE}"
-TAINT, MARK, RECORD = "fusebox.dev/unreachable", "fusebox.dev/cordoned-by", "fusebox.dev/record"
 IMAGE_ARCHIVES = {
     module.name: ROOT / module / f"target/{module.name}-image.tar"
     for module in map(Path, ("agent", "operator", "testing/sample"))
@@ -160,7 +160,7 @@ class Cluster:
         if with_manifest:
             self.kubectl("delete", "--ignore-not-found", "-f", "deploy/fusebox.yaml")
         until("the operator and the injection to end", lambda: not self.operators() and not self._injected_tag())
-        until("nodes without records", self._forget_bad_nodes)
+        node_marks.clear_all()
 
     def _injected_tag(self) -> str:
         pod = manifest("v1", "Pod", "trial", containers=[{"name": "trial", "image": "none"}])
@@ -218,11 +218,15 @@ class Cluster:
         self.faults.append((time.time(), "healed"))
 
     def restore_nodes(self) -> None:
-        """Returns when all nodes run and accept pods again."""
+        """Returns when all nodes run, accept pods again, and have no record of failures."""
+
+        def are_untainted() -> bool:
+            node_marks.clear_all()
+            return not self.kubectl("get", "nodes", "-o=jsonpath={..taints}")
+
         self.heal()
         self.kubectl("uncordon", "--selector=kubernetes.io/os")
-        taints = "get", "nodes", "-o=jsonpath={..taints}"
-        until("nodes without taints", lambda: self._forget_bad_nodes() and not self.kubectl(*taints))
+        until("nodes without taints", are_untainted)
 
     def avoid(self, node: str, group: str) -> None:
         """Gives a node without taints what the operator writes after a pod of that NAMESPACE/NAME has left it."""
@@ -239,15 +243,3 @@ class Cluster:
         node = api.request("GET", f"/api/v1/nodes/{name}")
         effects = {taint["effect"] for taint in node["spec"].get("taints", []) if taint["key"] == TAINT}
         return effects | {key for key in node["metadata"].get("annotations", {}) if key.startswith("fusebox.dev/")}
-
-    def _forget_bad_nodes(self) -> bool:
-        """Removes records and soft taints, which would steer the next case. Returns whether there were none."""
-        names = [node["metadata"]["name"] for node in api.request("GET", "/api/v1/nodes")["items"]]
-        found = {name: marks for name in names if (marks := self.node_marks(name)) & {RECORD, "PreferNoSchedule"}}
-        for name, marks in found.items():
-            # The operator may be faster, so these commands can fail.
-            self.run("kubectl", "annotate", "node", name, f"{RECORD}-")
-            if "PreferNoSchedule" in marks:
-                self.run("kubectl", "taint", "node", name, f"{TAINT}:PreferNoSchedule-")
-                self.run("kubectl", "annotate", "node", name, f"{MARK}-")
-        return not found

@@ -6,14 +6,13 @@ import tempfile
 import time
 import traceback
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
 from dataclasses import asdict, replace
 from datetime import UTC, datetime
 from pathlib import Path
 
 import jobset_manifest
 import jobset_results
-from driver import ROOT, Cluster, Job, api, until
+from driver import ROOT, Cluster, Job, api, node_marks, until
 from driver.cluster import IMAGE_ARCHIVES, ONE_OPERATOR, OPERATOR_NODE
 from driver.host import tool
 from driver.output import note
@@ -31,8 +30,6 @@ _SHARED_NODES = [f"node{number}" for number in range(2, 6)]
 _OWN_NODES = [f"node{number}" for number in range(6, 10)]
 # A new leader repairs nothing for a minute, and waits for the whole fence time.
 _NEW_LEADER_SECONDS = 75
-# Fusebox does not taint a node that still has this mark from an earlier job.
-_MARK = "fusebox.dev/cordoned-by"
 
 
 class Bench:
@@ -135,12 +132,9 @@ def _needs_own_nodes(job: PlannedJob) -> bool:
 
 def _restore(node: str) -> bool:
     """Takes one step towards a node that is Ready, released and empty. Returns whether it is."""
-    path = f"/api/v1/nodes/{node}"
-    found = api.request("GET", path)
-    held = found["spec"].pop("taints", None), found["metadata"].get("annotations", {}).pop(_MARK, None)
-    if is_ready(node) and any(held):
-        # The request fails if the node has changed meanwhile.
-        with suppress(api.RefusedError):
-            api.request("PUT", path, found)
+    if not is_ready(node):
         return False
-    return is_ready(node) and not api.request("GET", f"/api/v1/pods?fieldSelector=spec.nodeName={node}")["items"]
+    # Besides Fusebox's taint, the node may have that of the fencing.
+    node_marks.change(node, lambda found: found["spec"].pop("taints", None))
+    node_marks.clear(node)
+    return not api.request("GET", f"/api/v1/pods?fieldSelector=spec.nodeName={node}")["items"]

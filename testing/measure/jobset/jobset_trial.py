@@ -9,11 +9,12 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TypeVar
 
-from driver import Job, Json, api
+from driver import Job, Json, api, node_marks
 from driver.host import processes_in, send
 from driver.manifests import true_condition
 from jobset_results import Result
 from jobset_setups import (
+    BAD_NODE,
     FROZEN_POD,
     KILLED_POD,
     LIMIT_SECONDS,
@@ -76,6 +77,9 @@ class Trial:
                     load=round(os.getloadavg()[0], 2),
                     overlap_seconds=round(self._timetable.overlap_seconds(slot, step.at), 1) if slot and step else 0,
                 )
+                if fault not in (BAD_NODE, LOST_NODE):
+                    # Each fault is timed as the first on its node. At a second one, Fusebox would move the pod.
+                    node_marks.clear(victim["spec"]["nodeName"])
                 if is_last:
                     self._delete()
                 else:

@@ -1,8 +1,11 @@
 """A rank without PyTorch, which writes the same log as train.py. The ranks meet at rank 0, and make steps for ever.
 
 After SIGTERM or an error, rank 0 saves for as many seconds as the file `save-seconds` says. SIGUSR1 raises an error.
+With the variable JOB_REPORTS_STEPS, the ranks tell Fusebox their steps.
 """
 
+import contextlib
+import http.client
 import itertools
 import os
 import signal
@@ -30,6 +33,14 @@ def connect() -> list[socket.socket]:
             time.sleep(0.2)
 
 
+def report_step() -> None:
+    """The clock stands in for a checkpoint, so each run gets further than the last."""
+    with contextlib.suppress(OSError), contextlib.closing(http.client.HTTPConnection("127.0.0.1", 7117, 2)) as agent:
+        body = f'{{"step": {int(time.monotonic() / STEP_SECONDS)}}}'
+        agent.request("POST", "/v1/progress", body, {"Fusebox-Client": "test", "Content-Type": "application/json"})
+        agent.getresponse()
+
+
 def train(peers: list[socket.socket]) -> None:
     print(f"rank {RANK} of {WORLD_SIZE} runs", flush=True)
     for step in itertools.count(1):
@@ -39,6 +50,9 @@ def train(peers: list[socket.socket]) -> None:
             raise ConnectionError("Connection closed by peer")
         defects.raise_if_present(LOG, RANK)
         LOG.write("step", step)
+        # A rank can make two steps before it notices that another has crashed in its first.
+        if step > 2 and "JOB_REPORTS_STEPS" in os.environ:
+            report_step()
         time.sleep(STEP_SECONDS)
 
 

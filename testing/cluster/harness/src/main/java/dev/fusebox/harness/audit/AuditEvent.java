@@ -30,7 +30,7 @@ record AuditEvent(JsonNode event) {
             case "create selfsubjectaccessreviews", "create tokenreviews" -> Optional.empty();
             // Records on a pod why it is about to be deleted.
             case "patch pods/status" -> Optional.empty();
-            case "patch nodes", "update nodes" -> Optional.of(toNode());
+            case "patch nodes", "update nodes" -> changesOnlyTheRecord() ? Optional.empty() : Optional.of(toNode());
             case "create configmaps", "update configmaps", "patch configmaps" -> Optional.empty();
             // The operator has access only to the Secrets of its own namespace.
             case "patch secrets", "update secrets" -> Optional.empty();
@@ -47,6 +47,13 @@ record AuditEvent(JsonNode event) {
         return text("/requestURI").contains("dryRun=")
                 || !event.at("/requestObject/deleteOptions/dryRun").isEmpty()
                 || !event.at("/requestObject/dryRun").isEmpty();
+    }
+
+    private boolean changesOnlyTheRecord() {
+        JsonNode annotations = event.at("/requestObject/metadata/annotations");
+        return annotations.size() == 1
+                && annotations.has(OperatorMarks.RECORD)
+                && event.at("/requestObject/spec").isEmpty();
     }
 
     private OperatorAction toPod(OperatorAction.Kind kind, UnaryOperator<String> nodeOf) {

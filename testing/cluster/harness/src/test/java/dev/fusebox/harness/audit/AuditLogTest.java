@@ -68,6 +68,13 @@ class AuditLogTest {
                         event("create", "pods", "eviction", 201, "{'deleteOptions': {'dryRun': ['All']}}", "{}"),
                         event("create", "selfsubjectaccessreviews", "", 201, "{}", "{}"),
                         event("update", "configmaps", "", 200, "{}", "{}"),
+                        event(
+                                "patch",
+                                "nodes",
+                                "",
+                                200,
+                                "{'metadata': {'annotations': {'fusebox.dev/record': '[]'}}}",
+                                "{}"),
                         event("patch", "pods", "status", 200, "{}", "{}")))
                 .isEmpty();
     }

@@ -21,6 +21,13 @@ class OperatorMarksTest {
     }
 
     @Test
+    void avoidedNodeWithARecordHasNoOperatorMarks() throws JsonProcessingException {
+        assertThat(OperatorMarks.on(new ObjectMapper().readTree("""
+                        {"metadata": {"annotations": {"fusebox.dev/cordoned-by": "a/b/avoid.taint", "fusebox.dev/record": "[]"}},
+                         "spec": {"taints": [{"key": "fusebox.dev/unreachable", "effect": "PreferNoSchedule"}]}}"""))).isEmpty();
+    }
+
+    @Test
     void objectWithEmptyMetadataHasNoOperatorMarks() throws JsonProcessingException {
         assertThat(OperatorMarks.on(new ObjectMapper().readTree("{\"metadata\": {}}")))
                 .isEmpty();
