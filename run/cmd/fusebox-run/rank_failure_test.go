@@ -40,6 +40,10 @@ func runAdvisedRank(t *testing.T, advice agent.Advice, option, script, lines str
 func startRank(t *testing.T, advice agent.Advice, option, script, lines string, variables ...string) *invocation {
 	fake := agenttest.Start(t, agenttest.GroupOfThree(1))
 	fake.SetBarrier(agent.Answer{Advice: advice})
+	return startRankWith(t, fake, option, script, lines, variables...)
+}
+
+func startRankWith(t *testing.T, fake *agenttest.Agent, option, script, lines string, variables ...string) *invocation {
 	r := prepare(t, fake.Endpoint, option, "--restarts=0", "--grace=1m", "--", "sh", "-c", script)
 	r.Dir = t.TempDir()
 	for name, text := range fakeTorch {

@@ -36,6 +36,9 @@ type Failure struct {
 	Symptom         Symptom `json:"symptom"`
 	// WithheldLines take the place of ErrorLines that must stay in the pod. Agents up to 0.4.0 ignore them.
 	WithheldLines string `json:"withheldLines,omitempty"`
+	// DecisiveLine says most about the error. It leaves the pod only together with ErrorLines. Agents up to 0.5.0
+	// ignore it.
+	DecisiveLine string `json:"decisiveLine,omitempty"`
 }
 
 // reviewTimeout limits each question about the previous epoch, because the next command waits for the answer.

@@ -31,6 +31,7 @@ type Agent struct {
 	snapshots atomic.Int64
 	ranks     atomic.Value
 	first     agent.FirstError
+	failed    agent.Failure
 	// barrier is what the operator says about the next epoch.
 	barrier agent.Answer
 }
@@ -247,11 +248,19 @@ func (a *Agent) handler() http.Handler {
 	})
 }
 
+// LastFailure returns the latest report of a failed command; the zero value if there is none.
+func (a *Agent) LastFailure() agent.Failure {
+	a.mutex.Lock()
+	defer a.mutex.Unlock()
+	return a.failed
+}
+
 // failure treats each report as the first error of its epoch, at step 7, and counts repeats as the operator does.
 func (a *Agent) failure(w http.ResponseWriter, r *http.Request) {
 	var failure agent.Failure
 	json.NewDecoder(r.Body).Decode(&failure)
 	a.change("", func() {
+		a.failed = failure
 		repeats := 1
 		if failure.ExitCode == a.first.ExitCode {
 			repeats += a.first.Repeats

@@ -44,7 +44,7 @@ func (r *Reporter) Report(ctx context.Context, hang agent.Hang, pid int) {
 		// The kernel shows that as a lock, or as a busy loop.
 		activity = "waiting for other ranks"
 	}
-	found := agent.Diagnosis{Activity: activity, ErrorLines: r.Host.ErrorLines()}
+	found := agent.Diagnosis{Activity: activity, ErrorLines: r.Host.ErrorLines().Lines}
 	r.send(ctx, found)
 	line := fmt.Sprintf("the group has waited for this pod for %.0f s", hang.Seconds)
 	if activity != "" {
@@ -59,7 +59,7 @@ func (r *Reporter) Report(ctx context.Context, hang agent.Hang, pid int) {
 		output += "\n--on-hang failed: " + err.Error()
 	}
 	// The command may have made the application print its stack.
-	found.Output, found.ErrorLines = strings.TrimSpace(output), r.Host.ErrorLines()
+	found.Output, found.ErrorLines = strings.TrimSpace(output), r.Host.ErrorLines().Lines
 	r.send(ctx, found)
 	if found.Output != "" {
 		r.Log("output of --on-hang:\n" + found.Output)

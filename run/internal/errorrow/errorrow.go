@@ -7,6 +7,18 @@ import (
 	"sync"
 )
 
+// UncaughtHeader begins the last words of a program in C++, as from the watchdog of NCCL.
+const UncaughtHeader = "terminate called after throwing"
+
+// Excerpt is what a report keeps of a command's error output.
+type Excerpt struct {
+	// Lines are for a person to read.
+	Lines string
+	// Decisive is the row that says most about the error, by which errors are compared. Lines may cut or lack it. It is
+	// empty if the output has no traceback and no crash.
+	Decisive string
+}
+
 // The expressions are compiled at the first error, because an idle supervisor must stay small.
 func anyOf(patterns ...string) func() *regexp.Regexp {
 	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile("(?i)" + strings.Join(patterns, "|")) })
@@ -34,7 +46,9 @@ var (
 		`CUDA (error|failure)`, `uncorrectable (ECC|NVLink) error`,
 		`out of memory`, `nccl(UnhandledCuda|InvalidUsage|InvalidArgument)`, `DataLoader worker`,
 	)
-	address = anyOf(`[0-9a-f]*[.:][0-9a-f.:]+(<\d+>|\]:\d+)`)
+	address        = anyOf(`[0-9a-f]*[.:][0-9a-f.:]+(<\d+>|\]:\d+)`)
+	cudaFailure    = anyOf(`Cuda failure (\d+ )?'[^']*'`)
+	explainedBelow = anyOf(`(?-i:NCCL|Dist\w*Error|(Xla|Jax)RuntimeError|Horovod)`)
 )
 
 // Decides returns where the row's first decisive words end, or 0, and whether they only show a lost peer.
@@ -47,6 +61,19 @@ func Decides(row string) (end int, victim bool) {
 		return lost[1], true
 	}
 	return 0, false
+}
+
+// IsExplainedBelow returns whether the exception is one of a communication library, which gives its reason on a later
+// row. Below any other exception, the rows may be those of another rank.
+func IsExplainedBelow(exception string) bool { return explainedBelow().MatchString(exception) }
+
+// NamesCudaFailure returns where the error of CUDA ends in the row, or 0. NCCL gives it three rows below its own
+// "unhandled cuda error", which reads the same for a broken GPU and for lack of memory.
+func NamesCudaFailure(row string) (end int) {
+	if found := cudaFailure().FindStringIndex(row); found != nil {
+		return found[1]
+	}
+	return 0
 }
 
 // NamesPeer returns where the address of a lost peer ends in the row, or 0.

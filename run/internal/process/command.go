@@ -7,6 +7,8 @@ import (
 	"sync"
 	"syscall"
 	"time"
+
+	"fusebox.dev/run/internal/errorrow"
 )
 
 const setChildSubreaper = 36
@@ -149,27 +151,31 @@ func (h *Host) Processes() (pids []int) {
 }
 
 // ErrorLines returns the last lines of the command's standard error.
-func (h *Host) ErrorLines() string {
+func (h *Host) ErrorLines() errorrow.Excerpt {
 	h.mutex.Lock()
 	defer h.mutex.Unlock()
 	if h.tail == nil {
-		return ""
+		return errorrow.Excerpt{}
 	}
 	return h.tail.lines(h.KeptErrorLines)
 }
 
 // Traceback returns when the command began to print its first error of the last seconds, and that error's lines. at is
 // zero if there is none.
-func (h *Host) Traceback() (at time.Time, lines string) { return h.recentError((*tail).traceback) }
+func (h *Host) Traceback() (at time.Time, found errorrow.Excerpt) {
+	return h.recentError((*tail).traceback)
+}
 
 // Abort is like Traceback, but only for the error with which a process has aborted.
-func (h *Host) Abort() (at time.Time, lines string) { return h.recentError((*tail).abort) }
+func (h *Host) Abort() (at time.Time, found errorrow.Excerpt) { return h.recentError((*tail).abort) }
 
-func (h *Host) recentError(find func(*tail, int, time.Time) (time.Time, string)) (time.Time, string) {
+func (h *Host) recentError(
+	find func(*tail, int, time.Time) (time.Time, errorrow.Excerpt),
+) (time.Time, errorrow.Excerpt) {
 	h.mutex.Lock()
 	defer h.mutex.Unlock()
 	if h.tail == nil {
-		return time.Time{}, ""
+		return time.Time{}, errorrow.Excerpt{}
 	}
 	return find(h.tail, h.KeptErrorLines, time.Now())
 }

@@ -7,6 +7,8 @@ import (
 	"sync"
 	"syscall"
 	"time"
+
+	"fusebox.dev/run/internal/errorrow"
 )
 
 const (
@@ -83,39 +85,41 @@ func (t *tail) add(output []byte, now time.Time) {
 }
 
 // traceback returns the first recent traceback, since a launcher adds one of its own. at is zero if there is none.
-func (t *tail) traceback(count int, now time.Time) (at time.Time, lines string) {
+func (t *tail) traceback(count int, now time.Time) (time.Time, errorrow.Excerpt) {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
 	at, found := t.tracebacks.firstRecent(now)
 	if found == nil {
-		return time.Time{}, ""
+		return time.Time{}, errorrow.Excerpt{}
 	}
-	important := found.important()
+	cause, important := found, found.important()
 	if found.isLaunchers() {
-		important = t.tracebacks.explaining(found.at)
+		cause, important = t.tracebacks.explaining(found.at)
 	}
-	return at, excerpt(important, found.last, count)
+	return at, errorrow.Excerpt{Lines: excerpt(important, found.last, count), Decisive: cause.saysMost()}
 }
 
 // abort is like traceback, but passes over the tracebacks of Python.
-func (t *tail) abort(count int, now time.Time) (at time.Time, lines string) {
+func (t *tail) abort(count int, now time.Time) (time.Time, errorrow.Excerpt) {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
 	if found := t.tracebacks.firstAbort(now); found != nil {
-		return found.at, excerpt(found.important(), found.last, count)
+		return found.at, errorrow.Excerpt{Lines: excerpt(found.important(), found.last, count), Decisive: found.saysMost()}
 	}
-	return time.Time{}, ""
+	return time.Time{}, errorrow.Excerpt{}
 }
 
 // lines returns the last lines, and before them the exception that they follow.
-func (t *tail) lines(count int) string {
+func (t *tail) lines(count int) errorrow.Excerpt {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
-	return excerpt(t.tracebacks.explaining(t.lastOutput), t.screen.lines(screenRows, math.MaxInt64), count)
+	cause, important := t.tracebacks.explaining(t.lastOutput)
+	last := t.screen.lines(screenRows, math.MaxInt64)
+	return errorrow.Excerpt{Lines: excerpt(important, last, count), Decisive: cause.saysMost()}
 }
 
 // Excerpt returns the error lines for a traceback that did not come through standard error.
-func (h *Host) Excerpt(traceback string) string {
+func (h *Host) Excerpt(traceback string) errorrow.Excerpt {
 	alone := &tail{}
 	alone.add([]byte(traceback+"\n"), time.Now())
 	return alone.lines(h.KeptErrorLines)

@@ -21,11 +21,11 @@ func TestTracebackReturnsTheEarliestOfTheLast10SecondsWithItsLastLines(t *testin
 	write(20_010, "  line 7\nValueError\n")
 	write(23_000, "Traceback (most recent call last):\nChildFailedError\n")
 
-	if at, lines := output.traceback(2, start.Add(24*time.Second)); at.Sub(start) != 20*time.Second ||
+	if at, lines := output.tracebackLines(2, start.Add(24*time.Second)); at.Sub(start) != 20*time.Second ||
 		lines != "  line 7\nValueError" {
 		t.Errorf("%v, %q", at.Sub(start), lines)
 	}
-	if at, _ := output.traceback(2, start.Add(time.Minute)); !at.IsZero() {
+	if at, _ := output.tracebackLines(2, start.Add(time.Minute)); !at.IsZero() {
 		t.Error(at)
 	}
 }
@@ -48,6 +48,11 @@ func tailOf(output string, pieceBytes int) *tail {
 		read.add([]byte(output[:min(pieceBytes, len(output))]), someTime)
 	}
 	return read
+}
+
+func (t *tail) tracebackLines(count int, now time.Time) (time.Time, string) {
+	at, found := t.traceback(count, now)
+	return at, found.Lines
 }
 
 func prefixed(prefix, text string) string {
@@ -88,7 +93,7 @@ func TestErrorLinesAreThoseThatATerminalShowsAfter(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			for _, pieceBytes := range []int{1, 7, 64 << 10} {
-				if got := tailOf(c.output, pieceBytes).lines(10); got != c.want {
+				if got := tailOf(c.output, pieceBytes).lines(10).Lines; got != c.want {
 					t.Errorf("in pieces of %d bytes: %q", pieceBytes, got)
 				}
 			}
@@ -121,8 +126,8 @@ func TestExceptionNameIsInEveryReportWhenItsTraceback(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			for _, count := range []int{1, 10, 1000} {
 				read := tailOf(output, 100)
-				_, traceback := read.traceback(count, someTime)
-				for _, report := range []string{traceback, read.lines(count)} {
+				_, traceback := read.tracebackLines(count, someTime)
+				for _, report := range []string{traceback, read.lines(count).Lines} {
 					if !strings.Contains(report, exception) || len(report) > 1024 || !utf8.ValidString(report) {
 						t.Errorf("%d lines, %d bytes: %s", count, len(report), report)
 					}
@@ -133,7 +138,7 @@ func TestExceptionNameIsInEveryReportWhenItsTraceback(t *testing.T) {
 }
 
 func TestTracebackWithManyMessageLinesShowsTheFirstAndTheLastAroundAMark(t *testing.T) {
-	_, got := tailOf(frames+"KeyError: a\nb\nc\nd\ne\nf\n", 100).traceback(4, someTime)
+	_, got := tailOf(frames+"KeyError: a\nb\nc\nd\ne\nf\n", 100).tracebackLines(4, someTime)
 
 	if got != "KeyError: a\nb\n[...]\ne\nf" {
 		t.Error(got)
@@ -147,7 +152,7 @@ func TestTracebackHasOnlyTheFirstRanksLinesWhenTwoRanksAlternate(t *testing.T) {
 	}
 	output += "[rank1]: OSError: reset by peer\n[rank3]: KeyError: a\n"
 
-	if _, got := tailOf(output, 100).traceback(2, someTime); got != "[rank3]:     load()\n[rank3]: KeyError: a" {
+	if _, got := tailOf(output, 100).tracebackLines(2, someTime); got != "[rank3]:     load()\n[rank3]: KeyError: a" {
 		t.Error(got)
 	}
 }
@@ -157,7 +162,7 @@ func TestTracebackHasItsExceptionWhenItIsPrintedSlowly(t *testing.T) {
 	read.add([]byte("KeyError: a\n"), someTime.Add(2*time.Second))
 	read.add([]byte("cleaning up\n"), someTime.Add(3*time.Second))
 
-	if _, got := read.traceback(2, someTime.Add(3*time.Second)); got != "    load()\nKeyError: a" {
+	if _, got := read.tracebackLines(2, someTime.Add(3*time.Second)); got != "    load()\nKeyError: a" {
 		t.Error(got)
 	}
 }
@@ -167,7 +172,7 @@ func TestTorchrunsSummaryIsReportedWithItsWorkersExceptionUnlessThatIsOld(t *tes
 		read := tailOf(frames+"KeyError: a\n", 100)
 		read.add([]byte(torchrunSummary), someTime.Add(delay))
 
-		_, got := read.traceback(10, someTime.Add(delay))
+		_, got := read.tracebackLines(10, someTime.Add(delay))
 
 		if strings.Contains(got, "KeyError: a") != want || !strings.Contains(got, "ChildFailedError") ||
 			!strings.Contains(got, "exitcode : 1") {
@@ -184,9 +189,9 @@ func TestRootCauseOfTorchrunsSummaryIsTheErrorWhenTheOtherRanksEndSlowly(t *test
 		summary := strings.Replace(torchrunSummary, "<NO_OTHER_FAILURES>", "rank : 1 (local_rank: 1)", 1)
 		read.add([]byte(summary), someTime.Add(delay))
 
-		at, first := read.traceback(10, someTime.Add(delay))
+		at, first := read.tracebackLines(10, someTime.Add(delay))
 
-		for _, got := range []string{first, read.lines(10)} {
+		for _, got := range []string{first, read.lines(10).Lines} {
 			if !at.Equal(someTime) || !strings.Contains(got, "a bad batch") || strings.Contains(got, "by peer") {
 				t.Errorf("after %v, dated %v: %s", delay, at.Sub(someTime), got)
 			}
@@ -198,8 +203,8 @@ func TestErrorLinesNameAnUncaughtExceptionOfCpp(t *testing.T) {
 	const head = "terminate called after throwing an instance of 'c10::Error'\n  what():  timeout\n"
 	read := tailOf(head+strings.Repeat("frame\n", 50), 100)
 
-	if at, lines := read.traceback(3, someTime); at != someTime || lines != read.lines(3) || lines != head+"[...]\nframe" {
-		t.Error(at, read.lines(3))
+	if at, lines := read.tracebackLines(3, someTime); at != someTime || lines != read.lines(3).Lines || lines != head+"[...]\nframe" {
+		t.Error(at, read.lines(3).Lines)
 	}
 }
 
@@ -218,8 +223,8 @@ func TestTailStaysSmallAndItsReportsValidWhateverTheCommandPrints(t *testing.T) 
 		if read.add([]byte(pieces[random.IntN(len(pieces))]), now); i%100 > 0 {
 			continue
 		}
-		_, traceback := read.traceback(1000, now)
-		for _, report := range []string{traceback, read.lines(1000)} {
+		_, traceback := read.tracebackLines(1000, now)
+		for _, report := range []string{traceback, read.lines(1000).Lines} {
 			if len(report) > 1024 || !utf8.ValidString(report) || strings.ContainsAny(report, "\r\b\x1b") {
 				t.Fatalf("%d bytes: %q", len(report), report)
 			}
@@ -236,7 +241,45 @@ func TestFirstTracebackIsNotReplacedByThatOfAnotherProcess(t *testing.T) {
 	const start = "Traceback (most recent call last):\n  File \"a.py\", line 1, in f\n    f()\n"
 	read := tailOf(start+"ValueError: bad batch\n"+start+"RuntimeError: Connection closed by peer\n", 100)
 
-	if _, lines := read.traceback(10, someTime); !strings.HasSuffix(lines, "ValueError: bad batch") {
+	if _, lines := read.tracebackLines(10, someTime); !strings.HasSuffix(lines, "ValueError: bad batch") {
 		t.Error(lines)
+	}
+}
+
+func TestDecisiveRowIsTheSameInEveryExcerptOfAnySize(t *testing.T) {
+	const header, bug = "terminate called after throwing an instance of 'c10::Error'\n", "data.NoSuchKey: a\n"
+	const nccl = "DistBackendError: NCCL error in: a.cpp:1\nncclSystemError: failed\nLast error:\n"
+	for name, c := range map[string]struct{ output, want string }{
+		"an exception with an unusual name": {frames + bug + "closing\n" + torchrunSummary, "data.NoSuchKey: a"},
+		"a launcher's prefix":               {prefixed("[1,0]<stderr>:", frames+bug), "data.NoSuchKey: a"},
+		"a sibling's row below":             {frames + bug + "Connection closed by peer\n", "data.NoSuchKey: a"},
+		"a logged exception above":          {"OSError: retrying\n" + frames + bug, "data.NoSuchKey: a"},
+		"a reason on a later row":           {prefixed("[rank1]: ", frames+nccl+"Broken pipe"), "Broken pipe"},
+		"an abort with an unknown reason":   {header + "  what():  odd\nException raised from f\n", "what():  odd"},
+		"two aborts at once":                {header + header + "  what():  odd\n  what():  other\n", "what():  odd"},
+		"no error":                          {"step 7\n", ""},
+	} {
+		for _, count := range []int{1, 10} {
+			read := tailOf(c.output, 100)
+			if _, first := read.traceback(count, someTime); first.Decisive != c.want || read.lines(count).Decisive != c.want {
+				t.Errorf("%s, in %d lines: %q and %q", name, count, first.Decisive, read.lines(count).Decisive)
+			}
+		}
+	}
+}
+
+func TestHeaderOfACrashWithoutAKnownReasonIsDecisiveInTheLastLines(t *testing.T) {
+	if found := tailOf("panic: odd\n\ngoroutine 1 [running]:\n", 100).lines(10); found.Decisive != "panic: odd" {
+		t.Error(found)
+	}
+}
+
+func TestAbortIsDecisiveWhenTorchrunEndsHalfAMinuteLater(t *testing.T) {
+	read := tailOf("terminate called after throwing an instance of 'c10::Error'\n  what():  odd\n", 100)
+	later := someTime.Add(31 * time.Second)
+	read.add([]byte(torchrunSummary), later)
+
+	if _, found := read.traceback(10, later); found.Decisive != "what():  odd" {
+		t.Error(found)
 	}
 }

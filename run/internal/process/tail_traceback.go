@@ -2,6 +2,7 @@ package process
 
 import (
 	"bytes"
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -19,8 +20,8 @@ const (
 	// workers 30 s to end, and then prints its summary.
 	exceptionMaxAge = 45 * time.Second
 
-	// uncaughtHeader begins the last words of a program in C++, as from the watchdog of NCCL.
-	uncaughtHeader = "terminate called after throwing"
+	// uncaughtReason precedes the message of an uncaught exception of C++, on a row below its header.
+	uncaughtReason = "what():"
 
 	maxTracebacks     = 32
 	maxTracebackLines = 64
@@ -30,7 +31,7 @@ var (
 	tracebackHeader = []byte("Traceback (most recent call last)")
 	// crashHeaders name the error of a program in C++, Java or Go, or of the Python interpreter, before its stack.
 	crashHeaders = [][]byte{
-		[]byte(uncaughtHeader), []byte(`Exception in thread "`), []byte("panic: "),
+		[]byte(errorrow.UncaughtHeader), []byte(`Exception in thread "`), []byte("panic: "),
 		[]byte("Fatal Python error: "), []byte("Aborting process on rank "), []byte("Terminating process because"),
 	}
 
@@ -62,8 +63,11 @@ type traceback struct {
 	namedAt time.Time
 	// exception is the line with the name, and message is the line after it.
 	exception, message line
-	// decisive is the first line from the exception on that shows whose fault it is, and peer the first with an address.
-	decisive, peer line
+	// decisive is the first line from the exception on that shows whose fault it is, and detail the first with
+	// a peer's address or with the error of CUDA behind one of NCCL.
+	decisive, detail line
+	// reason is the whole row that says more than the exception's own; empty if there is none.
+	reason string
 	// last is the end of the output when the traceback was complete.
 	last []line
 }
@@ -89,7 +93,7 @@ func (b *traceback) add(next line, now time.Time) {
 	name := b.nameIn(next.text)
 	if name != "" && !b.crash && (b.name == "" || usualName.MatchString(name) && !usualName.MatchString(b.name)) {
 		b.name, b.namedAt, b.exception, b.message = name, now, next, line{}
-		b.decisive, b.peer = line{}, line{}
+		b.decisive, b.detail, b.reason = line{}, line{}, ""
 	} else if b.exception.row != 0 && b.message.row == 0 && next.row > b.exception.row {
 		b.message = next
 	}
@@ -107,9 +111,35 @@ func (b *traceback) read(next line) {
 	if end, _ := errorrow.Decides(next.text); end > 0 && b.decisive.row == 0 {
 		b.decisive = showing(next, end)
 	}
-	if end := errorrow.NamesPeer(next.text); end > 0 && b.peer.row == 0 {
-		b.peer = showing(next, end)
+	cudaEnd := errorrow.NamesCudaFailure(next.text)
+	if end := max(errorrow.NamesPeer(next.text), cudaEnd); end > 0 && b.detail.row == 0 {
+		b.detail = showing(next, end)
 	}
+	if !b.crash && !errorrow.IsExplainedBelow(b.exception.text) {
+		return
+	}
+	isFirst := b.reason == "" && (b.decisive.row == next.row || strings.Contains(next.text, uncaughtReason))
+	if isFirst || cudaEnd > 0 && strings.Contains(b.reason, "unhandled cuda error") {
+		b.reason = next.text
+	}
+}
+
+// saysMost returns the row by which this error is compared with others, without the prefixes of launchers and loggers.
+func (b *traceback) saysMost() string {
+	if b == nil {
+		return ""
+	}
+	text := cmp.Or(b.reason, b.exception.text)
+	// The rows of a message may lack the prefixes that the exception's row has.
+	if prefixes := b.exception.text[:min(max(0, b.margin), len(b.exception.text))]; !b.crash {
+		text = strings.TrimPrefix(text, prefixes)
+	}
+	return strings.TrimSpace(shorten(text, maxExceptionBytes))
+}
+
+// awaitsReason returns whether an uncaught exception of C++ has printed its header, but not yet its message.
+func (b *traceback) awaitsReason(now time.Time) bool {
+	return b.crash && b.reason == "" && strings.Contains(b.exception.text, errorrow.UncaughtHeader) && !b.isComplete(now)
 }
 
 // showing cuts the line's beginning if an excerpt would otherwise lose the words that end there.
@@ -120,7 +150,7 @@ func showing(whole line, end int) line {
 	return whole
 }
 
-func (b *traceback) important() []line { return []line{b.exception, b.decisive, b.peer, b.message} }
+func (b *traceback) important() []line { return []line{b.exception, b.decisive, b.detail, b.message} }
 
 func (b *traceback) nameIn(text string) string {
 	margin := max(0, b.margin)
@@ -138,6 +168,12 @@ type tracebacks []*traceback
 
 // onRow passes a finished row to the traceback that it begins or belongs to.
 func (all *tracebacks) onRow(shown *screen, row int64, text, ending []byte, now time.Time) {
+	// When ranks abort at the same time, several headers may precede the first message. They count as one abort, because
+	// otherwise the first would have no reason.
+	if len(*all) > 0 && (*all)[len(*all)-1].awaitsReason(now) && bytes.Contains(text, []byte(errorrow.UncaughtHeader)) &&
+		!bytes.Contains(text, []byte(uncaughtReason)) {
+		return
+	}
 	python := bytes.Contains(text, tracebackHeader) || bytes.Contains(ending, tracebackHeader)
 	if python || slices.ContainsFunc(crashHeaders, func(header []byte) bool { return startsLine(text, header) }) {
 		begun := &traceback{at: now, rank: string(rankPrefix.Find(text)), crash: !python, margin: -1}
@@ -222,7 +258,7 @@ func (all tracebacks) firstRecent(now time.Time) (began time.Time, found *traceb
 // firstAbort returns the first recent crash that gives its reason, or nil.
 func (all tracebacks) firstAbort(now time.Time) *traceback {
 	for _, next := range all {
-		hasReason := next.decisive.row != 0 || strings.Contains(next.exception.text, uncaughtHeader)
+		hasReason := next.decisive.row != 0 || strings.Contains(next.exception.text, errorrow.UncaughtHeader)
 		if next.crash && hasReason && now.Sub(next.at) <= tracebackMaxAge {
 			return next
 		}
@@ -230,21 +266,21 @@ func (all tracebacks) firstAbort(now time.Time) *traceback {
 	return nil
 }
 
-// explaining returns the lines of the latest exception that may explain the output of that time, the most important
-// first. A launcher's exception comes after that of its root cause, or else of its last worker.
-func (all tracebacks) explaining(output time.Time) []line {
+// explaining returns the latest exception that may explain the output of that time, or nil, and its lines, the most
+// important first. A launcher's exception comes after that of its root cause, or else of its last worker.
+func (all tracebacks) explaining(output time.Time) (cause *traceback, important []line) {
 	var launchers []line
 	for _, past := range slices.Backward(all) {
 		switch {
 		case past.exception.row == 0 || past.at.After(output) || output.Sub(past.at) > exceptionMaxAge:
 		case past.isLaunchers():
-			launchers = []line{past.exception}
+			cause, launchers = past, []line{past.exception}
 			if root := all.rootCause(past); root != nil {
-				return append(root.important(), launchers...)
+				return root, append(root.important(), launchers...)
 			}
 		default:
-			return append(past.important(), launchers...)
+			return past, append(past.important(), launchers...)
 		}
 	}
-	return launchers
+	return cause, launchers
 }

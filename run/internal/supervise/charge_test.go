@@ -11,9 +11,10 @@ import (
 
 func TestFailureIsReportedWithTheTimeAtWhichItBegan(t *testing.T) {
 	fails := []run{{lasts: 5 * s, code: 3}}
-	exit := []agent.Failure{
-		{Epoch: 1, ExitCode: 3, ErrorLines: "last lines", AgeMilliseconds: 50, BurntFuse: true, Symptom: agent.Exited},
-	}
+	exit := []agent.Failure{{
+		Epoch: 1, ExitCode: 3, ErrorLines: "last lines", DecisiveLine: "last lines", AgeMilliseconds: 50, BurntFuse: true,
+		Symptom: agent.Exited,
+	}}
 	for name, c := range map[string]struct {
 		scene
 		want []agent.Failure
@@ -22,11 +23,16 @@ func TestFailureIsReportedWithTheTimeAtWhichItBegan(t *testing.T) {
 		"the last exit": {scene{runs: fails, code: 3}, exit},
 		"an exit that follows a traceback": {
 			scene{runs: fails, restarts: 1, otherFailedFirst: true, tracebackAt: 3 * s, code: 143},
-			[]agent.Failure{{Epoch: 1, ExitCode: 3, ErrorLines: "traceback", AgeMilliseconds: 2000, Symptom: agent.Exited}},
+			[]agent.Failure{{
+				Epoch: 1, ExitCode: 3, ErrorLines: "traceback", DecisiveLine: "traceback", AgeMilliseconds: 2000,
+				Symptom: agent.Exited,
+			}},
 		},
 		"a burn that follows a traceback": {
 			scene{epochEnds: burnAt(5 * s), tracebackAt: 4 * s, code: 143},
-			[]agent.Failure{{Epoch: 1, ErrorLines: "traceback", AgeMilliseconds: 1000, Symptom: agent.Printed}},
+			[]agent.Failure{{
+				Epoch: 1, ErrorLines: "traceback", DecisiveLine: "traceback", AgeMilliseconds: 1000, Symptom: agent.Printed,
+			}},
 		},
 		"a burn without a traceback": {scene{epochEnds: burnAt(5 * s), code: 143}, nil},
 	} {

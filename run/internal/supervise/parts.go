@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"fusebox.dev/run/internal/agent"
+	"fusebox.dev/run/internal/errorrow"
 	"fusebox.dev/run/internal/ranks"
 	"fusebox.dev/run/internal/rendezvous"
 )
@@ -44,6 +45,6 @@ type Command interface {
 	Reaped() <-chan struct{}
 	AwaitOutput()
 	DrainOutput()
-	ErrorLines() string
-	Traceback() (at time.Time, lines string)
+	ErrorLines() errorrow.Excerpt
+	Traceback() (at time.Time, found errorrow.Excerpt)
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"fusebox.dev/run/internal/agent"
+	"fusebox.dev/run/internal/errorrow"
 	"fusebox.dev/run/internal/rankwatch"
 )
 
@@ -25,8 +26,8 @@ type Inspector interface {
 	OutOfMemory() string
 	// LogStacks logs where the watched ranks are. The command must be about to end.
 	LogStacks()
-	Excerpt(traceback string) string
-	Abort() (at time.Time, lines string)
+	Excerpt(traceback string) errorrow.Excerpt
+	Abort() (at time.Time, found errorrow.Excerpt)
 	RunsLauncher() bool
 	Unwarned() int
 }
@@ -62,20 +63,20 @@ func (x *execution) diagnoseRanks(seen output) (found diagnosis) {
 		if !failure.Counts {
 			continue
 		}
-		own := seen
+		own, ended := seen, failure.String()
 		if failure.Error != "" {
 			own = output{lastLines: x.Command.Excerpt(failure.Error)}
-		} else if at, lines := x.Command.Abort(); lines != "" && (failure.Code == 0 || failure.Code == abortCode) {
+		} else if at, abort := x.Command.Abort(); abort.Lines != "" && (failure.Code == 0 || failure.Code == abortCode) {
 			// A traceback beside an abort is a sibling's, or was caught.
-			own = output{tracebackAt: at, traceback: lines}
+			own, ended = output{tracebackAt: at, traceback: abort}, abort.Decisive
 		}
 		next := diagnose(cmp.Or(failure.Code, 1), failure.At, own)
 		if failure.Code == 0 && (next.symptom != agent.LostPeer || firstException(next.lines) != "") {
 			// A watchdog's abort leaves no exception of Python, so such a one is a sibling's.
-			next.symptom = agent.Killed
+			next.symptom, next.decisive = agent.Killed, ended
 		}
 		if next.symptom == agent.Killed {
-			next.lines = withLine(next.lines, x.Command.Excerpt(failure.String()))
+			next.lines = withLine(next.lines, x.Command.Excerpt(failure.String()).Lines)
 		}
 		if next.symptom != agent.LostPeer {
 			return next

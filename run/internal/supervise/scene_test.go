@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"fusebox.dev/run/internal/agent"
+	"fusebox.dev/run/internal/errorrow"
 	"fusebox.dev/run/internal/ranks"
 	"fusebox.dev/run/internal/rankwatch"
 	"fusebox.dev/run/internal/rendezvous"
@@ -392,9 +393,9 @@ func (p *stage) Ranks() *rankwatch.Run { return nil }
 
 func (p *stage) OutOfMemory() string { return "" }
 
-func (p *stage) Excerpt(text string) string { return text }
+func (p *stage) Excerpt(text string) errorrow.Excerpt { return errorrow.Excerpt{Lines: text} }
 
-func (p *stage) Abort() (time.Time, string) { return time.Time{}, "" }
+func (p *stage) Abort() (time.Time, errorrow.Excerpt) { return time.Time{}, errorrow.Excerpt{} }
 
 func (p *stage) RunsLauncher() bool { return false }
 
@@ -402,13 +403,13 @@ func (p *stage) Unwarned() int { return 0 }
 
 func (p *stage) DrainOutput() {}
 
-func (p *stage) ErrorLines() string { return cmp.Or(p.lastLines, "last lines") }
+func (p *stage) ErrorLines() errorrow.Excerpt { return p.Excerpt(cmp.Or(p.lastLines, "last lines")) }
 
-func (p *stage) Traceback() (time.Time, string) {
+func (p *stage) Traceback() (time.Time, errorrow.Excerpt) {
 	if p.tracebackAt == 0 {
-		return time.Time{}, ""
+		return time.Time{}, errorrow.Excerpt{}
 	}
-	return p.begunAt.Add(p.tracebackAt), cmp.Or(p.traceback, "traceback")
+	return p.begunAt.Add(p.tracebackAt), p.Excerpt(cmp.Or(p.traceback, "traceback"))
 }
 
 func (p *stage) LogStacks() {}

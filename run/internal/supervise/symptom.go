@@ -1,6 +1,7 @@
 package supervise
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
@@ -28,8 +29,8 @@ var (
 	exceptionLine = regexp.MustCompile(`(?m)^(?:\[\w+\]: ?)*[\w.]*(?:Error|Exception|Interrupt)\b(?::.*)?$`)
 	// launcherException only says that a launcher's child has ended.
 	launcherException = regexp.MustCompile(`ChildFailedError|CalledProcessError|SignalException|ProcessExitedException`)
-	// explainedBelow matches the exceptions of communication libraries, which give their reason on a later line.
-	explainedBelow = regexp.MustCompile(`NCCL|Dist\w*Error|(Xla|Jax)RuntimeError|Horovod`)
+	// ncclResult looks like an exception, but is a row in the message of one, or of an abort.
+	ncclResult = regexp.MustCompile(`^(?:\[\w+\]: ?)*nccl\w+Error`)
 	// wrapped matches the line between an exception and another one that stands for the same error.
 	wrapped = regexp.MustCompile(`was the direct cause of|terminated with the following error`)
 	// socketError is Python's own exception for any socket or pipe.
@@ -51,7 +52,7 @@ var (
 type output struct {
 	// traceback is the first recent one; tracebackAt is zero if there is none.
 	tracebackAt          time.Time
-	traceback, lastLines string
+	traceback, lastLines errorrow.Excerpt
 }
 
 // diagnosis is what one pod can tell about its command's failure.
@@ -59,29 +60,33 @@ type diagnosis struct {
 	symptom agent.Symptom
 	beganAt time.Time
 	lines   string
+	// decisive is the line by which the operator compares this failure with others.
+	decisive string
 }
 
 // diagnose reads the symptom of a command that has exited with that code at that time. The code is 0 for a command that
 // still runs, and has got no signal yet.
 func diagnose(code int, at time.Time, seen output) diagnosis {
-	found := diagnosis{beganAt: at.Add(-exitLead), lines: seen.lastLines}
-	if wasKilled(code, seen.lastLines) {
-		found.symptom = agent.Killed
+	found := diagnosis{beganAt: at.Add(-exitLead), lines: seen.lastLines.Lines, decisive: seen.lastLines.Decisive}
+	if signal := endingSignal(code, found.lines); slices.Contains(ownSignals, signal) {
+		// What a killed process has printed last differs from one time to the next.
+		found.symptom, found.decisive = agent.Killed, "signal: "+signal.String()
 		return found
 	}
 	hasTraceback := !seen.tracebackAt.IsZero()
 	if hasTraceback && !(code != 0 && wentOn(at, seen)) {
-		found.beganAt, found.lines = seen.tracebackAt, seen.traceback
+		found.beganAt, found.lines, found.decisive = seen.tracebackAt, seen.traceback.Lines, seen.traceback.Decisive
 	}
-	processEnded := code != 0 || workerEnded.MatchString(seen.lastLines)
+	processEnded := code != 0 || workerEnded.MatchString(seen.lastLines.Lines)
 	exception := firstException(found.lines)
+	found.decisive = cmp.Or(found.decisive, exception, found.lines[strings.LastIndex(found.lines, "\n")+1:])
 	switch {
 	case !hasTraceback && !processEnded:
 	case isVictim(exception, found.lines):
 		found.symptom = agent.LostPeer
 	case !processEnded:
 		found.symptom = agent.Printed
-	case exception != "":
+	case exception != "" || strings.Contains(found.lines, errorrow.UncaughtHeader):
 		found.symptom = agent.Raised
 	default:
 		found.symptom = agent.Exited
@@ -98,7 +103,7 @@ func isVictim(exception, lines string) bool {
 	}
 	rows := exception
 	// Otherwise the rows below may be those of another rank.
-	if exception == "" || explainedBelow.MatchString(exception) {
+	if exception == "" || errorrow.IsExplainedBelow(exception) {
 		rows += below
 	}
 	for row := range strings.Lines(rows) {
@@ -111,22 +116,23 @@ func isVictim(exception, lines string) bool {
 	return wrapped.MatchString(between) && isVictim(next, below)
 }
 
-func wasKilled(code int, lastLines string) bool {
+// endingSignal returns the signal that has ended the command, or torchrun's worker. Without one, it is no valid signal.
+func endingSignal(code int, lastLines string) syscall.Signal {
 	signal := code - 128
 	if codes := workerExitCode.FindAllStringSubmatch(lastLines, -1); codes != nil && signal < 0 {
 		workerCode, _ := strconv.Atoi(codes[len(codes)-1][1])
 		signal = -workerCode
 	}
-	return slices.Contains(ownSignals, syscall.Signal(signal))
+	return syscall.Signal(signal)
 }
 
 // wentOn returns whether the command survived its first traceback, and has ended with another exception.
 func wentOn(at time.Time, seen output) bool {
-	all, least := exceptions(seen.lastLines), wentOnTime
-	if workerEnded.MatchString(seen.lastLines) {
+	all, least := exceptions(seen.lastLines.Lines), wentOnTime
+	if workerEnded.MatchString(seen.lastLines.Lines) {
 		least = launcherWentOnTime
 	}
-	return at.Sub(seen.tracebackAt) >= least && len(all) > 0 && !strings.Contains(seen.traceback, all[len(all)-1])
+	return at.Sub(seen.tracebackAt) >= least && len(all) > 0 && !strings.Contains(seen.traceback.Lines, all[len(all)-1])
 }
 
 func firstException(lines string) string {
@@ -137,5 +143,7 @@ func firstException(lines string) string {
 }
 
 func exceptions(lines string) []string {
-	return slices.DeleteFunc(exceptionLine.FindAllString(lines, -1), launcherException.MatchString)
+	return slices.DeleteFunc(exceptionLine.FindAllString(lines, -1), func(line string) bool {
+		return launcherException.MatchString(line) || ncclResult.MatchString(line)
+	})
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"fusebox.dev/run/internal/agent"
+	"fusebox.dev/run/internal/errorrow"
 )
 
 const (
@@ -47,7 +48,8 @@ func TestSymptomFollowsFromTheExitCodeAndTheErrorOutput(t *testing.T) {
 		"the watchdog of NCCL": {134, "", "[Rank 1] Watchdog caught collective operation timeout: Work", agent.LostPeer},
 	} {
 		t.Run(name, func(t *testing.T) {
-			now, seen := time.Now(), output{traceback: c.traceback, lastLines: c.lastLines}
+			now := time.Now()
+			seen := output{traceback: errorrow.Excerpt{Lines: c.traceback}, lastLines: errorrow.Excerpt{Lines: c.lastLines}}
 			if c.traceback != "" {
 				seen.tracebackAt = now.Add(-3 * s)
 			}

@@ -65,15 +65,24 @@ public final class CommandFailures {
                     .setExitCode((int) number(fields, "exitCode", 0, MAX_EXIT_CODE))
                     .addAllLines(lines(fields, "errorLines"));
             step.ifPresent(error::setStep);
-            if (fields.containsKey("withheldLines")) {
-                failure.setTraits(ErrorLines.traits(lines(fields, "withheldLines")));
-            }
+            addTraits(failure, fields);
         } catch (IllegalArgumentException outOfRange) {
             responder.error(400, String.valueOf(outOfRange.getMessage()));
             return;
         }
         operator.accept(failure.build());
         responder.answer(204, "text/plain", "");
+    }
+
+    /**
+     * The traits go with every report, because an operator of 0.5.0 prefers them to its own reading of the lines. When
+     * the lines must stay in the pod, the decisive line stays there too.
+     */
+    private static void addTraits(CommandFailure.Builder failure, Map<String, String> fields) {
+        List<String> shown = failure.getError().getLinesList();
+        List<String> lines = shown.isEmpty() ? lines(fields, "withheldLines") : shown;
+        String decisive = String.join(" ", lines(fields, "decisiveLine"));
+        failure.setTraits(ErrorLines.traits(decisive, lines)).setDecisiveLine(shown.isEmpty() ? "" : decisive);
     }
 
     /** Answers {@code GET /v1/groups/NAME/first-error}. */

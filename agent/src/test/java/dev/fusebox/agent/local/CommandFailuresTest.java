@@ -20,7 +20,7 @@ class CommandFailuresTest {
     private final CommandFailures failures = new CommandFailures(reported::add);
     private final Responses responses = new Responses();
 
-    private static final class Responses implements HttpResponder {
+    static final class Responses implements HttpResponder {
         final List<String> all = new ArrayList<>();
 
         @Override
@@ -55,6 +55,19 @@ class CommandFailuresTest {
                         Symptom.PRINTED,
                         Symptom.SYMPTOM_UNSPECIFIED,
                         Symptom.SYMPTOM_UNSPECIFIED);
+    }
+
+    @Test
+    void decisiveLineLeavesThePodOnlyTogetherWithTheErrorLines() {
+        for (String field : List.of("errorLines", "withheldLines", "noLines")) {
+            Map<String, String> fields = Map.of("epoch", "4", field, "last", "decisiveLine", "secret\n\u001bword");
+            failures.report("g", fields, OptionalLong.empty(), responses);
+        }
+
+        assertThat(reported).extracting(CommandFailure::getDecisiveLine).containsExactly("secret  word", "", "");
+        assertThat(reported)
+                .extracting(CommandFailure::getTraits)
+                .containsOnly(reported.getFirst().getTraits());
     }
 
     @Test

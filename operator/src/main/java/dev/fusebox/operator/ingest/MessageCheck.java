@@ -225,6 +225,7 @@ public final class MessageCheck {
         CommandError error = failure.getError();
         boolean inRange = failure.getAgeMilliseconds() >= 0
                 && failure.getTraits().getPeerAddress().length() <= ErrorLines.MAX_ADDRESS_LENGTH
+                && failure.getDecisiveLine().length() <= MAX_ERROR_LINES
                 && within(error.getExitCode(), 0, MAX_EXIT_CODE)
                 && within(error.getStep(), 0, MAX_JSON_INTEGER)
                 && String.join("\n", error.getLinesList()).length() <= MAX_ERROR_LINES;

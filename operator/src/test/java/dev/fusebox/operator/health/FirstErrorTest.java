@@ -2,12 +2,14 @@ package dev.fusebox.operator.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.status.StatusComposer;
 import dev.fusebox.proto.v1.CommandError;
 import dev.fusebox.proto.v1.CommandFailure;
+import dev.fusebox.proto.v1.ErrorTraits;
 import dev.fusebox.proto.v1.FirstError;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupEpoch;
@@ -85,6 +87,35 @@ class FirstErrorTest {
             fail(0, failure(1, "error").setBurntFuse(true).setGiveUpAfter(1));
             assertThat(burnAndReform().orElseThrow().getGivenUp()).isFalse();
         }
+    }
+
+    @Test
+    void newLeaderKeepsTheFingerprintOfAnErrorWhoseLinesHaveStayedInThePod() {
+        CommandFailure.Builder withheld = failure(1, "").setBurntFuse(true);
+        withheld.setTraits(ErrorTraits.newBuilder().setFingerprint(42))
+                .getErrorBuilder()
+                .clearLines();
+        fail(0, withheld);
+        burnAndReform();
+        RestoredStatus stored = new RestoredStatus(
+                cluster.state().life(),
+                cluster.state().incidents(),
+                List.of(),
+                TimeLost.NONE,
+                false,
+                Optional.empty(),
+                cluster.state().attempts());
+
+        cluster.controller = new GroupController(VirtualCluster.SPEC, stored, cluster.agentStates, cluster.nowNanos);
+
+        assertThat(cluster.run(1_000)
+                        .attempts()
+                        .of(1)
+                        .orElseThrow()
+                        .attempt()
+                        .failure()
+                        .fingerprint())
+                .isEqualTo(42);
     }
 
     private PodFact pod(int member) {

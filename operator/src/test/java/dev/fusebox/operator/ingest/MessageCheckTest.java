@@ -48,6 +48,13 @@ class MessageCheckTest {
     }
 
     @Test
+    void failureWithADecisiveLineOfOver1024CharactersIsRefused() throws TextFormat.ParseException {
+        String start = "idle { failure { group_epoch { group: 'g' epoch: 1 } decisive_line: '";
+        assertThat(fault(start, "x".repeat(1024), "'}}")).isEmpty();
+        assertThat(fault(start, "x".repeat(1025), "'}}")).isPresent();
+    }
+
+    @Test
     void helloWithAnEpochOfTwoToThe53IsRefused() throws TextFormat.ParseException {
         String start = "hello { member: 'a' groups { fuse: INTACT group_epoch { group: 'g' epoch: ";
         assertThat(fault(start, (1L << 53) - 1, "}}}")).isEmpty();

@@ -1,7 +1,9 @@
 package dev.fusebox.world.cluster;
 
+import dev.fusebox.proto.ErrorLines;
 import dev.fusebox.proto.v1.CommandError;
 import dev.fusebox.proto.v1.CommandFailure;
+import java.util.List;
 import java.util.OptionalLong;
 
 /** The ways in which a command fails, as {@code fusebox-run} reports them. */
@@ -10,10 +12,10 @@ public enum Crash {
     /** A broken GPU and a bug both print this. */
     EXCEPTION(CommandFailure.Symptom.RAISED, 1, "RuntimeError: CUDA error: unspecified launch failure"),
     STORAGE(CommandFailure.Symptom.RAISED, 1, "OSError: [Errno 107] Transport endpoint is not connected"),
-    WATCHDOG(CommandFailure.Symptom.RAISED, 1, """
-            terminate called after throwing an instance of 'c10::DistBackendError'
-              what():  Process group watchdog thread terminated with exception: CUDA error: uncorrectable ECC error encountered
-            Exception raised from run at ProcessGroupNCCL.cpp:2063 (most recent call first):"""),
+    WATCHDOG(
+            CommandFailure.Symptom.RAISED,
+            1,
+            "what():  Process group watchdog thread terminated with exception: CUDA error: uncorrectable ECC error encountered"),
     /** NCCL says this for each failed completion, on both ends of a link. */
     REMOTE_ERROR(CommandFailure.Symptom.LOST_PEER, 1, "ncclRemoteError: A call failed possibly due to a network error"),
     SEGFAULT(CommandFailure.Symptom.KILLED, 139, "Segmentation fault"),
@@ -26,6 +28,8 @@ public enum Crash {
 
     final int exitCode;
     private final CommandFailure.Symptom symptom;
+
+    /** The decisive line, which here is the only one. */
     private final String line;
 
     Crash(CommandFailure.Symptom symptom, int exitCode, String line) {
@@ -51,9 +55,9 @@ public enum Crash {
     CommandFailure.Builder report(OptionalLong step) {
         CommandFailure.Builder report = CommandFailure.newBuilder()
                 .setSymptom(symptom)
-                .setError(CommandError.newBuilder()
-                        .setExitCode(exitCode)
-                        .addAllLines(line.lines().toList()));
+                .setDecisiveLine(line)
+                .setTraits(ErrorLines.traits(line, List.of(line)))
+                .setError(CommandError.newBuilder().setExitCode(exitCode).addLines(line));
         step.ifPresent(report.getErrorBuilder()::setStep);
         return report;
     }

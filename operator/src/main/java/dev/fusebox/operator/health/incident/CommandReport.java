@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param failure the report as it was received
  * @param symptom how the command failed, such as by a signal or for lack of a peer; never unspecified
  * @param beganNanos when the failure began, on the operator's monotonic clock
- * @param headline the most telling line of the error, usually that of the exception; may be empty
+ * @param headline the line of the error that the supervisor has found to say most; may be empty
  * @param traits what the error's text shows: a fingerprint for comparisons, lack of memory, and a lost peer's address
  */
 record CommandReport(
@@ -30,7 +30,7 @@ record CommandReport(
         ErrorTraits traits) {
     static CommandReport of(PodFact pod, CommandFailure failure, long nowNanos) {
         List<String> lines = failure.getError().getLinesList();
-        String headline = ErrorLines.headline(lines);
+        String headline = ErrorLines.headline(failure.getDecisiveLine(), lines);
         long beganNanos = nowNanos - failure.getAgeMilliseconds() * 1_000_000L;
         return new CommandReport(
                 pod.uid(),
