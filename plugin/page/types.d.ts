@@ -11,6 +11,8 @@ interface Message {
   groups?: Record<string, Group | null> | null;
   pods?: Record<string, Pod[] | null> | null;
   views?: Record<string, AgentView[] | null> | null;
+  /** By name, and only for the overview. */
+  nodes?: Record<string, RecordedNode | null> | null;
   notices?: Notice[] | null;
 }
 
@@ -41,6 +43,26 @@ interface Pod {
   node?: string;
   phase?: string;
   terminating?: boolean;
+}
+
+/** A node with a record: see the JSON of status in docs/reference/kubectl.md. */
+interface RecordedNode {
+  name: string;
+  state: "Closed" | "Avoided" | "Open";
+  cordoned?: boolean;
+  /** Newest first. */
+  record: RecordEntry[];
+  /** The name of an annotation that cannot be read. */
+  damaged?: string;
+  /** The command that clears the node. */
+  clear: string;
+}
+
+interface RecordEntry {
+  at: string;
+  what: string;
+  group?: string;
+  earlierBoot?: boolean;
 }
 
 /** A FailureGroup: see docs/reference/failuregroup.md. */

@@ -23,7 +23,8 @@ func newDashboard(s *session) *cobra.Command {
 		Long: `Serves a live page of the groups on 127.0.0.1, and prints its address.
 
 The page reads the cluster with your own rights, and changes nothing. The role view is enough for all but the
-live suspicion levels, which need the right to get pods/proxy.`,
+live suspicion levels, which need the right to get pods/proxy, and the records of nodes, which need the
+rights to list and watch nodes.`,
 		Example: `  kubectl fusebox dashboard
   kubectl fusebox dashboard ml/trainer --port 8700`,
 		Args:              optionalGroup,

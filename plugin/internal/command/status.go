@@ -3,11 +3,16 @@ package command
 import (
 	"context"
 	"fmt"
+	"maps"
 	"reflect"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"fusebox.dev/plugin/internal/live"
+	"fusebox.dev/plugin/internal/noderecord"
 	"fusebox.dev/plugin/internal/summary"
 	"fusebox.dev/plugin/internal/terminal"
 )
@@ -15,17 +20,29 @@ import (
 func newStatus(s *session) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "status [GROUP]",
-		Short: "List the groups, and say what is wrong with those that are not ready",
-		Args:  optionalGroup,
+		Short: "List the groups with their problems, and the nodes on which jobs have failed",
+		Long: `Lists the groups, and says what is wrong with those that are not ready.
+
+Without a GROUP and -n, it also lists the nodes on which jobs have failed, if your account may list nodes.`,
+		Args: optionalGroup,
 	}
 	format := addOutputFlag(cmd)
 	watch := cmd.Flags().BoolP("watch", "w", false, "keep the list up to date until Ctrl-C")
 	acceptAllNamespaces(cmd)
 	return s.withGroups(cmd, func(selected selection) error {
 		if *watch {
-			return (&statusWatch{session: s, selection: selected, format: format}).run(cmd.Context())
+			return (&statusWatch{session: s, selection: selected, format: format, nodes: live.NewNodes(selected.client)}).run(cmd.Context())
 		}
-		return format.print(s.Out, summary.NewStatus(selected.groups, s.view(selected.scope)))
+		status := summary.NewStatus(selected.groups, s.view(selected.scope))
+		if selected.scope.All {
+			var err error
+			if status.Nodes, err = selected.client.NodesWithRecords(cmd.Context()); cmd.Context().Err() != nil {
+				return cmd.Context().Err()
+			} else if err != nil && !apierrors.IsForbidden(err) {
+				s.note("the records of nodes are left out: %s", describe(err))
+			}
+		}
+		return format.print(s.Out, status)
 	})
 }
 
@@ -34,6 +51,7 @@ type statusWatch struct {
 	*session
 	selection
 	format *outputFormat
+	nodes  *live.Nodes
 	// problem says why the groups may be out of date, or is empty.
 	problem, printedProblem string
 	printed                 summary.Status
@@ -41,6 +59,9 @@ type statusWatch struct {
 
 func (w *statusWatch) run(ctx context.Context) (err error) {
 	updates := w.client.Follow(ctx, w.scope)
+	if w.scope.All {
+		go w.nodes.Run(ctx)
+	}
 	clock := time.Tick(time.Second)
 	for err == nil {
 		if err := w.show(); err != nil {
@@ -65,19 +86,29 @@ func (w *statusWatch) run(ctx context.Context) (err error) {
 func (w *statusWatch) show() error {
 	view := w.view(w.scope)
 	status := summary.NewStatus(w.groups, view)
+	nodes, nodesErr := w.nodes.Snapshot()
+	if nodes != nil {
+		status.Nodes = slices.AppendSeq([]*noderecord.Node{}, maps.Values(nodes))
+		slices.SortFunc(status.Nodes, noderecord.Compare)
+	}
+	problem := w.problem
+	if problem == "" && nodesErr != nil {
+		problem = "the list is out of date for nodes, and the watch keeps trying: " + describe(nodesErr)
+	}
 	now := view.Now.Format(time.TimeOnly)
 	if width, height := terminal.Size(w.Out); width > 0 && !w.format.isJSON() {
-		text := now + "  Ctrl-C ends the watch.\n" + terminal.Sentence(w.problem, width) + status.Text()
+		text := now + "  Ctrl-C ends the watch.\n" + terminal.Sentence(problem, width) + status.Text()
 		_, err := fmt.Fprint(w.Out, terminal.Frame(text, width, height))
 		return err
 	}
-	if w.problem != "" && w.printedProblem == "" {
-		w.note("%s", w.problem)
-	} else if w.problem == "" && w.printedProblem != "" {
+	if problem != "" && w.printedProblem == "" {
+		w.note("%s", problem)
+	} else if problem == "" && w.printedProblem != "" {
 		w.note("the list is up to date again")
 	}
-	w.printedProblem = w.problem
-	if reflect.DeepEqual(status.Groups, w.printed.Groups) {
+	w.printedProblem = problem
+	sameNodes := len(status.Nodes)+len(w.printed.Nodes) == 0 || reflect.DeepEqual(status.Nodes, w.printed.Nodes)
+	if sameNodes && reflect.DeepEqual(status.Groups, w.printed.Groups) {
 		return nil
 	}
 	w.printed = status

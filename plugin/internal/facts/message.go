@@ -4,10 +4,12 @@ package facts
 import (
 	"encoding/json"
 	"time"
+
+	"fusebox.dev/plugin/internal/noderecord"
 )
 
 // Message is one event of the page's stream, or the content of a report. An absent field means "unchanged".
-// The keys of the maps are NAMESPACE/NAME.
+// The keys of the maps are NAMESPACE/NAME, or the name of a node.
 type Message struct {
 	Now time.Time `json:"now"`
 	// Reset makes the page forget all earlier messages.
@@ -18,11 +20,13 @@ type Message struct {
 	Pods    map[string][]Pod             `json:"pods,omitempty"`
 	Views   map[string][]json.RawMessage `json:"views,omitempty"`
 	Notices []Notice                     `json:"notices,omitzero"`
+	// Nodes has nil for a node whose record is gone.
+	Nodes map[string]*noderecord.Node `json:"nodes,omitempty"`
 }
 
 // HasNews is false if the message carries only the time.
 func (m Message) HasNews() bool {
-	return m.Source != Source{} || len(m.Groups)+len(m.Pods)+len(m.Views) > 0 || m.Notices != nil
+	return m.Source != Source{} || len(m.Groups)+len(m.Pods)+len(m.Views)+len(m.Nodes) > 0 || m.Notices != nil
 }
 
 // Source says where the facts come from.
@@ -54,6 +58,7 @@ const (
 	Unauthorized       Code = "Unauthorized"
 	ClusterUnreachable Code = "ClusterUnreachable"
 	PodsForbidden      Code = "PodsForbidden"
+	NodesUnreadable    Code = "NodesUnreadable"
 	ViewsForbidden     Code = "ViewsForbidden"
 	ViewsUnsupported   Code = "ViewsUnsupported"
 	ViewsUnreachable   Code = "ViewsUnreachable"

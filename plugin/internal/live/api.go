@@ -25,6 +25,7 @@ const maxViewBytes = 256 << 10
 type api interface {
 	groups(namespace string) collection
 	pods(namespace, selector string) collection
+	nodes() collection
 	// view returns the HTTP status and the body of an agent's /v1/view.
 	view(ctx context.Context, namespace string, pod facts.Pod) (int, json.RawMessage, error)
 	// disconnect closes all connections, because HTTP/2 would send the next request into a silent one again.
@@ -85,6 +86,8 @@ func (k *kubernetesAPI) pods(namespace, selector string) collection {
 		},
 	}
 }
+
+func (k *kubernetesAPI) nodes() collection { return nodesOf(k.client) }
 
 func (k *kubernetesAPI) view(ctx context.Context, namespace string, pod facts.Pod) (int, json.RawMessage, error) {
 	target := k.client.Core.RESTClient().Get().Namespace(namespace).Resource("pods").

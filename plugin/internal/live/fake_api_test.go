@@ -25,7 +25,7 @@ import (
 // fakeAPI is a cluster in virtual time, with one namespace ml. Tests change its fields while the feed is blocked.
 type fakeAPI struct {
 	sync.Mutex
-	// objects has the groups under "", and pods under their selector.
+	// objects has the groups under "", the nodes under "nodes", and pods under their selector.
 	objects map[string][]runtime.Object
 	watches map[string]*watch.RaceFreeFakeWatcher
 
@@ -78,6 +78,8 @@ func (f *fakeAPI) advance(duration time.Duration) {
 }
 
 func (f *fakeAPI) groups(string) collection { return f.pods("", "") }
+
+func (f *fakeAPI) nodes() collection { return f.pods("", "nodes") }
 
 func (f *fakeAPI) pods(_, selector string) collection {
 	return collection{

@@ -1,4 +1,5 @@
-// Package live follows a cluster for the dashboard: all groups, and the pods and agents of those that are open.
+// Package live follows a cluster for the dashboard: all groups, the pods and agents of those that are open, and the
+// records of nodes.
 //
 // It keeps only the latest state. A Reader compares that with what its page has, so a slow page fills no queue.
 package live
@@ -30,6 +31,8 @@ type Feed struct {
 	api         api
 	kubeContext string
 	groups      *mirror[*unstructured.Unstructured, *facts.Group]
+	// nodes is nil unless the dashboard covers all namespaces.
+	nodes *Nodes
 	// namespace is that of the latest list of groups, and empty for all.
 	namespace atomic.Pointer[string]
 	pollLimit *rate.Limiter
@@ -58,6 +61,9 @@ func newFeed(api api, kubeContext string, scope cluster.Scope) *Feed {
 	f.groups = &mirror[*unstructured.Unstructured, *facts.Group]{
 		source: f.visibleGroups(scope), trim: facts.NewGroup, disconnect: api.disconnect,
 	}
+	if scope.All {
+		f.nodes = newNodes(api.nodes())
+	}
 	return f
 }
 
@@ -84,6 +90,9 @@ func (f *Feed) visibleGroups(scope cluster.Scope) collection {
 // Run follows the cluster until the context ends.
 func (f *Feed) Run(ctx context.Context) {
 	go f.groups.run(ctx)
+	if f.nodes != nil {
+		go f.nodes.Run(ctx)
+	}
 	for ; ctx.Err() == nil; sleep(ctx, planInterval) {
 		groups, _ := f.groups.snapshot()
 		f.mutex.Lock()

@@ -35,6 +35,8 @@ type mirror[O metav1.Object, T any] struct {
 	source     collection
 	trim       func(O) T
 	disconnect func()
+	// forbiddenRetry is the least wait after a refusal.
+	forbiddenRetry time.Duration
 
 	mutex sync.Mutex
 	items map[string]T
@@ -64,6 +66,9 @@ func (m *mirror[O, T]) run(ctx context.Context) {
 		if errors.Is(err, errSilent) {
 			m.fail(err)
 			m.disconnect()
+		}
+		if apierrors.IsForbidden(err) {
+			delay = max(delay, m.forbiddenRetry)
 		}
 		sleep(ctx, delay)
 	}

@@ -45,7 +45,8 @@ func (r *Reader) Next() facts.Message {
 	if r.sent == nil || r.sent.source != now.source || r.sent.pods != nil && now.pods == nil {
 		message.Reset, message.Source, r.sent = true, now.source, &state{}
 	}
-	message.Groups = changedGroups(r.sent.groups, now.groups)
+	message.Groups = changes(r.sent.groups, now.groups)
+	message.Nodes = changes(r.sent.nodes, now.nodes)
 	if now.pods != nil && (r.sent.pods == nil || !slices.Equal(r.sent.pods, now.pods)) {
 		message.Pods = map[string][]facts.Pod{r.key: now.pods}
 	}
@@ -65,16 +66,17 @@ func (r *Reader) Next() facts.Message {
 	return message
 }
 
-func changedGroups(before, after map[string]*facts.Group) map[string]*facts.Group {
-	changed := map[string]*facts.Group{}
+// changes has the entries that are new or were replaced, and nil for those that are gone.
+func changes[T any](before, after map[string]*T) map[string]*T {
+	changed := map[string]*T{}
 	for key := range before {
 		if after[key] == nil {
 			changed[key] = nil
 		}
 	}
-	for key, group := range after {
-		if before[key] != group {
-			changed[key] = group
+	for key, value := range after {
+		if before[key] != value {
+			changed[key] = value
 		}
 	}
 	return changed

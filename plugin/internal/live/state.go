@@ -10,12 +10,14 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"fusebox.dev/plugin/internal/facts"
+	"fusebox.dev/plugin/internal/noderecord"
 )
 
 // state is all that one page shows at one time.
 type state struct {
 	source facts.Source
 	groups map[string]*facts.Group
+	nodes  map[string]*noderecord.Node
 	pods   []facts.Pod
 	views  []json.RawMessage
 	// notice has only the first obstacle: without groups there are no pods, and without pods no views.
@@ -24,9 +26,12 @@ type state struct {
 
 // state is for a page that has this group open. It is not known before the first list has succeeded or failed.
 func (f *Feed) state(key string) (now state, known bool) {
-	var groupsErr, podsErr error
+	var groupsErr, podsErr, nodesErr error
 	now.groups, groupsErr = f.groups.snapshot()
 	now.source = facts.Source{Kind: "cluster", Context: f.kubeContext, Namespace: *f.namespace.Load(), Report: true}
+	if key == "" && f.nodes != nil {
+		now.nodes, nodesErr = f.nodes.Snapshot()
+	}
 	f.mutex.Lock()
 	defer f.mutex.Unlock()
 	if members := f.members[key]; members != nil {
@@ -40,6 +45,8 @@ func (f *Feed) state(key string) (now state, known bool) {
 		now.notice = noticeOf(groupsErr, facts.GroupsForbidden)
 	case podsErr != nil:
 		now.notice = noticeOf(podsErr, facts.PodsForbidden)
+	case nodesErr != nil:
+		now.notice = facts.Notice{Code: facts.NodesUnreadable, Detail: fmt.Sprintf("%.500s", nodesErr)}
 	}
 	return now, now.groups != nil || groupsErr != nil
 }

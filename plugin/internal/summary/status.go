@@ -8,13 +8,16 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/duration"
 
+	"fusebox.dev/plugin/internal/noderecord"
 	"fusebox.dev/plugin/internal/terminal"
 )
 
 // Status is the result of the command status.
 type Status struct {
 	Groups []statusRow `json:"groups"`
-	view   View
+	// Nodes has those with a record, worst first. It is nil if the nodes were not read.
+	Nodes []*noderecord.Node `json:"nodes,omitzero"`
+	view  View
 }
 
 type statusRow struct {
@@ -68,8 +71,11 @@ func NewStatus(groups []Group, view View) Status {
 	return status
 }
 
-// Text is a table, with a line for each problem and each paused group below it.
-func (s Status) Text() string {
+// Text has the groups, and below them the nodes.
+func (s Status) Text() string { return s.groupsText() + nodesText(s.Nodes, s.view) }
+
+// groupsText is a table, with a line for each problem and each paused group below it.
+func (s Status) groupsText() string {
 	if len(s.Groups) == 0 {
 		return s.view.NoGroups()
 	}

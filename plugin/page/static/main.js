@@ -20,6 +20,7 @@ const controls = {
   member: "",
   target: "",
   filter: "",
+  allNodes: false,
   refusal: "",
   set(change) {
     Object.assign(controls, change);

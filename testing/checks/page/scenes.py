@@ -143,6 +143,22 @@ def demo(message: Json, busy: str = "") -> Json:
     return message | {"source": {"kind": "demo", "group": KEY, "actions": actions, "busy": busy}}
 
 
+def node_records(size: int = 5) -> Json:
+    def node(name: str, state: str, *entries: tuple[int, str], **fields: Any) -> Json:
+        record = [{"at": ago(seconds), "what": what, "group": KEY} for seconds, what in entries]
+        verb, key = ("annotate", "record") if state == "Open" else ("taint", "unreachable")
+        clear = f"kubectl {verb} node {name} fusebox.dev/{key}-"
+        return {"name": name, "state": state, "record": record, "clear": clear} | fields
+
+    nodes = [
+        node("gpu-7", "Closed", (720, "Left"), (725, "Crash"), (4000, "Crash")),
+        node("gpu-4", "Avoided", (90_000, "Left"), (90_005, "RefusedPod"), cordoned=True),
+        node("gpu-9", "Open", damaged="fusebox.dev/record"),
+        *(node(f"gpu-{10 + i}", "Open", (7200 + i, "Hang")) for i in range(size - 3)),
+    ]
+    return {"nodes": {each["name"]: each for each in nodes}}
+
+
 def overview(size: int = 9) -> Json:
     groups = {f"batch/job-{i}": calm()["groups"][KEY] for i in range(size - 5)}
     groups["batch/done"] = {"status": {"members": {"selected": 0}}}
@@ -166,12 +182,14 @@ def hostile() -> Json:
     message["groups"][KEY]["spec"] = {"remediation": {"pauseRequests": [HOSTILE]}}
     message["groups"][f"ml/{HOSTILE}"] = message["groups"][KEY]
     message["source"]["context"] = HOSTILE
+    message |= node_records()
+    message["nodes"]["gpu-7"]["record"][0].update(what=HOSTILE, group=HOSTILE)
     return message | {"notices": [{"code": "constructor", "detail": HOSTILE}]}
 
 
 # Each view's message, and its address.
 VIEWS = {
-    "overview": (overview(), ""),
+    "overview": (overview() | node_records(), ""),
     "calm": (calm(), KEY),
     "cut-off": (failed("Silent"), KEY),
     "recovered": (demo(recovered()), KEY),

@@ -49,6 +49,14 @@ def test_page_without_groups_says_why_and_goes_on_when_they_appear(show, page, s
     expect(page.locator("#headline")).to_have_text("3 of 9 groups need attention.")
 
 
+def test_of_a_thousand_nodes_the_worst_are_shown_and_the_rest_on_request(show, page):
+    show(scenes.overview() | scenes.node_records(1000), "")
+    expect(page.locator("#node-records .card-head")).to_contain_text("1 closed, 1 avoided, 998 open")
+    expect(page.locator("[data-record] .badge")).to_have_text(["Closed", "Avoided"] + ["Open"] * 6)
+    page.get_by_role("button", name="Show all 1,000").click()
+    expect(page.locator("[data-record=gpu-9] summary")).to_contain_text("annotation fusebox.dev/record is damaged")
+
+
 def test_lost_connection_marks_the_last_state_and_ends_by_itself(show, page, stream):
     show(scenes.calm())
     with page.expect_response(lambda response: response.status == 503):
@@ -82,7 +90,7 @@ def test_under_an_old_operator_the_member_is_named_but_not_how_it_failed(show, p
     "view, places",
     [
         ("hostile-group", ["#first-error", "#pauses", "#hang", "header"]),
-        ("hostile-overview", ["#lost-jobs", "#lost-nodes"]),
+        ("hostile-overview", ["#lost-jobs", "#lost-nodes", "#node-records"]),
     ],
 )
 def test_markup_escapes_and_long_lines_stay_text(view, places, show, page):

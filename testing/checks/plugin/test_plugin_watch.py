@@ -80,3 +80,13 @@ def test_watch_of_a_job_follows_all_its_groups_and_no_other(program):
         set_status(program, "a/other", fuse="Burnt")
         set_status(program, "a/second", fuse="Burnt")
         assert next_fuses(process) == {"first": None, "second": "Burnt"}
+
+
+def test_watch_of_all_namespaces_prints_a_line_when_a_node_gets_or_loses_a_record(program):
+    node = program.add("nodes", "gpu-7")
+    with watching(program, "-o", "json") as process:
+        assert not json.loads(process.stdout.readline()).get("nodes")
+        for annotations, names in (({"fusebox.dev/record": "[]"}, ["gpu-7"]), ({}, [])):
+            node["metadata"]["annotations"] = annotations
+            program.changed("nodes", node)
+            assert [each["name"] for each in json.loads(process.stdout.readline())["nodes"]] == names

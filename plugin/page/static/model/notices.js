@@ -31,6 +31,10 @@ const WORDS = {
     "Members are missing, because your account may not list pods.",
     "Only those that the status names are shown. The role view has that right.",
   ],
+  NodesUnreadable: [
+    "The records of nodes are missing or out of date, because the list of nodes has failed.",
+    "The page keeps trying.",
+  ],
   ViewsForbidden: [
     "Live suspicion (phi) is missing, because your account may not get pods/proxy.",
     "Everything else works. The role edit has that right.",

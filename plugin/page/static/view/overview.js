@@ -1,10 +1,11 @@
-// The list of groups, and the jobs and nodes that lost the most time.
+// The list of groups, the nodes with a record, and the jobs and nodes that lost the most time.
 
 import { addressOf } from "../model/address.js";
 import { goodput, lostText } from "../model/life.js";
 import { lossesByJob, lossesByNode, matching, overallFinding, rowsOf } from "../model/overview.js";
 import { duration, number, percent, shorten } from "../model/text.js";
 import { h } from "./dom.js";
+import { nodesView } from "./nodes.js";
 import { badge, card, summary, table } from "./parts.js";
 
 /**
@@ -35,6 +36,7 @@ export function overviewView(facts, controls) {
       h(
         "div.stack",
         {},
+        nodesView(facts, controls),
         card(
           { id: "lost-jobs" },
           "Jobs that lost the most time",

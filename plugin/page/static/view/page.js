@@ -6,6 +6,7 @@ import { printable, timestamp } from "../model/text.js";
 import { h } from "./dom.js";
 import { groupView } from "./group.js";
 import { icon } from "./icons.js";
+import { nodesView } from "./nodes.js";
 import { overviewView } from "./overview.js";
 import { headline, output } from "./parts.js";
 
@@ -16,6 +17,7 @@ import { headline, output } from "./parts.js";
  * @property {string} member The selected tile.
  * @property {string} target The member for the demo's next fault.
  * @property {string} filter
+ * @property {boolean} allNodes Whether the list of nodes is shown in full.
  * @property {string} refusal Why the demo refused the last fault.
  * @property {(change: Partial<Controls>) => void} set
  * @property {(action: string, member: string) => void} inject
@@ -40,6 +42,8 @@ export function pageView(facts, address, controls) {
         { key, "data-stale": isStale(facts) },
         h("div.notices", { role: "status" }, notices.slice(body ? 0 : 1).map(banner)),
         body || emptyView(notices[0]),
+        // A record outlives its groups.
+        !body && !key && nodesView(facts, controls),
       ),
     ],
   };
