@@ -16,14 +16,17 @@ spec:
   completionMode: Indexed
   completions: 2
   parallelism: 2
-  # Each rank has its own limit and back-off, so evictions of different ranks do not add up.
-  backoffLimitPerIndex: 3
+  # Each rank has its own limit and back-off. A killed container uses one retry, and nothing gives it back.
+  backoffLimitPerIndex: 25
   maxFailedIndexes: 0
   # An evicted pod does not count against that limit.
   podFailurePolicy:
     rules:
     - action: Ignore
       onPodConditions: [{type: DisruptionTarget, status: "True"}]
+    # With 119, Fusebox gives up a job that keeps failing. That ends it, whatever retries are left.
+    - action: FailJob
+      onExitCodes: {operator: In, values: [119]}
   template:
     metadata:
       labels:

@@ -10,6 +10,7 @@ metadata:
 spec:
   runPolicy:
     # Counts the restarts of all containers in the running pods, also the agents'. An eviction costs none.
+    # Only this limit ends a job with a bug, because a PyTorchJob cannot make one exit code fatal.
     backoffLimit: 5
     # Without this, the pods of a failed job go on running.
     cleanPodPolicy: Running

@@ -13,7 +13,10 @@ spec:
   template:
     spec:
       failurePolicy:
-        maxRestarts: 3
+        # Each killed container uses one restart, and nothing gives it back.
+        maxRestarts: 100
+        rules:
+        - {name: givenUp, action: FailJobSet, onJobFailureReasons: [PodFailurePolicy]}
       replicatedJobs:
       - name: node
         template:
@@ -29,6 +32,9 @@ spec:
               rules:
               - action: Ignore
                 onPodConditions: [{type: DisruptionTarget, status: "True"}]
+              # With 119, Fusebox gives up a job that keeps failing. That ends it, whatever restarts are left.
+              - action: FailJob
+                onExitCodes: {operator: In, values: [119]}
             template:
               metadata:
                 # A TrainJob's own labels do not reach its pods, so these belong in the runtime.

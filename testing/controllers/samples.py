@@ -23,7 +23,9 @@ class Sample:
 
     def objects(self, image: str, fusebox: bool = True) -> list[Json]:
         """With Fusebox, only the image differs from the file."""
-        objects = list(yaml.safe_load_all((_FOLDER / f"{self.kind.lower()}.yaml").read_text(encoding="utf-8")))
+        text = (_FOLDER / f"{self.kind.lower()}.yaml").read_text(encoding="utf-8")
+        # Without Fusebox, only the limit ends a job with a bug, and no test can wait for a hundred restarts.
+        objects = list(yaml.safe_load_all(text if fusebox else text.replace("maxRestarts: 100", "maxRestarts: 3")))
         for template in pod_templates(objects):
             (container,) = template["spec"]["containers"]
             container["image"] = image

@@ -7,7 +7,9 @@ metadata:
     kueue.x-k8s.io/queue-name: jobs
 spec:
   failurePolicy:
-    maxRestarts: 3
+    maxRestarts: 100
+    rules:
+    - {name: givenUp, action: FailJobSet, onJobFailureReasons: [PodFailurePolicy]}
   replicatedJobs:
   - name: workers
     template:
@@ -20,6 +22,8 @@ spec:
           rules:
           - action: Ignore
             onPodConditions: [{type: DisruptionTarget, status: "True"}]
+          - action: FailJob
+            onExitCodes: {operator: In, values: [119]}
         template:
           metadata:
             labels:

@@ -99,8 +99,13 @@ valueFrom: {fieldRef: {fieldPath: "metadata.annotations['fusebox.dev/run-options
 {{/*
 The patches that wrap the command and add the readiness probe, each followed by a plus. A wrapped command waits
 for its group, so its pod is not ready without one, unless its profile is known to ask for no readiness.
+
+A Job with backoffLimitPerIndex hands the count of ignored failures from pod to pod, and doubles its back-off with each.
+Without that count, each eviction costs the first back-off. The count that the Job's limit uses is another annotation.
 */}}
 {{- define "fusebox.groupPatches" -}}
+('fusebox.dev/run' in variables.labels && 'batch.kubernetes.io/job-index-ignored-failure-count' in variables.annotations
+  ? [JSONPatch{op: "remove", path: "/metadata/annotations/batch.kubernetes.io~1job-index-ignored-failure-count"}] : []) +
 (!variables.asksForWrap ? [] : variables.wraps
   ? [JSONPatch{op: "add", path: "/spec/containers/" + string(variables.applicationIndex) + "/command",
       value: variables.wrapper + variables.application.command}] +

@@ -53,6 +53,7 @@ const (
 
 // The reasons that only a manifest shows.
 const (
+	EndsLate           Reason = "EndsLate"
 	GroupLabelMissing  Reason = "GroupLabelMissing"
 	InitContainerWaits Reason = "InitContainerWaits"
 	InvalidObject      Reason = "InvalidObject"

@@ -1,6 +1,7 @@
 package lint
 
 import (
+	"math"
 	"slices"
 	"strings"
 
@@ -15,6 +16,12 @@ const (
 	ignoreDisruption    = "{action: Ignore, onPodConditions: [{type: DisruptionTarget, status: \"True\"}]}"
 	// A pod on a dead node has no exit code, and one on a live node has that of a signal.
 	noExitCode, killed, terminated = 0, 137, 143
+	// With this exit code, Fusebox gives a job up.
+	givenUp    = 119
+	failJob    = "{action: FailJob, onExitCodes: {operator: In, values: [119]}}"
+	failJobSet = "{name: givenUp, action: FailJobSet, onJobFailureReasons: [PodFailurePolicy]}"
+	// A workload that survives more failed pods than this needs those rules.
+	manyFailures = 30
 )
 
 // jobRules are a Job's spec, and the failurePolicy of its JobSet, which may be nil.
@@ -31,21 +38,14 @@ type jobLimit struct {
 }
 
 func (r jobRules) policy(path string) policy {
-	found := policy{survived: enoughReplacements, remedy: "Set " + path + ".podFailurePolicy to {rules: [" + ignoreDisruption + "]}."}
+	found := policy{remedy: "Set " + path + ".podFailurePolicy to {rules: [" + ignoreDisruption + "]}."}
 	if len(mappings(r.job, "podFailurePolicy", "rules")) > 0 {
 		found.remedy = "Begin " + path + ".podFailurePolicy.rules with " + ignoreDisruption + "."
 	} else if r.pod.Spec.RestartPolicy != corev1.RestartPolicyNever {
 		found.remedy += " That needs restartPolicy: Never in the pod template."
 	}
-	for _, limit := range slices.Concat(r.limits(noExitCode), r.limits(killed), r.limits(terminated)) {
-		for _, action := range r.actionsAfter(limit.reason) {
-			if !strings.HasPrefix(action, "Restart") {
-				found.survived = min(found.survived, limit.survived)
-			} else if !isFreeRestart(action) {
-				found.survived = min(found.survived, (limit.survived+1)*(r.maxRestarts()+1)-1)
-			}
-		}
-	}
+	found.survived = r.survived(slices.Concat(r.limits(noExitCode, true), r.limits(killed, true), r.limits(terminated, true)))
+	found.giveUpRemedy = r.giveUpRemedy(path)
 	key, reason := "backoffLimit", "BackoffLimitExceeded"
 	if r.job[key] != int64(0) {
 		key, reason = "backoffLimitPerIndex", r.reasonOfFailedIndex()
@@ -56,10 +56,42 @@ func (r jobRules) policy(path string) policy {
 	return found
 }
 
-// limits returns those against which a replaced pod with this exit code counts.
-func (r jobRules) limits(exitCode int64) (found []jobLimit) {
+// giveUpRemedy returns the missing rules, if a pod that exits with givenUp is followed by many retries. Only a Job with
+// restartPolicy Never can have such a rule.
+func (r jobRules) giveUpRemedy(path string) string {
+	limits := r.limits(givenUp, false)
+	if r.pod.Spec.RestartPolicy != corev1.RestartPolicyNever || r.survived(limits) <= manyFailures {
+		return ""
+	}
+	var steps []string
+	if !slices.Contains(limits, jobLimit{0, "PodFailurePolicy"}) {
+		steps = append(steps, "Add "+failJob+" to "+path+".podFailurePolicy.rules, before other rules for exit codes.")
+	}
+	if r.ofJobSet != nil && !slices.Equal(r.actionsAfter("PodFailurePolicy"), []string{"FailJobSet"}) {
+		steps = append(steps, "Begin the JobSet's failurePolicy.rules with "+failJobSet+".")
+	}
+	return strings.Join(steps, " ")
+}
+
+// survived returns how many failed pods the workload survives in the worst case, if each counts against these limits.
+func (r jobRules) survived(limits []jobLimit) int64 {
+	least := int64(math.MaxInt64)
+	for _, limit := range limits {
+		for _, action := range r.actionsAfter(limit.reason) {
+			if !strings.HasPrefix(action, "Restart") {
+				least = min(least, limit.survived)
+			} else if !isFreeRestart(action) {
+				least = min(least, (limit.survived+1)*(r.maxRestarts()+1)-1)
+			}
+		}
+	}
+	return least
+}
+
+// limits returns those against which a pod with this exit code counts. An evicted pod is disrupted.
+func (r jobRules) limits(exitCode int64, disrupted bool) (found []jobLimit) {
 	rules := mappings(r.job, "podFailurePolicy", "rules")
-	if i := slices.IndexFunc(rules, func(rule manifest.Object) bool { return r.matches(rule, exitCode) }); i >= 0 {
+	if i := slices.IndexFunc(rules, func(rule manifest.Object) bool { return r.matches(rule, exitCode, disrupted) }); i >= 0 {
 		switch rules[i]["action"] {
 		case "Ignore":
 			return nil
@@ -80,12 +112,12 @@ func (r jobRules) limits(exitCode int64) (found []jobLimit) {
 	return found
 }
 
-func (r jobRules) matches(rule manifest.Object, exitCode int64) bool {
+func (r jobRules) matches(rule manifest.Object, exitCode int64, disrupted bool) bool {
 	if codes := field[manifest.Object](rule, "onExitCodes"); codes != nil {
 		return exitCode != noExitCode && slices.Contains([]string{"", r.pod.Supervised.Name}, field[string](codes, "containerName")) &&
 			slices.Contains(field[[]any](codes, "values"), any(exitCode)) == (codes["operator"] == "In")
 	}
-	return slices.ContainsFunc(mappings(rule, "onPodConditions"), func(condition manifest.Object) bool {
+	return disrupted && slices.ContainsFunc(mappings(rule, "onPodConditions"), func(condition manifest.Object) bool {
 		return condition["type"] == "DisruptionTarget" && slices.Contains([]string{"", "True"}, field[string](condition, "status"))
 	})
 }

@@ -1,6 +1,7 @@
 package lint
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -22,6 +23,8 @@ type policy struct {
 	// survived counts the replaced pods that the workload survives in the worst case, and remedy lifts that limit.
 	survived int64
 	remedy   string
+	// giveUpRemedy is not empty if the workload would retry many times after Fusebox has given the job up.
+	giveUpRemedy string
 }
 
 func (l *linter) checkPolicy(pod *inject.Preview) {
@@ -33,6 +36,10 @@ func (l *linter) checkPolicy(pod *inject.Preview) {
 		l.add(pod, Warning, RestartsWithoutRetry, "The workload allows no retry, but "+runLabel+" starts its command again after a failure. "+
 			"A program that does not resume can overwrite its checkpoints.",
 			"If it resumes, set "+allowed.retryChange+". Otherwise annotate the pod template "+runOptions+": --restarts=0.")
+	}
+	if pod.ByLabel && allowed.giveUpRemedy != "" {
+		l.add(pod, Warning, EndsLate, fmt.Sprintf("The workload allows more than %d failures, and has no rule that ends it at exit code %d, "+
+			"by which Fusebox gives a job up. A job with a bug holds its nodes through all those retries.", manyFailures, givenUp), allowed.giveUpRemedy)
 	}
 	switch {
 	case !l.asksForReplacements(pod):

@@ -4,6 +4,7 @@ Each pod that admission changes also goes through kubectl fusebox inject, which 
 """
 
 import pytest
+import yaml
 from admission import APP, Admission, agent
 
 RUN = "/var/run/fusebox/bin/fusebox-run"
@@ -98,6 +99,19 @@ def test_only_the_default_or_else_the_first_container_is_wrapped(
     two = "containers: [{name: a, command: [ship]}, {name: b, command: [work]}]"
     pod = admit(WRAP, two, f"annotations: {{kubectl.kubernetes.io/default-container: {default}}}")
     assert [command.startswith(RUN) for command in commands(pod)] == wrapped
+
+
+@pytest.mark.parametrize("injected", [False, True])
+@pytest.mark.parametrize(("labels", "kept"), [(WRAP, False), ("fusebox.dev/group: training", True)])
+def test_pod_with_the_run_label_loses_only_the_jobs_count_of_ignored_failures(
+    admit: Admission, labels: str, kept: bool, injected: bool
+) -> None:
+    counted, ignored = (f"batch.kubernetes.io/job-index-{each}failure-count" for each in ("", "ignored-"))
+    pod = yaml.safe_load(f"metadata: {{name: p, labels: {{{labels}}}}}\nspec: {{{APP}}}")
+    pod = admit.inject(pod) if injected else pod
+    pod["metadata"].setdefault("annotations", {}).update({counted: "2", ignored: "4"})
+    annotations = admit.dry_run(pod, "plain")["metadata"]["annotations"]
+    assert (annotations[counted], ignored in annotations) == ("2", kept)
 
 
 @pytest.mark.parametrize("own", [f"command: [{RUN}, work]", "command: [sh, -c], args: ['cd /; exec fusebox-run work']"])

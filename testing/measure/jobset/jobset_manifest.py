@@ -41,6 +41,8 @@ def objects(sample: list[Json], settings: Settings, nodes: Sequence[str], folder
         "restartStrategy": settings.restart_strategy,
     }
     if settings.fusebox:
+        shipped = one(sample, "JobSet")["spec"]["failurePolicy"]
+        jobset["spec"]["failurePolicy"] = shipped | jobset["spec"]["failurePolicy"]
         return [*(each for each in sample if each["kind"] == "FailureGroupProfile"), jobset]
     # The sample's policy replaces an evicted pod alone, which would leave the other ranks waiting for their timeout.
     for name in "backoffLimitPerIndex", "maxFailedIndexes", "podFailurePolicy":

@@ -26,7 +26,7 @@ class Settings:
     # Whether the sample has the option --warm.
     warm: bool = False
     restart_strategy: str = "Recreate"
-    max_restarts: int = 3
+    max_restarts: int = 100
     collective_timeout_seconds: int = 600
     grace_seconds: int = 10
     # torchrun forks its workers, which then need not import PyTorch again.

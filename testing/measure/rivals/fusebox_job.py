@@ -10,7 +10,7 @@ from driver.host_pods import host_spec
 from driver.manifests import FUSEBOX_API, GROUP, RUN, batch_job, manifest
 from setups import PROGRAMS, RANKS, Setup
 
-# As in deploy/samples/job.yaml.
+# As in deploy/samples/job.yaml of release 0.5.0.
 _JOB_POLICY = {
     "backoffLimit": None,
     "backoffLimitPerIndex": 3,

@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param outcome the result in one word, such as Restart or Wait
  * @param follows sentences that tell a user whether the job runs again without a person; for a job, they must fit one
- *     line of {@code kubectl fusebox check}
+ *     line of {@code kubectl fusebox check}, apart from what {@link OwnLimits} adds
  * @param improve the one change of configuration that would help; empty if there is none
  */
 record Consequence(Outcome outcome, String follows, String improve) {

@@ -101,7 +101,8 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
             case HANG -> new HangForecaster(this, spec, setUp, work).hang();
             case FROZEN_POD -> afterSilence(Scene.FROZEN_POD).of(fault, after(frozenMillis(spec.detection())));
             case LOST_NODE ->
-                afterSilence(Scene.LOST_NODE)
+                setUp.limits()
+                        .withDelay(afterSilence(Scene.LOST_NODE))
                         .of(fault, setUp.nodes() == 1 ? "by Kubernetes" : after(verdictMillis(spec.detection())));
             case BAD_NODE -> badNode();
             case DRAIN -> drain().unless(tiedToNode()).of(fault, AT_ONCE);
@@ -116,7 +117,7 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
                             Suggestions.NAME_CONTAINER)
                     .of(Fault.CRASH, SOON);
         }
-        return afterFailure().of(Fault.CRASH, setUp.isSupervised() ? AT_ONCE : SOON);
+        return setUp.limits().withFailures(afterFailure()).of(Fault.CRASH, setUp.isSupervised() ? AT_ONCE : SOON);
     }
 
     /**

@@ -36,6 +36,7 @@ import java.util.stream.Collectors;
  * @param containers the names of the containers whose commands {@code fusebox-run} wraps, for the status
  * @param evictions what the PodDisruptionBudgets would answer to an eviction
  * @param placement how closely the most restricted pod's replacement is tied to the old node
+ * @param limits the workload's own limit on failures, and its back-off
  * @param graceSeconds the shortest termination grace period among the pods
  * @param devicesUnwatched whether a container with devices, such as GPUs, can crash without Fusebox restarting the job
  * @param oldAgents whether some agent is too old to fully support remediation.replace and the limits on hangs
@@ -54,6 +55,7 @@ record GroupSetUp(
         PodReports reports,
         Evictions evictions,
         Placement placement,
+        OwnLimits limits,
         long graceSeconds,
         boolean devicesUnwatched,
         boolean oldAgents,
@@ -117,6 +119,7 @@ record GroupSetUp(
                         .map(pod -> pod.command().rules().newPod().placement())
                         .max(Comparator.naturalOrder())
                         .orElseThrow(),
+                OwnLimits.of(pods),
                 pods.stream()
                         .mapToLong(pod -> pod.command().gracePeriodSeconds())
                         .min()

@@ -123,8 +123,13 @@ record JobAdapter(JsonNode object) implements WorkloadAdapter {
         JsonNode status = object.path("status");
         int lacking = status.path("active").asInt(Integer.MAX_VALUE) < pods().orElse(0) ? 1 : 0;
         int shared = status.path("succeeded").asInt() > 0 ? 0 : spentRetries() - lacking;
-        int doublings = spec().has("backoffLimitPerIndex") ? earlier.all() : Math.max(0, shared);
+        int doublings = sharesDelay(role) ? Math.max(0, shared) : earlier.all();
         return (long) Math.min(LONGEST_DELAY_SECONDS, Math.scalb((double) FIRST_DELAY_SECONDS, doublings));
+    }
+
+    @Override
+    public boolean sharesDelay(String role) {
+        return !spec().has("backoffLimitPerIndex");
     }
 
     @Override

@@ -136,6 +136,11 @@ record JobSetAdapter(JsonNode object) implements WorkloadAdapter {
                 : job.delaySeconds(role, container, earlier);
     }
 
+    @Override
+    public boolean sharesDelay(String role) {
+        return job(role).sharesDelay(role);
+    }
+
     private Stream<ReplacementLimit> limitsAfter(String role, JobAdapter.Failure failure) {
         return failure.reason().isEmpty()
                 ? Stream.of(failure.limit())

@@ -69,6 +69,7 @@ record RulePlanner(Workload workload, NamespaceView view, WorkloadAdapter adapte
 
     private RunRules ofPod(WorkloadPod pod, String container, Optional<IndexFailures> ofLacking) {
         String role = workload.roleOf(pod);
+        long delaySeconds = adapter.delaySeconds(role, container, ofLacking.orElse(pod.earlier()));
         long spent = (long) adapter.spentRetries() + pod.earlier().counted();
         Set<Integer> fatal = IntStream.rangeClosed(1, 255)
                 .filter(code -> adapter.isFatal(role, container, code))
@@ -95,7 +96,8 @@ record RulePlanner(Workload workload, NamespaceView view, WorkloadAdapter adapte
                                 .orElse(Long.MAX_VALUE),
                         adapter.hasSpareRestart(role),
                         placement(adapter.roleSpec(role)),
-                        adapter.delaySeconds(role, container, ofLacking.orElse(pod.earlier()))));
+                        delaySeconds,
+                        delaySeconds > 0 && adapter.sharesDelay(role)));
     }
 
     private static NewPodRules.Placement placement(JsonNode roleSpec) {

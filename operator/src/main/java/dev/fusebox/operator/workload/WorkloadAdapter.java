@@ -59,7 +59,12 @@ interface WorkloadAdapter {
         return 0;
     }
 
-    /** Returns how much of those limits this run is known to have used. */
+    /** Returns whether each lost pod lengthens that delay for all pods. */
+    default boolean sharesDelay(String role) {
+        return false;
+    }
+
+    /** Returns how much of the workload's limits this run is known to have used. */
     default int spentRetries() {
         return 0;
     }

@@ -46,20 +46,12 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
     private static final int FENCE_MILLISECONDS = 7_000;
 
     private boolean failsAlone;
+    private NewPodRules newPod = NewPodRules.UNKNOWN;
     private Set<Integer> fatalCodes = Set.of(42);
 
     private void wrap(boolean needsRanks, int... numbers) {
         RunRules rules = new RunRules(
-                Optional.empty(),
-                3,
-                WorkloadState.RUNNING,
-                false,
-                false,
-                false,
-                failsAlone,
-                fatalCodes,
-                false,
-                NewPodRules.UNKNOWN);
+                Optional.empty(), 3, WorkloadState.RUNNING, false, false, false, failsAlone, fatalCodes, false, newPod);
         Optional<WrappedCommand> wrapped = Optional.of(new WrappedCommand("app", needsRanks, true));
         for (int number : numbers) {
             change(number, pod -> pod.running(true)
@@ -109,6 +101,27 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
                 Objects.requireNonNull(cluster.pods.get(uid(number))),
                 failure.setGroupEpoch(epoch).setBurntFuse(true).build(),
                 cluster.nowNanos);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        false | back-off delays a new pod by 80 s; if
+        true  | back-off delays a new pod by 80 s, or by up to 10 minutes
+        """)
+    void groupThatHasLostAPodNamesTheBackOffOfItsJob(boolean shared, String text) {
+        newPod = new NewPodRules(Long.MAX_VALUE, Long.MAX_VALUE, false, NewPodRules.Placement.FREE, 80, shared);
+        labelledTraining();
+        losePod1();
+        cluster.pods.remove(uid(1));
+        assertThat(cluster.run(10_000).waitingFor()).contains(text).doesNotContain("minMembers");
+    }
+
+    @Test
+    void groupThatHasNeverRunDoesNotBlameABackOff() {
+        newPod = new NewPodRules(Long.MAX_VALUE, Long.MAX_VALUE, false, NewPodRules.Placement.FREE, 10, true);
+        attached(4);
+        wrap(true, 0, 1, 2);
+        assertThat(cluster.run(100).waitingFor()).contains("compare minMembers");
     }
 
     @ParameterizedTest

@@ -7,7 +7,9 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -70,6 +72,51 @@ class ReplacementLimitTest {
         """)
     void otherKindsFollowTheirOwnPolicies(String expected, WorkloadKind kind, String spec) {
         assertThat(survived(kind, yaml("spec: {" + spec + "}"), "worker")).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        5  | JOB          | template: {spec: {restartPolicy: OnFailure}}
+        0  | JOB          | podFailurePolicy: {rules: [{action: FailJob, onExitCodes: {operator: NotIn, values: [1]}}]}
+        6  | JOB          | podFailurePolicy: {rules: [{action: Ignore, onExitCodes: {operator: In, values: [137]}}]}
+        -1 | JOB_SET      | failurePolicy: {rules: [{action: RestartJobSetAndIgnoreMaxRestarts}]}
+        -1 | PYTORCH_JOB  | pytorchReplicaSpecs: {Worker: {restartPolicy: OnFailure}}
+        0  | PYTORCH_JOB  | pytorchReplicaSpecs: {Worker: {restartPolicy: Never}}
+        0  | VOLCANO_JOB  | tasks: [{name: worker, template: {spec: {restartPolicy: Never}}}]
+        2  | VOLCANO_JOB  | tasks: [{name: worker, template: {spec: {restartPolicy: Never}}}], policies: [{event: PodFailed, action: RestartJob}]
+        """)
+    void failuresCountInTheWorseCaseOfAKilledContainerAndARefusedPod(long expected, WorkloadKind kind, String spec) {
+        WorkloadAdapter adapter = kind.adapter(yaml("spec: {" + spec + "}"));
+        assertThat(adapter.failuresSurvived("worker", "app").orElse(-1)).isEqualTo(expected);
+    }
+
+    @Test
+    void jobSetThatRestartsAtAnEvictionHasNoDelay() {
+        JsonNode jobSet = yaml("spec: {replicatedJobs: [{name: a, template: {spec: {backoffLimit: 0}}}]}");
+        assertThat(WorkloadKind.JOB_SET.adapter(jobSet).delaySeconds("a", "app", IndexFailures.NONE))
+                .isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "job, JOB, '', '', 25, 10",
+        "jobset, JOB_SET, '', workers, 100, 10",
+        "kueue/train, JOB_SET, '', workers, 100, 10",
+        "trainjob, JOB_SET, /spec/template, node, 100, 10"
+    })
+    void sampleSurvivesManyFailuresAndEndsOnlyAtExitCode119(
+            String name, WorkloadKind kind, String part, String role, long failures, long delay) throws IOException {
+        String text = Files.readString(Path.of("../deploy/samples/" + name + ".yaml"));
+        WorkloadAdapter adapter = Stream.of(text.split("\n---\n", -1))
+                .filter(document -> document.contains("fusebox.dev/run:"))
+                .map(document -> kind.adapter(yaml(document).at(part)))
+                .findFirst()
+                .orElseThrow();
+        assertThat(IntStream.rangeClosed(1, 255).filter(code -> adapter.isFatal(role, "app", code)))
+                .containsExactly(119);
+        assertThat(adapter.failuresSurvived(role, "app")).hasValue(failures);
+        assertThat(adapter.recreatesAllPods(role)).isEqualTo(kind == WorkloadKind.JOB_SET);
+        assertThat(adapter.delaySeconds(role, "app", IndexFailures.NONE)).isEqualTo(delay);
     }
 
     @ParameterizedTest

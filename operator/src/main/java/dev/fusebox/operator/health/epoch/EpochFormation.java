@@ -112,7 +112,7 @@ public final class EpochFormation {
         boolean tooFewOut = epoch.members().leavesTooFewOut(uids(pods.candidates()), uids(next.members()), minMembers);
         boolean mayBegin = epoch.persisted().mayBegin(epoch.life(), epoch.burntNanos(), tooFewOut, nowNanos);
         if (!next.awaited().isEmpty() || next.ready().size() < minMembers) {
-            waiting.onPods(pods.selected(), minMembers, next);
+            waiting.onPods(pods.selected(), minMembers, next, epoch.number() > 0);
         } else if (otherWait.isPresent()) {
             waiting.on(otherWait.get());
         } else if (!mayBegin && epoch.persisted().isOverdue(nowNanos)) {

@@ -9,8 +9,10 @@ import dev.fusebox.operator.health.model.Since;
 import dev.fusebox.operator.health.suspicion.MissingMember;
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.NewPodRules;
 import dev.fusebox.operator.roster.PodFact;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -100,8 +102,9 @@ public final class WaitReason {
      * processes or to get ready for new ones. The second wait is called the barrier.
      *
      * @param selected the existing pods
+     * @param hasRun whether the group has had an epoch, so that a pod which it lacks has been lost
      */
-    void onPods(List<PodFact> selected, int minMembers, NextEpoch next) {
+    void onPods(List<PodFact> selected, int minMembers, NextEpoch next, boolean hasRun) {
         Set<String> ready = next.readyUids();
         Set<String> atBarrier = next.awaited().stream().map(AwaitedPod::name).collect(Collectors.toSet());
         List<PodFact> absent = selected.stream()
@@ -115,8 +118,7 @@ public final class WaitReason {
         }
         if (uncreated > 0) {
             names.put(
-                    selected.isEmpty() ? NONE_SELECTED : NOT_CREATED,
-                    List.of(uncreated + (uncreated == 1 ? " more pod" : " more pods")));
+                    whyUncreated(selected, hasRun), List.of(uncreated + (uncreated == 1 ? " more pod" : " more pods")));
         }
         if (!atBarrier.isEmpty()) {
             on("", names);
@@ -129,6 +131,20 @@ public final class WaitReason {
                 .filter(pod -> pod.running() && pod.ready() == ConditionStatus.FALSE)
                 .findFirst()
                 .map(WaitReason::oneByOne);
+    }
+
+    private static String whyUncreated(List<PodFact> selected, boolean hasRun) {
+        if (selected.isEmpty()) {
+            return NONE_SELECTED;
+        }
+        return selected.stream()
+                .map(pod -> pod.command().rules().newPod())
+                .filter(rules -> hasRun && rules.delaySeconds() > 0)
+                .max(Comparator.comparingLong(NewPodRules::delaySeconds))
+                .map(rules -> "not created yet; the Job's back-off delays a new pod by " + rules.delaySeconds() + " s"
+                        + (rules.sharesDelay() ? ", or by up to 10 minutes after several lost pods" : "")
+                        + "; if it takes longer, look for FailedCreate events")
+                .orElse(NOT_CREATED);
     }
 
     /**

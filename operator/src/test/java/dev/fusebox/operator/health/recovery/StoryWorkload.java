@@ -37,6 +37,6 @@ final class StoryWorkload {
                 failsAlone,
                 Set.copyOf(fatalCodes),
                 recreatesAllPods,
-                new NewPodRules(evictionsLeft, failuresLeft, hasSpareRestart, placement, delaySeconds));
+                new NewPodRules(evictionsLeft, failuresLeft, hasSpareRestart, placement, delaySeconds, false));
     }
 }

@@ -1,0 +1,52 @@
+package dev.fusebox.operator.forecast;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.operator.health.model.Protection.Fault;
+import dev.fusebox.operator.health.model.Protection.Forecast;
+import dev.fusebox.operator.roster.CommandFact;
+import dev.fusebox.operator.roster.NewPodRules;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RunRules;
+import dev.fusebox.operator.roster.WorkloadState;
+import dev.fusebox.operator.roster.WrappedCommand;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class OwnLimitsTest {
+    private final TestingJob job = new TestingJob().running().unattended();
+
+    private Forecast forecast(Fault fault, long failuresLeft, long delaySeconds, boolean shared) {
+        NewPodRules newPod =
+                new NewPodRules(Long.MAX_VALUE, failuresLeft, false, NewPodRules.Placement.FREE, delaySeconds, shared);
+        RunRules rules = new RunRules(
+                Optional.empty(), 3, WorkloadState.RUNNING, false, false, false, false, Set.of(), false, newPod);
+        Optional<WrappedCommand> wrapped = Optional.of(new WrappedCommand("train", true, true));
+        job.lastPod(pod -> pod.command(
+                new CommandFact(true, true, false, 30, Optional.empty(), wrapped, rules, false, TestingJob.TORCHRUN)));
+        return job.protection().forecasts().get(fault.ordinal());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        100        | 0 | survives 100 more killed containers, refused pods or hand-overs.
+        5          | 4 | survives one more killed container, refused pod or hand-over.
+        0          | 0 | survives no killed container, refused pod or hand-over.
+        2147483646 | 4 | in their pods, by themselves.
+        """)
+    void crashNamesTheFailuresThatTheWorkloadStillSurvives(long left, int restarts, String end) {
+        job.lastPod(pod -> pod.containers(new PodFact.Containers(false, OptionalInt.empty(), restarts, "", true)));
+        assertThat(forecast(Fault.CRASH, left, 0, false).follows()).endsWith(end);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, false, ''", "10, true, Set backoffLimitPerIndex", "80, false, Use a JobSet"})
+    void lostNodeNamesABackOffThatGrowsWithItsRemedy(long seconds, boolean shared, String remedy) {
+        Forecast lost = forecast(Fault.LOST_NODE, 100, seconds, shared);
+        assertThat(lost.improve()).startsWith(remedy);
+        assertThat(lost.follows().contains("at least " + seconds + " s")).isEqualTo(!remedy.isEmpty());
+    }
+}
