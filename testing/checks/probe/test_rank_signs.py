@@ -16,7 +16,7 @@ def call(name="main", file="/job/train.py", line=1):
 
 def after_a_minute(*stacks, **fields):
     """The thread is found in each of the stacks in turn."""
-    thread = SimpleNamespace(calls=cycle(stacks).__next__, timeout_milliseconds=lambda: 0)
+    thread = SimpleNamespace(calls=cycle(stacks).__next__, has_new_call=lambda: False, timeout_milliseconds=lambda: 0)
     signs = Signs(lambda now: {"state": "working", "mainStillMilliseconds": 1000 * now} | fields, thread)
     return [signs.sample(now) for now in range(61)][-1]
 

@@ -69,6 +69,12 @@ def repeat(action: Callable[[], object], rest_seconds: float = 0) -> None:
         time.sleep(rest_seconds)
 
 
+def ask_for_each_sample() -> None:
+    """Each sample finds the main thread in the same stack, and it wakes less than once a second."""
+    for _ in range(round(PAUSE_SECONDS / 2.5)):
+        threading.Event().wait(2.5)
+
+
 def in_thread(action: Callable[[], object], rest_seconds: float = 0) -> None:
     """Leaves the main thread still."""
     thread = threading.Thread(target=repeat, args=[action, rest_seconds])
@@ -98,6 +104,7 @@ CASES: dict[str, Callable[[], object]] = {
     "barrier_timeout": await_service,
     "save": save_model,
     "polls": lambda: repeat(FOLDER.exists, 0.5),
+    "asks": ask_for_each_sample,
     "computes": lambda: in_thread(lambda: hashlib.pbkdf2_hmac("sha256", b"", b"", 100_000)),
     "writes": lambda: in_thread(lambda: (FOLDER / "data").write_bytes(bytes(30_000)), 0.1),
     "sends": send_data,

@@ -14,6 +14,7 @@ HANGS = ["lock", "gil", "stopped", "loader", "teardown", "lock_file", "deadlock"
 WORK = {
     "save": "begins with save",
     "polls": "wakes|main thread",
+    "asks": "main thread",
     "computes": "computes|processor",
     "writes": "writes|disk",
     "sends": "network",

@@ -40,7 +40,11 @@ class Signs:
         if report["state"] == "moving" and quiet < SHORTEST_SECONDS:
             self._calls, self._polled_at = [], []
             return report | {"quietMilliseconds": int(1000 * quiet)}
+        was_followed = bool(self._calls)
         self._follow(self._main_thread.calls(), now)
+        # A loop of short waits has the same stack in each sample. A rank that waits for its peers may poll in one.
+        if report["state"] not in ("waiting", "joining") and self._main_thread.has_new_call() and was_followed:
+            self._moved_at = now
         if self._polled_at:
             quiet = now - self._polled_since
         elif report["state"] != "joining":

@@ -78,6 +78,19 @@ class MainThread:
         """Returns the innermost first."""
         return [(frame.f_code, frame.f_lineno or 0, frame.f_lasti) for frame in self._frames()]
 
+    def has_new_call(self) -> bool:
+        """Returns whether the program's own code has made another call since this was last asked.
+
+        Only the frame of that call counts, or the program's own if it calls native code. Deeper frames are new in each
+        round of a library that polls.
+        """
+        frames = list(self._frames())
+        if not frames:
+            return False
+        distances = [_distance_from_program(frame.f_code.co_filename) for frame in frames]
+        own = distances.index(min(distances))
+        return _mark(frames[own - 1], is_own=False) if own else _mark(frames[0], is_own=True)
+
     def timeout_milliseconds(self) -> int:
         """Returns the timeout that the program has passed to the call that it waits in, or 0. No recorder has it."""
         from datetime import timedelta
@@ -112,6 +125,28 @@ def _distance_from_program(file: str) -> int:
     # All hangs of a console script would share its one line.
     is_console_script = os.path.dirname(file).endswith("/bin") and not file.endswith(".py")
     return 3 if is_console_script or file.startswith((_STANDARD_LIBRARY, "<frozen")) else 0
+
+
+def _mark(frame: FrameType, is_own: bool) -> bool:
+    """Returns whether the frame had no mark yet. Its id would not tell, because the next frame often gets the same.
+
+    The mark is a trace function that does nothing, and that a debugger replaces. A traced frame counts as marked.
+    """
+    if frame.f_trace is not None:
+        return False
+    if sys.version_info >= (3, 10):  # noqa: UP036
+        frame.f_trace = _ignore_event
+        return True
+    # In Python 3.9, a trace function freezes the frame's line number. This mark makes a debugger skip the frame's lines
+    # instead, so the program's own frames get none.
+    is_new = frame.f_trace_lines and not is_own
+    if is_new:
+        frame.f_trace_lines = False
+    return is_new
+
+
+def _ignore_event(*_: object) -> None:
+    return None
 
 
 def _names_on_line(code: CodeType, offset: int) -> set[str]:
