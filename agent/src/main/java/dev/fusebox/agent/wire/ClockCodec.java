@@ -11,8 +11,10 @@ import dev.fusebox.core.roster.LearntLimit;
 import dev.fusebox.proto.v1.ActivityReports;
 import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.Detection;
+import dev.fusebox.proto.v1.LifelessTrial;
 import dev.fusebox.proto.v1.ProgressReport;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** The fields about the clock of progress and lifeless pauses. Decoding throws on anything out of range. */
 final class ClockCodec {
@@ -74,13 +76,26 @@ final class ClockCodec {
                         seconds(wire.getLearntLifelessSeconds())));
     }
 
+    static Detection encode(LearntLimit learnt) {
+        Detection.Builder wire = Detection.newBuilder()
+                .setHangLearntLifelessSeconds(learnt.seconds())
+                .addAllHangLifelessPlaces(learnt.places());
+        learnt.trialSeconds()
+                .ifPresent(seconds ->
+                        wire.setHangLifelessTrial(LifelessTrial.newBuilder().setLimitSeconds(seconds)));
+        return wire.build();
+    }
+
     static LearntLimit learnt(Detection wire) {
         return new LearntLimit(
                 seconds(wire.getHangLearntLifelessSeconds()),
                 wire.getHangLifelessPlacesList().stream()
                         .filter(place -> !place.isEmpty())
                         .map(ClockCodec::place)
-                        .toList());
+                        .toList(),
+                wire.hasHangLifelessTrial()
+                        ? OptionalInt.of(seconds(wire.getHangLifelessTrial().getLimitSeconds()))
+                        : OptionalInt.empty());
     }
 
     private static int seconds(int value) {

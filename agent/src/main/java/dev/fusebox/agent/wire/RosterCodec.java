@@ -106,8 +106,7 @@ public final class RosterCodec {
                 .setHangBurnAfterSeconds(settings.hang().burnAfterSeconds())
                 .setHangBurnWhenAllWaitAfterSeconds(settings.hang().burnWhenAllWaitAfterSeconds())
                 .setHangBurnWhenLifelessAfterSeconds(settings.hang().burnWhenLifelessAfterSeconds())
-                .setHangLearntLifelessSeconds(settings.hang().learnt().seconds())
-                .addAllHangLifelessPlaces(settings.hang().learnt().places())
+                .mergeFrom(ClockCodec.encode(settings.hang().learnt()))
                 .build();
     }
 

@@ -3,6 +3,7 @@ package dev.fusebox.core.hang;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.roster.HangSettings;
 import dev.fusebox.core.roster.LearntLimit;
+import java.util.List;
 
 /**
  * For how long a job may show no sign of life. Learns from the lifeless pauses of one epoch that end by themselves, and
@@ -60,23 +61,29 @@ final class LifelessLimit {
         }
         int floorSeconds = toSeconds(2 * longestMillis);
         if (floorSeconds > Math.max(baseSeconds, learnt.seconds()) && atMillis - longestEndedMillis >= PROOF_MILLIS) {
-            learnt = new LearntLimit(floorSeconds, learnt.places());
+            learnt = learnt.and(new LearntLimit(floorSeconds, List.of()));
         }
     }
 
-    /** Returns the limit for a pause at that place. It is doubled where such a pause has caused a restart before. */
+    /** Returns the limit for a pause at that place. It is longer where such a pause has caused a restart before. */
     int seconds(String place) {
         long millis = Math.max(
                 Math.max(baseSeconds, learnt.seconds()) * 1_000L,
                 Math.max(raisedTimeoutMillis / TIMEOUT_DIVISOR, 2 * longestMillis));
-        return toSeconds(learnt.places().contains(place) ? 2 * millis : millis);
+        if (!learnt.places().contains(place)) {
+            return toSeconds(millis);
+        }
+        return Math.max(toSeconds(millis), learnt.trialSeconds().orElse(toSeconds(2 * millis)));
     }
 
-    /** Returns the facts of a burn at that place. A doubled limit that has run out becomes the floor. */
+    /**
+     * Returns the facts of a burn at that place. When no operator runs trials, a doubled limit that has run out becomes
+     * the floor, because nothing else would double it again.
+     */
     BurnCause.Lifeless burnAt(String place) {
         int limitSeconds = seconds(place);
-        return new BurnCause.Lifeless(
-                place, limitSeconds, learnt.places().contains(place) ? limitSeconds : learnt.seconds());
+        boolean raisesFloor = learnt.trialSeconds().isEmpty() && learnt.places().contains(place);
+        return new BurnCause.Lifeless(place, limitSeconds, raisesFloor ? limitSeconds : learnt.seconds());
     }
 
     int learntSeconds() {

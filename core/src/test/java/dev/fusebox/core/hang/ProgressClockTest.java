@@ -13,6 +13,7 @@ import dev.fusebox.core.time.Nanos;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -190,6 +191,25 @@ class ProgressClockTest {
 
         assertThat(assertBurnsAfter(limit, HUNG).lifeless())
                 .hasValue(new BurnCause.Lifeless("data.py:88", limit, newFloor));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, data.py:88, 40", "0, other.py:1, 10", "50, data.py:88, 50"})
+    void operatorsTrialSetsTheLimitAtItsPlacesAndRaisesNoFloor(int floor, String earlier, int limit) {
+        job.settings = new HangSettings(2, 0, 0, 10, new LearntLimit(floor, List.of(earlier), OptionalInt.of(40)));
+        job.train(10);
+
+        assertThat(assertBurnsAfter(limit, HUNG).lifeless())
+                .hasValue(new BurnCause.Lifeless("data.py:88", limit, floor));
+    }
+
+    @Test
+    void limitReturnsWithinTheEpochWhenTheOperatorEndsTheTrial() {
+        job.settings = new HangSettings(2, 0, 0, 10, new LearntLimit(0, List.of("data.py:88"), OptionalInt.of(40)));
+        job.train(10);
+        job.settings = new HangSettings(2, 0, 0, 10, new LearntLimit(0, List.of(), OptionalInt.of(0)));
+
+        assertBurnsAfter(10, HUNG);
     }
 
     @Test

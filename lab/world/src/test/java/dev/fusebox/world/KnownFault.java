@@ -10,8 +10,6 @@ public enum KnownFault {
     THREE_RESTARTS,
     /** After five failures, each further one is a hand-over without a pause, so an outage spends all restarts. */
     NO_PAUSE_IN_AN_OUTAGE,
-    /** The limit for a lifeless pause doubles with each hang, and never shrinks. */
-    HANG_LIMIT_GROWS,
     /** A restart for a hang has no suspect, so the job stays on the node, even if a health checker has closed it. */
     HANG_HAS_NO_SUSPECT,
     /** Both ends of a dead link blame the other, so the job stays on the node, even if a health checker has closed it. */

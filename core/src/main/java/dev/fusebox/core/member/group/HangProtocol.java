@@ -89,7 +89,7 @@ final class HangProtocol {
         this.parent = self;
     }
 
-    /** Takes over what was learnt in the previous epoch. */
+    /** Takes over what was learnt in the previous epoch. When the operator runs trials, it alone keeps the places. */
     void continueFrom(HangProtocol previous) {
         pauses = previous.pauses;
         learnt = previous.learnt.and(previous.fuse
@@ -97,6 +97,9 @@ final class HangProtocol {
                 .flatMap(BurnCause::lifeless)
                 .map(BurnCause.Lifeless::lesson)
                 .orElse(LearntLimit.NONE));
+        if (fuse.roster().detection().hang().learnt().trialSeconds().isPresent()) {
+            learnt = new LearntLimit(learnt.seconds(), List.of());
+        }
     }
 
     /** Returns the group's progress as this member knows it. */

@@ -4,7 +4,6 @@ import static dev.fusebox.world.KnownFault.BROKEN_SPARE;
 import static dev.fusebox.world.KnownFault.EVICTS_WITHOUT_A_SPARE;
 import static dev.fusebox.world.KnownFault.GPU_FAULTS_READ_ALIKE;
 import static dev.fusebox.world.KnownFault.HANG_HAS_NO_SUSPECT;
-import static dev.fusebox.world.KnownFault.HANG_LIMIT_GROWS;
 import static dev.fusebox.world.KnownFault.JOB_BACKOFF;
 import static dev.fusebox.world.KnownFault.LINK_HAS_NO_SUSPECT;
 import static dev.fusebox.world.KnownFault.NODE_STARTS_NO_POD;
@@ -42,7 +41,7 @@ class LivesTest {
     @Test
     @Tag("long")
     void weekWithThreeHangs() {
-        judge("seed=336 days=7", Map.of("last hang costs what the first did", HANG_LIMIT_GROWS));
+        judge("seed=336 days=7", Map.of());
     }
 
     @Test

@@ -243,14 +243,21 @@ public final class EpochMembers {
         firstError = error;
     }
 
-    /** Returns the detection settings with which the epoch began. */
+    /** Returns the detection settings with which the epoch began, and the current learnt limits. */
     public Detection detection() {
         return detection;
     }
 
-    /** Adds the limits for detecting a hung job that were learnt in earlier epochs. Call before a roster is sent. */
-    public void addLearntDetection(Detection learnt) {
-        detection = detection.toBuilder().mergeFrom(learnt).build();
+    /** Replaces the learnt limits for detecting a hung job. Raises the revision if a roster has been sent. */
+    public void setLearntDetection(Detection learnt) {
+        detection = detection.toBuilder()
+                .clearHangLifelessPlaces()
+                .clearHangLifelessTrial()
+                .mergeFrom(learnt)
+                .build();
+        if (!sentRevision.isEmpty()) {
+            revision++;
+        }
     }
 
     /** Sets the longest time that any member's supervisor, {@code fusebox-run}, allows between SIGTERM and SIGKILL. */

@@ -107,7 +107,7 @@ public final class RecoveryTracker {
 
     /** Records an agent's report about the job's progress in the current epoch. */
     public void progressReported(ProgressReport report, long nowNanos) {
-        limits.progressReported(report);
+        limits.progressReported(report, nowNanos);
         state = state.afterReport(report, nowNanos);
     }
 
