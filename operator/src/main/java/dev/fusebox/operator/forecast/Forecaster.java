@@ -284,11 +284,7 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
                             .map(any -> Suggestions.RELAX_BUDGET)
                             .orElse(recovery.keepsLostPod() ? Suggestions.ALLOW_EVICTIONS : Suggestions.SELECT_POOL));
             return (recovery.leavesBadNode(setUp.evictions()) ? moved() : stays)
-                    .unless(Optional.of(Consequence.unknown(
-                                    "The workload survives only one eviction, and the new pod can land on the same node.",
-                                    Suggestions.ALLOW_EVICTIONS))
-                            .filter(any -> recovery.hasOneEvictionLeft()))
-                    .of(Fault.BAD_NODE, "at the third failure");
+                    .of(Fault.BAD_NODE, "at the second failure");
         }
         if (!spec.remediation().nodeConditions().isEmpty() && acts(againstPodAction(Scene.BAD_NODE))) {
             return (acts(rules.againstNodeAction(Scene.BAD_NODE))

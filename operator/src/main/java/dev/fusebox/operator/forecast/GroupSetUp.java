@@ -7,6 +7,7 @@ import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NewPodRules.Placement;
 import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.NodeStanding;
 import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.WorkloadGap;
@@ -180,7 +181,7 @@ record GroupSetUp(
                 false,
                 false,
                 "",
-                "",
+                NodeStanding.NONE,
                 Set.of(),
                 NodeFact.Closure.NONE));
     }

@@ -6,9 +6,14 @@ import dev.fusebox.operator.health.recovery.JobFailure;
 import dev.fusebox.operator.health.recovery.RecoveryTable;
 import dev.fusebox.operator.health.recovery.Remedy;
 import dev.fusebox.operator.health.recovery.Rung;
+import dev.fusebox.operator.health.recovery.Site;
 import dev.fusebox.operator.health.recovery.WorkloadLimits;
+import dev.fusebox.operator.roster.ConditionStatus;
+import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.NodeRecord;
+import dev.fusebox.operator.roster.NodeStanding;
 import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.operator.rules.RemovalId;
+import dev.fusebox.operator.roster.RemediationPolicy;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -29,38 +34,44 @@ record RecoveryQuestions(PodFact pod) {
         return !WorkloadLimits.survivesEvictions(pod, 1);
     }
 
-    /**
-     * Returns whether the pod would be moved to another node after two crashes on its node: first one of the pod that
-     * it replaced, and then its own.
-     */
+    /** Returns whether the pod would be moved to another node at its second crash. */
     boolean leavesBadNode(Evictions evictions) {
-        Attempt last = crash(2, Attempt.Suspect.of(pod));
-        Attempts attempts = Attempts.EMPTY
-                .with(crash(1, new Attempt.Suspect("", RemovalId.rankOf(pod), pod.node())))
-                .with(last);
+        Instant second = Instant.EPOCH.plusSeconds(1);
+        Attempt crash = new Attempt(
+                2,
+                second,
+                Attempt.End.FAILED,
+                Attempt.Run.NONE,
+                Attempt.Failure.NONE,
+                Optional.of(Attempt.Suspect.of(pod)));
+        NodeStanding afterCrash = NodeStanding.of(NodeRecord.EMPTY.with(Instant.EPOCH, NodeRecord.What.CRASH, ""));
+        NodeFact node = new NodeFact(
+                pod.node(),
+                "",
+                "",
+                ConditionStatus.TRUE,
+                false,
+                false,
+                false,
+                false,
+                false,
+                "",
+                afterCrash,
+                Set.of(),
+                NodeFact.Closure.NONE);
         JobFailure failure = new JobFailure(
-                attempts,
-                last,
+                Attempts.EMPTY.with(crash),
+                crash,
                 List.of(pod),
                 Optional.empty(),
-                Optional.of(new JobFailure.Suspect(pod, false, false)),
+                List.of(new Site(pod, node, false, 2)),
+                List.of(),
                 false,
                 0,
-                Set.of());
+                Set.of(),
+                RemediationPolicy.DEFAULT,
+                second);
         return evictions.refusal().isEmpty()
                 && RecoveryTable.COMPLETE.remedyFor(failure).map(Remedy::rung).equals(Optional.of(Rung.ANOTHER_NODE));
-    }
-
-    /**
-     * Returns whether the workload survives only one eviction. Leaving a bad node takes two, because Fusebox first
-     * tries a new pod without tainting the node.
-     */
-    boolean hasOneEvictionLeft() {
-        return pod.command().rules().newPod().evictionsLeft() == 1;
-    }
-
-    private static Attempt crash(long epoch, Attempt.Suspect suspect) {
-        return new Attempt(
-                epoch, Instant.EPOCH, Attempt.End.FAILED, Attempt.Run.NONE, Attempt.Failure.NONE, Optional.of(suspect));
     }
 }

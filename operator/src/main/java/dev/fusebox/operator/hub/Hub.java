@@ -85,7 +85,6 @@ public final class Hub {
     private volatile long tickAtNanos;
     private volatile boolean leading;
     private volatile int attached;
-    private volatile int heldNodes;
 
     /**
      * Creates a follower that knows nothing.
@@ -221,7 +220,7 @@ public final class Hub {
 
     /** Returns the number of nodes that carry this operator's mark, for metrics. */
     public int heldNodes() {
-        return heldNodes;
+        return planner.heldNodes();
     }
 
     /** Returns the nodes that are held as bad, by name, for metrics. */
@@ -427,6 +426,7 @@ public final class Hub {
         Actions before = group.prepareRecovery(facts, planner.badNodes(), now.nanos());
         List<AgentPush> pushes = controller.evaluate(pods, facts.nodesGone(), now.nanos(), now.wall());
         RecoveryLog.newMatches(controller, before);
+        planner.note(group.spec(), controller.recovery().actions().notes());
         // The advice comes before the roster with which the commands start.
         controller.advice().forEach(advisor::send);
         send(pushes);
@@ -475,8 +475,6 @@ public final class Hub {
                 }
             }
         });
-        heldNodes = (int)
-                facts.nodes().stream().filter(node -> !node.marker().isEmpty()).count();
         if (job.isPresent() && job.get() instanceof Job.Repair) {
             // The status that allows the repair goes out first.
             evaluateDirty();

@@ -185,7 +185,7 @@ final class ManagedGroup {
 
     /** Tells the recovery table what has become of its actions. Returns whether that has changed. */
     boolean passResults(Map<String, BadNodeMark> badNodes) {
-        return controller.recovery().repairs(planner.results(spec(), badNodes));
+        return controller.recovery().repairs(planner.results(badNodes));
     }
 
     /** Returns the members that are to send peer probes, for a repair or a replacement, by the UID of the probed pod. */

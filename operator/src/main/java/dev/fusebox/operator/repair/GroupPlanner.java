@@ -196,10 +196,8 @@ public final class GroupPlanner {
      *
      * @param badNodes by name, the nodes that are tainted because a pod of any group kept failing there
      */
-    public RepairResults results(GroupSpec spec, Map<String, BadNodeMark> badNodes) {
-        Map<String, BadNodeMark> own = new TreeMap<>(badNodes);
-        own.values().removeIf(mark -> !mark.group().equals(spec.key()));
-        return new RepairResults(refused, underWay, history, own);
+    public RepairResults results(Map<String, BadNodeMark> badNodes) {
+        return new RepairResults(refused, underWay, history, badNodes);
     }
 
     /** Updates the candidates from the current situations, and withdraws those that are no longer called for. */

@@ -2,9 +2,11 @@ package dev.fusebox.operator.repair;
 
 import dev.fusebox.operator.health.model.BoundedMap;
 import dev.fusebox.operator.health.model.Moment;
+import dev.fusebox.operator.health.recovery.Reopening;
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.NodeMark;
+import dev.fusebox.operator.roster.NodeRecord;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.rules.BadNodeMark;
@@ -18,10 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when Fusebox gives back a node that it has cordoned, tainted or handed to another tool for repair. Such a
@@ -29,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * outlives that group and the operator's leader, so this class finds the nodes by their marks alone.
  *
  * <p>A node is well if it is Ready, renews its Lease, and has none of the group's {@code nodeConditions}. It is
- * normally released once it has been well for {@code healthyDelaySeconds}, doubled for each relapse (a new failure
- * after it was well). When a person drains a node that Fusebox has cordoned, only the mark is removed, because an
+ * normally released once it has been well for {@code healthyDelaySeconds}, doubled for each earlier recovery in
+ * its {@link NodeRecord}. When a person drains a node that Fusebox has cordoned, only the mark is removed, because an
  * uncordon would let pods return during the maintenance. This class keeps the timers and recognises drains, and
  * {@link Job.Release#isDue} has the conditions. Not thread-safe.
  */
@@ -42,6 +43,8 @@ final class HeldNodes {
     /** The UIDs of the pods that Fusebox has evicted itself, as a bounded set. */
     private final Map<String, Boolean> ownEvictions = new BoundedMap<>(4_096);
 
+    private volatile int count;
+
     private static final class Held {
         /** Since when the node has been well; empty while it is not. */
         Optional<Long> wellNanos = Optional.empty();
@@ -50,8 +53,6 @@ final class HeldNodes {
          * that a group's own {@code nodeConditions} cannot keep a live node tainted for ever.
          */
         Optional<Long> aliveNanos = Optional.empty();
-        /** How often the node has failed again after it was well. */
-        int relapses;
 
         Retry retry = new Retry();
 
@@ -88,19 +89,21 @@ final class HeldNodes {
      * @param policies the {@code spec.remediation} of a group by its key, or the default if the group is gone
      * @param earlyReasons for a node that was tainted because a job kept failing there, why the job's recovery wants it
      *     back early; empty if it does not
+     * @param relapses is told when a held node fails again after it was well
      */
     List<Job> review(
             ClusterView cluster,
             Grants grants,
             Function<String, RemediationPolicy> policies,
-            BiFunction<String, BadNodeMark, Optional<String>> earlyReasons) {
+            BiFunction<String, BadNodeMark, Optional<Reopening>> earlyReasons,
+            Consumer<NodeRecords.Event> relapses) {
         Moment now = cluster.now();
         nodes.keySet().removeIf(name -> cluster.facts().node(name).isEmpty());
         List<Job> due = new ArrayList<>();
         for (NodeFact node : cluster.facts().nodes()) {
             Optional<NodeMark> mark = NodeMark.parse(node.marker());
             if (mark.isEmpty()) {
-                nodes.computeIfPresent(node.name(), (name, held) -> afterRelease(held, now));
+                nodes.remove(node.name());
                 continue;
             }
             RemediationPolicy policy = policies.apply(mark.get().group());
@@ -108,10 +111,17 @@ final class HeldNodes {
             boolean alive = cluster.lease(node.name()) == Lease.FRESH && node.ready() == ConditionStatus.TRUE;
             held.aliveNanos = alive ? Optional.of(held.aliveNanos.orElse(now.nanos())) : Optional.empty();
             boolean well = alive && ReleaseRule.isWell(node, policy);
-            held.relapses += held.wellNanos.isPresent() && !well ? 1 : 0;
+            if (held.wellNanos.isPresent() && !well) {
+                relapses.accept(new NodeRecords.Event(
+                        node.name(),
+                        now.wall(),
+                        NodeRecord.What.UNREADY,
+                        mark.get().group()));
+            }
             held.wellNanos = well ? Optional.of(held.wellNanos.orElse(now.nanos())) : Optional.empty();
-            ReleaseRule rule =
-                    new ReleaseRule(held.wellNanos.map(now::secondsSince).orElse(-1L), held.relapses);
+            ReleaseRule rule = new ReleaseRule(
+                    held.wellNanos.map(now::secondsSince).orElse(-1L),
+                    node.record().recoveries());
             // Kubernetes does not record who evicts a pod. So when others have just evicted more pods than are left,
             // that counts as a drain. A descheduler does not take most pods at once.
             held.evictions.keySet().removeIf(ownEvictions::containsKey);
@@ -122,7 +132,8 @@ final class HeldNodes {
                     node,
                     rule,
                     drained,
-                    BadNodeMark.of(node).flatMap(bad -> earlyReasons.apply(node.name(), bad)),
+                    BadNodeMark.of(node)
+                            .flatMap(bad -> earlyReasons.apply(node.name(), bad).or(() -> afterRepair(node, well))),
                     held.aliveNanos
                             .filter(since -> TaintLimit.isReached(node, grants, now.secondsSince(since), now.wall()))
                             .isPresent());
@@ -130,23 +141,19 @@ final class HeldNodes {
                 due.add(release);
             }
         }
+        count = nodes.size();
         return due;
     }
 
-    /**
-     * Returns what to remember of a node that has no mark any more, or null for nothing. A node that was well is
-     * remembered for a day from when it became so, because a new failure in that time is a relapse, and must lengthen
-     * its next hold.
-     */
-    private static @Nullable Held afterRelease(Held held, Moment now) {
-        held.evictions.clear();
-        held.aliveNanos = Optional.empty();
-        held.retry = new Retry();
-        return held.wellNanos
-                        .filter(at -> now.secondsSince(at) < TimeUnit.DAYS.toSeconds(1))
-                        .isPresent()
-                ? held
-                : null;
+    /** Returns how many nodes were held at the last review. Safe from any thread. */
+    int count() {
+        return count;
+    }
+
+    /** The mark of a bad node is an entry of its record, which no longer counts once the node has booted again. */
+    private static Optional<Reopening> afterRepair(NodeFact node, boolean well) {
+        return Optional.of(new Reopening("it has booted again, which counts as a repair", false))
+                .filter(any -> well && node.record().timesLeft() == 0);
     }
 
     /** Records an attempt at a release, so that another attempt waits for its back-off. */

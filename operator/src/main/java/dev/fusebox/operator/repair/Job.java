@@ -1,7 +1,9 @@
 package dev.fusebox.operator.repair;
 
+import dev.fusebox.operator.health.recovery.Reopening;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.NodeRecord;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.ReleaseRule;
@@ -41,18 +43,13 @@ public sealed interface Job {
      *     relapse doubles the time for which it must be healthy, up to a limit
      * @param drained whether a person is draining the node, so that it keeps its cordon and loses only the annotation
      *     by which Fusebox holds it
-     * @param earlyReason why a bad node, which was tainted because a job kept failing there, is given back before its
+     * @param early why a bad node, which was tainted because a job kept failing there, is given back before its
      *     taint's time is over, for example because a pod of the job fits no other node; empty if it is not
      * @param expired whether the taint has lasted as long as the administrator allows, which ends it whatever the
      *     group's spec says
      */
     record Release(
-            String group,
-            NodeFact node,
-            ReleaseRule rule,
-            boolean drained,
-            Optional<String> earlyReason,
-            boolean expired)
+            String group, NodeFact node, ReleaseRule rule, boolean drained, Optional<Reopening> early, boolean expired)
             implements Job {
         /**
          * Returns whether the node, as the planner saw it, may be released now. When a bad node is wanted back early,
@@ -62,7 +59,7 @@ public sealed interface Job {
          */
         public boolean isDue(RemediationPolicy policy, Instant now) {
             Optional<BadNodeMark> bad = BadNodeMark.of(node);
-            if (bad.isPresent() && (earlyReason.isPresent() || !node.tainted())) {
+            if (bad.isPresent() && (early.isPresent() || !node.tainted())) {
                 return !node.excluded();
             }
             return drained
@@ -70,7 +67,29 @@ public sealed interface Job {
                     || (rule.allows(node, policy)
                             && bad.filter(mark -> now.isBefore(mark.until())).isEmpty());
         }
+
+        /** Returns the node's record after the release. When a person has removed a bad node's taint, it is cleared. */
+        public NodeRecord recordAfter(Instant now) {
+            NodeRecord record = node.record();
+            if (BadNodeMark.of(node).isEmpty()) {
+                return record.with(now, NodeRecord.What.UNREADY, group);
+            }
+            if (!node.tainted()) {
+                return record.cleared();
+            }
+            return early.filter(Reopening::waitedForRoom).isPresent()
+                    ? record.with(now, NodeRecord.What.NO_ROOM, group)
+                    : record;
+        }
     }
+
+    /**
+     * Stores a node's record, and gives the node the taint that makes it the scheduler's last choice, or removes that.
+     *
+     * @param node as the planner saw it; nothing is written if it has changed since
+     * @param avoidedFor the {@code namespace/name} of the group whose pod has left the node, if it shall have that taint
+     */
+    record WriteRecord(NodeFact node, NodeRecord record, Optional<String> avoidedFor) implements Job {}
 
     /**
      * Asks the API server whether the operator has an RBAC right, so that a missing one is reported before a repair

@@ -12,8 +12,10 @@ import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.health.recovery.Actions;
+import dev.fusebox.operator.health.recovery.Reopening;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.NodeRecord;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
@@ -21,8 +23,12 @@ import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.Reason;
+import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.operator.rules.RepairHistory;
+import dev.fusebox.operator.rules.ReplacementSituation;
 import dev.fusebox.operator.rules.Situation;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +45,7 @@ import java.util.function.Supplier;
  *
  * <p>The planner sends no requests. It proposes one {@link Job} (a task such as an eviction, not a Kubernetes Job) at a
  * time to the repair worker, and turns the result into events and status. Repairs come first, then the release of
- * nodes, and last the checks of the operator's own rights. Not thread-safe unless a method says so; time is an
+ * nodes, then their records, and last the checks of the operator's own rights. Not thread-safe unless a method says so; time is an
  * argument.
  */
 public final class RepairPlanner {
@@ -63,6 +69,7 @@ public final class RepairPlanner {
     private final MissingRights rights;
     private final BadNodes badNodes = new BadNodes();
     private final HeldNodes heldNodes = new HeldNodes();
+    private final NodeRecords records = new NodeRecords();
     private Map<String, Group> groups = Map.of();
     /**
      * The job that has just tainted a bad node (one on which a workload kept failing), until the watch shows that
@@ -151,11 +158,16 @@ public final class RepairPlanner {
                 view,
                 grants,
                 key -> group(key).map(g -> g.spec().remediation()).orElse(RemediationPolicy.DEFAULT),
-                (node, mark) -> group(mark.group()).flatMap(g -> g.recovery().releases().stream()
+                (node, mark) -> all.values().stream()
+                        .filter(g -> g.spec().key().equals(mark.group()) || writesRecords(g.spec()))
+                        .flatMap(g -> g.recovery().releases().stream())
                         .filter(release ->
                                 release.node().equals(node) && release.mark().equals(mark))
-                        .map(Actions.NodeRelease::why)
-                        .findFirst()));
+                        .map(Actions.NodeRelease::reopening)
+                        .findFirst(),
+                records::add);
+        List<Job.WriteRecord> writes =
+                grants.allowsWritesOnNodes() ? records.review(view, grants, withdrawals()) : List.of();
         if (running.isPresent() || !now.leading() || awaitsOwnTaint(now)) {
             return Optional.empty();
         }
@@ -166,11 +178,48 @@ public final class RepairPlanner {
                 .or(() -> releases.stream()
                         .filter(any -> view.figures().leadingSeconds() >= HISTORY_READ_SECONDS)
                         .findFirst())
+                .or(() -> writes.stream().findFirst())
                 .or(() -> rights.due(
                         repairing.stream().flatMap(group -> MissingRights.wanted(group.spec())), now.nanos()));
         job.ifPresent(
                 next -> running = OptionalLong.of(next instanceof Job.Repair repair ? begin(repair.situation()) : 0));
         return job;
+    }
+
+    /** Takes what a job's recovery has seen of its nodes, for their records. */
+    public void note(GroupSpec spec, List<Actions.NodeNote> notes) {
+        if (!notes.isEmpty() && writesRecords(spec)) {
+            notes.forEach(note -> records.add(new NodeRecords.Event(note.node(), note.at(), note.what(), spec.key())));
+        }
+    }
+
+    private boolean writesRecords(GroupSpec spec) {
+        RemediationPolicy policy = spec.remediation();
+        return policy.replace()
+                && policy.mode() == Mode.ENFORCE
+                && policy.pauseRequests().isEmpty()
+                && grants.keepsRecordsOf(spec);
+    }
+
+    private Map<String, Instant> withdrawals() {
+        Map<String, Instant> since = new HashMap<>();
+        groups.forEach((key, group) -> group.recovery().withdrawnSince().ifPresent(at -> since.put(key, at)));
+        return since;
+    }
+
+    /**
+     * A node that Fusebox has closed tells of the move by its mark. When another tool has closed the node, the move is
+     * noted here, unless that tool's cordon or taint was the only reason.
+     */
+    private void noteMove(Situation done) {
+        if (done instanceof ReplacementSituation move
+                && move.removal().isMove()
+                && !move.onNode()
+                && move.node().flatMap(BadNodeMark::of).isEmpty()
+                && !Set.of(Removal.Ground.CLOSED_NODE, Removal.Ground.NODE_TAINT)
+                        .contains(move.removal().ground())) {
+            note(move.spec(), List.of(new Actions.NodeNote(move.pod().node(), move.now(), NodeRecord.What.LEFT)));
+        }
     }
 
     /**
@@ -237,7 +286,11 @@ public final class RepairPlanner {
             case Job.UpdateHistory update ->
                 group(update.group().key()).ifPresent(group -> group.planner().historyUpdated(result, now));
             case Job.Release release -> released(release, result, now);
+            case Job.WriteRecord write -> records.ended(write, now);
             case Job.Repair repair -> {
+                if (result.equals(Result.DONE)) {
+                    noteMove(repair.situation());
+                }
                 GroupSpec spec = repair.situation().spec();
                 lastTaint = repair.situation()
                         .badNodeMark()
@@ -269,7 +322,7 @@ public final class RepairPlanner {
                     + planned.badNodeMark()
                             .map(mark -> ". The pod moves, and the node stays out for "
                                     + mark.hold().toHours()
-                                    + " h unless the failure follows it. Check the node's hardware")
+                                    + " h, and is the last choice after that. Check the node's hardware")
                             .orElse(". Repair the node, and Fusebox releases it");
             emit.accept(new HealthEvent.NodeCordoned(action.node(), action.uid(), why));
         }
@@ -295,8 +348,14 @@ public final class RepairPlanner {
                     ? "it has been ready for an hour, and unattended.namespaces allows no longer taint"
                     : "it has been healthy for long enough";
         }
-        return release.earlyReason()
+        return release.early()
+                .map(Reopening::why)
                 .orElse(release.node().tainted() ? "its time as a bad node is over" : "its taint was removed");
+    }
+
+    /** Returns how many nodes Fusebox held at the last review. Safe from any thread. */
+    public int heldNodes() {
+        return heldNodes.count();
     }
 
     /** Returns, by name, the nodes that are tainted because a workload kept failing there. Safe from any thread. */

@@ -2,6 +2,7 @@ package dev.fusebox.operator.repair;
 
 import dev.fusebox.operator.health.recovery.Replacement;
 import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.NodeMark;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.BadNodeMark;
@@ -9,6 +10,7 @@ import dev.fusebox.operator.rules.Evidence;
 import dev.fusebox.operator.rules.Evidence.SelfReport;
 import dev.fusebox.operator.rules.Limits;
 import dev.fusebox.operator.rules.Members;
+import dev.fusebox.operator.rules.NodeQuota;
 import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.operator.rules.RemovalId;
 import dev.fusebox.operator.rules.RepairHistory;
@@ -16,6 +18,7 @@ import dev.fusebox.operator.rules.RepairSituation;
 import dev.fusebox.operator.rules.ReplacementSituation;
 import dev.fusebox.operator.rules.Situation;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -64,12 +67,13 @@ final class Situations {
 
     /**
      * Adds the next action for a replacement that the recovery table has ordered. When the pod is to move to another
-     * node, the taint of its node comes first, so that the new pod does not land there.
+     * node, the taint of its node comes first, so that the new pod does not land there. A node that another tool has closed needs none.
      */
     void addReplacement(Replacement order) {
         PodFact pod = cluster.facts().pod(order.pod().uid()).orElse(order.pod());
         Removal removal = order.removal();
-        Optional<NodeFact> open = cluster.facts().node(pod.node()).filter(node -> removal.isMove() && !node.tainted());
+        Optional<NodeFact> open =
+                cluster.facts().node(pod.node()).filter(node -> removal.isMove() && !node.isClosedTo(pod));
         RemovalId id = removal.id();
         if (removal.isMove()) {
             // The round of a move counts how often in a row the node was found bad, and sets how long its taint lasts.
@@ -84,6 +88,7 @@ final class Situations {
         }
         Situation next = new ReplacementSituation(
                 open.isPresent(),
+                open.filter(this::fitsQuota).isPresent(),
                 group.state().epoch(),
                 new Removal(removal.ground(), id, removal.obstacles()),
                 cluster.figures(),
@@ -94,6 +99,18 @@ final class Situations {
                 cluster.now().wall());
         // When podAction or nodeAction calls for an action on the same object, the replacement takes its place.
         (next.onNode() ? onNodes : onPods).put(pod.uid(), next);
+    }
+
+    /** A node that is down takes no pods anyway, so only the running ones that Fusebox holds count. */
+    private boolean fitsQuota(NodeFact node) {
+        String pool = node.standing().pool();
+        List<String> holders = cluster.facts().nodes().stream()
+                .filter(other ->
+                        other.standing().pool().equals(pool) && !cluster.stale().contains(other.name()))
+                .flatMap(other -> NodeMark.parse(other.marker()).stream())
+                .map(NodeMark::namespace)
+                .toList();
+        return NodeQuota.of(pool, cluster.facts().nodes()).allows(group.spec().namespace(), holders);
     }
 
     /**

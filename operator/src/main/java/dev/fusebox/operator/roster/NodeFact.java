@@ -11,9 +11,8 @@ import java.util.Set;
  * @param excluded whether it opted out of remediation
  * @param maintenance whether it is being deleted, or a taint, annotation or condition indicates maintenance
  * @param unschedulable whether it is cordoned, by Fusebox or otherwise
- * @param tainted whether it has Fusebox's taint
- * @param marker the value of {@link #MARKER}, else of {@link #REMEDIATED}; empty if it has neither
- * @param servedMark the value of {@link #WAS_BAD}, or empty
+ * @param tainted whether Fusebox's taint closes it to new pods
+ * @param marker the value of {@link #MARKER}, else of {@link #REMEDIATED}; empty if it has neither, or is only avoided
  * @param conditions each as {@code Type=Status}
  */
 public record NodeFact(
@@ -27,13 +26,13 @@ public record NodeFact(
         boolean unschedulable,
         boolean tainted,
         String marker,
-        String servedMark,
+        NodeStanding standing,
         Set<String> conditions,
         Closure closure) {
     /** What the taints of other tools say about a node. */
     public enum Closure {
         NONE,
-        /** A taint for maintenance keeps new pods away. */
+        /** The taint of a health checker, or of a tool that maintains or removes the node, keeps new pods away. */
         CLOSED,
         /** Its cloud, or a fencing operator, says that the machine is off. */
         POWERED_OFF
@@ -51,7 +50,10 @@ public record NodeFact(
     /** The node annotation that has the {@link NodeMark} of a remediation. */
     public static final String REMEDIATED = "fusebox.dev/remediated-by";
 
-    /** The node annotation that keeps the mark of a bad node that has stayed out for its whole time. */
+    /** The node annotation that has the {@link NodeRecord}. */
+    public static final String RECORD = "fusebox.dev/record";
+
+    /** The node annotation in which releases up to 0.5.0 kept the mark of a bad node after its release. */
     public static final String WAS_BAD = "fusebox.dev/was-bad";
 
     /** Returns whether the scheduler may still put a replacement here. */
@@ -59,9 +61,30 @@ public record NodeFact(
         return ready == ConditionStatus.TRUE && !tainted && !unschedulable && closure == Closure.NONE;
     }
 
+    /** Returns whether a cordon or a taint would keep the successor of that pod away. */
+    public boolean isClosedTo(PodFact pod) {
+        return tainted || unschedulable || !standing.otherTaints().stream().allMatch(pod.scheduling()::tolerates);
+    }
+
+    public NodeRecord record() {
+        return standing.record();
+    }
+
     /** Returns a node with the same role and opt-out in that state, without maintenance, cordon or marks. */
     public NodeFact inState(ConditionStatus status, boolean taint, Set<String> faults) {
         return new NodeFact(
-                name, uid, zone, status, controlPlane, excluded, false, false, taint, "", "", faults, Closure.NONE);
+                name,
+                uid,
+                zone,
+                status,
+                controlPlane,
+                excluded,
+                false,
+                false,
+                taint,
+                "",
+                NodeStanding.NONE,
+                faults,
+                Closure.NONE);
     }
 }

@@ -19,6 +19,21 @@ import java.util.regex.Pattern;
 public record NodeMark(String group, String id, boolean taint, String template) {
     private static final Pattern FORM = Pattern.compile("([^/ ]+/[^/ ]+)/([^/ ]+?)(\\.taint)?(?: (.+))?");
 
+    private static final String AVOID = "avoid";
+
+    /**
+     * Returns the mark of a node that is only the scheduler's last choice. Earlier releases take it for the mark of a
+     * taint of their own, so after a rollback they remove both.
+     */
+    public static NodeMark ofAvoidance(String group) {
+        return new NodeMark(group, AVOID, true, "");
+    }
+
+    /** Returns whether the annotation's value is such a mark. */
+    public static boolean isOfAvoidance(String text) {
+        return text.endsWith("/" + AVOID + ".taint");
+    }
+
     /** Returns the mark; empty if the text is empty or has an unknown form. */
     public static Optional<NodeMark> parse(String text) {
         Matcher parts = FORM.matcher(text);

@@ -46,6 +46,7 @@ public record PodFact(
         Owner owner,
         boolean excluded,
         boolean restartsInPlace,
+        Scheduling scheduling,
         List<PodDiagnosis> diagnoses) {
     /**
      * The state of a pod's containers.
@@ -153,6 +154,7 @@ public record PodFact(
                 owner,
                 excluded || itsCommand.aside(),
                 restartsInPlace,
+                scheduling,
                 problems);
     }
 
@@ -179,7 +181,13 @@ public record PodFact(
                 owner,
                 excluded,
                 restartsInPlace,
+                scheduling,
                 List.of());
+    }
+
+    /** Returns what is remembered of a pod that no longer exists. */
+    public PodFact asDeleted() {
+        return asReady(true);
     }
 
     /** Returns whether the pod is neither terminating nor finished. */

@@ -19,20 +19,14 @@ public record BadNodeMark(String group, RemovalId move, String evidence, Instant
     private static final Pattern ID = Pattern.compile("(.+)[.](\\w+)[.](\\d{1,12})");
     private static final int MAX_DOUBLINGS = 5;
 
-    /** When a node is found bad again within this time after its taint was due to end, the next taint lasts longer. */
-    private static final Duration RELAPSE_WITHIN = Duration.ofDays(1);
-
     /** Returns the node's mark, if it is of this kind. */
     public static Optional<BadNodeMark> of(NodeFact node) {
         return parse(node.marker());
     }
 
-    /** Returns the round of the node's next mark: 1, or one more than that of a mark that ended within a day. */
+    /** Returns the round of the node's next mark, which counts the moves away from it since its last repair. */
     public static int nextRound(NodeFact node, Instant now) {
-        return parse(node.servedMark())
-                .filter(last -> now.isBefore(last.until().plus(RELAPSE_WITHIN)))
-                .map(last -> last.move().round() + 1)
-                .orElse(1);
+        return node.record().current(now).timesLeft() + 1;
     }
 
     /** Reads the stored form. */
@@ -47,10 +41,9 @@ public record BadNodeMark(String group, RemovalId move, String evidence, Instant
                                 Instant.ofEpochSecond(Long.parseLong(parts.group(3)))))));
     }
 
-    /** Returns whether a device or a condition has accused the node, and not only the job's failures. */
-    public boolean hasOutsideEvidence() {
-        return evidence.equals(Removal.Ground.UNHEALTHY_DEVICE.text())
-                || evidence.equals(Removal.Ground.NODE_CONDITION.text());
+    /** Returns whether the node was closed for that reason. */
+    public boolean isFor(Removal.Ground ground) {
+        return evidence.equals(ground.text());
     }
 
     /** Returns the stored form. */
@@ -58,7 +51,7 @@ public record BadNodeMark(String group, RemovalId move, String evidence, Instant
         return new NodeMark(group, move.text() + "." + evidence + "." + since.getEpochSecond(), true, "");
     }
 
-    /** Returns for how long the node stays out: an hour, doubled for each relapse. */
+    /** Returns for how long the node stays out: an hour, doubled for each earlier round. */
     public Duration hold() {
         return Duration.ofHours(1L << Math.min(MAX_DOUBLINGS, move.round() - 1));
     }

@@ -75,6 +75,21 @@ public record Grants(
         return !nodeActions || (unattendedNamespaces.contains(namespace) && !nodeActionNamespaces.contains(namespace));
     }
 
+    /** Returns whether what the group's jobs have seen of a live node may be written into that node's record. */
+    public boolean keepsRecordsOf(GroupSpec spec) {
+        return allowsOnLiveNodes(spec, Action.Kind.TAINT) && !withholds(spec, Action.Kind.TAINT);
+    }
+
+    /** Returns whether groups of the namespace may write into the records of nodes. */
+    public boolean keepsRecordsOf(String namespace) {
+        return unattendedNamespaces.contains(namespace) || (nodeActions && nodeActionNamespaces.contains(namespace));
+    }
+
+    /** Returns whether the chart has given the operator the right to write on nodes. */
+    public boolean allowsWritesOnNodes() {
+        return nodeActions || !unattendedNamespaces.isEmpty();
+    }
+
     /** A tenant can make any live node look bad, so the administrator must have named the namespace. */
     boolean allowsOnLiveNodes(GroupSpec spec, Action.Kind kind) {
         return nodeActionNamespaces.contains(spec.namespace()) || (kind == Action.Kind.TAINT && isUnattended(spec));

@@ -43,7 +43,7 @@ public enum Reason {
     PEERS_NOT_STABLE("only peers confirm the failure, so Fusebox waits until it has lasted 30 s"),
     NODE_HAS_LIVE_MEMBERS("a member on the node still answers, so the node is left alone; check its kubelet"),
     OTHER_NODES_NOT_FINE("over a tenth of the nodes are silent, so none is touched; check the cluster's network"),
-    NODE_PACING("Fusebox already holds a tenth of the nodes that still run; repair one of them to go on"),
+    NODE_PACING("Fusebox already holds as many running nodes as it may; repair one of them to go on"),
     OPERATOR_MAY_BE_CUT_OFF(
             "the operator hears too few agents or nodes, so the pod stays; check the network between them"),
     SHARED_CAUSE("most pods cannot reach each other, so new ones would not help; check the network policies"),
@@ -67,6 +67,7 @@ public enum Reason {
     READ_NOT_FRESH("a request failed or its object changed meanwhile, so Fusebox tries again"),
     NODE_LEASE_HELD_BY_OTHER("another operator repairs the node, so Fusebox waits until it has finished"),
     NODE_LEASE_UNKNOWN("the node's lock in medik8s-leases is unavailable; set the chart's nodeActions.sharedLeases"),
+    VOLUME_PINS_POD("a volume of the pod exists only on its node, so the pod stays there; repair the node"),
     PDB_BLOCKED("a PodDisruptionBudget refuses the repair, so Fusebox keeps asking; check that budget"),
     ADMISSION_REFUSED(
             "an admission webhook or policy refuses the request, so Fusebox keeps asking; see the operator's log"),

@@ -113,7 +113,16 @@ public record Rehearsal(
 
     private Optional<Reason> ask(Scene scene, Step step, Removal removal) {
         return ask(new ReplacementSituation(
-                step == Step.NODE, 1, removal, cluster(), spec, history(), podAt(step), nodeAt(scene, step), EPOCH));
+                step == Step.NODE,
+                new NodeQuota(otherNodes + 1).allows(spec.namespace(), List.of()),
+                1,
+                removal,
+                cluster(),
+                spec,
+                history(),
+                podAt(step),
+                nodeAt(scene, step),
+                EPOCH));
     }
 
     private Optional<Reason> ask(Situation situation) {

@@ -25,10 +25,12 @@ public record Removal(Ground ground, RemovalId id, List<Reason> obstacles) {
                 "the job has shown no sign of life since its command restart, so %s may hold leftovers of the last start"),
         NO_OPERATOR("the job waits for %s, which has not reached the operator for 30 s"),
         RESTART_FAILED("%s has caused another failure after a command restart"),
-        CLOSED_NODE("%s has caused a failure on a node that takes no new pods"),
-        REPEATED_FAILURE("%s is the second pod in a row to cause failures on this node"),
-        UNHEALTHY_DEVICE("%s alone has caused a failure, and one of its devices is unhealthy"),
-        NODE_CONDITION("%s alone has caused a failure, and its node has one of the nodeConditions");
+        CLOSED_NODE("the job has failed again, and %s is on a node that takes no new pods"),
+        REPEATED_FAILURE("%s has failed on a node that has had failures before"),
+        REFUSED_POD("the node did not admit or start %s"),
+        UNHEALTHY_DEVICE("the job restarts, and a device of %s is unhealthy"),
+        NODE_CONDITION("the job restarts, and the node of %s has one of the nodeConditions"),
+        NODE_TAINT("the job restarts, and the node of %s is tainted as faulty or for removal");
 
         private final String evidence;
 
@@ -57,7 +59,7 @@ public record Removal(Ground ground, RemovalId id, List<Reason> obstacles) {
         return obstacles.stream().allMatch(Reason.WITHIN_FENCE_TIME::equals);
     }
 
-    /** Returns whether the pod's node is suspected, and is tainted first so that the new pod lands on another. */
+    /** Returns whether the pod's node is suspected, and must be closed first so that the new pod lands on another. */
     public boolean isMove() {
         return id.kind() == RemovalId.Kind.MOVE;
     }

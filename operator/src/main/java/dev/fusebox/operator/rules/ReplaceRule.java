@@ -55,11 +55,9 @@ public final class ReplaceRule {
     }
 
     /**
-     * Checks one of the two actions that move a pod to another node. The taint needs the administrator's permission,
-     * and is refused when Fusebox already holds a tenth of the nodes. The eviction waits for the taint, because the new
-     * pod could otherwise land on the same node.
+     * Checks one of the two actions that move a pod to another node. The taint needs the administrator's permission, and must fit the {@link NodeQuota}. The eviction waits until the node is closed, because the new pod could otherwise land there again.
      */
-    private static void checkMove(Situation now, NodeFact node, Obstacles found) {
+    private static void checkMove(ReplacementSituation now, NodeFact node, Obstacles found) {
         Limits.Cluster cluster = now.cluster();
         if (now.onNode()) {
             found.add(
@@ -67,10 +65,10 @@ public final class ReplaceRule {
                     !cluster.grants().allowsOnLiveNodes(now.spec(), Action.Kind.TAINT));
             found.add(Reason.CONTROL_PLANE_NODE, node.controlPlane());
             found.add(Reason.ALREADY_CORDONED, !node.marker().isEmpty() || node.tainted());
-            found.add(Reason.NODE_PACING, cluster.heldAlive() >= cluster.tenth());
+            found.add(Reason.NODE_PACING, !now.fitsQuota());
         } else {
             found.add(Reason.POD_ENDING, !now.pod().live());
-            found.add(Reason.NODE_STILL_READY, !node.tainted());
+            found.add(Reason.NODE_STILL_READY, !node.isClosedTo(now.pod()));
         }
     }
 

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * move to another node, a taint of its present node comes first, as a situation of its own.
  *
  * @param onNode whether the action is that taint
+ * @param fitsQuota whether the {@link NodeQuota} allows the group's namespace to close that node
  * @param epoch the number of the job's attempt to run when the action was planned
  * @param removal why the pod shall go, and the id under which that is recorded
  * @param cluster the counts of nodes and the administrator's permissions, which all groups share
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
  */
 public record ReplacementSituation(
         boolean onNode,
+        boolean fitsQuota,
         long epoch,
         Removal removal,
         Limits.Cluster cluster,
@@ -44,7 +46,8 @@ public record ReplacementSituation(
             PodFact newPod,
             Optional<NodeFact> newNode,
             Instant at) {
-        return new ReplacementSituation(onNode, epoch, removal, cluster, newSpec, newHistory, newPod, newNode, at);
+        return new ReplacementSituation(
+                onNode, fitsQuota, epoch, removal, cluster, newSpec, newHistory, newPod, newNode, at);
     }
 
     @Override

@@ -44,7 +44,7 @@ public final class StoredAttempts {
         status.highestStep = entry.highestStep().orElse(null);
         status.streak = entry.streak();
         status.next = entry.next().map(rung -> Reason.camelCase(rung.name())).orElse(null);
-        if (attempt.end() == Attempt.End.FAILED) {
+        if (attempt.isFailure()) {
             status.error = Integer.toUnsignedLong(attempt.failure().fingerprint());
             status.exitCode = attempt.failure().exitCode();
             status.repeats = attempt.failure().repeats().orElse(null);

@@ -19,6 +19,7 @@ import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.RepairHistory;
+import dev.fusebox.operator.rules.ReplacementSituation;
 import dev.fusebox.operator.rules.Situation;
 import java.time.Instant;
 import java.util.List;
@@ -57,6 +58,7 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
                 case Job.Repair repair -> lockAndRepair(repair);
                 case Job.UpdateHistory update -> updateHistory(update.group());
                 case Job.Release release -> release(release);
+                case Job.WriteRecord write -> writeRecord(write);
                 case Job.Ask ask ->
                     found(api.may(ask.verb(), ask.resource(), ask.namespace()))
                             ? Result.DONE
@@ -101,6 +103,10 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
                 node.found().isPresent() || (plan.node().isEmpty() && node instanceof Read.Absent<NodeFact>),
                 Reason.READ_NOT_FRESH);
         String version = plan.onNode() ? node.version() : pod.version();
+        if (plan instanceof ReplacementSituation replacement
+                && replacement.removal().isMove()) {
+            require(!found(api.isPinnedByVolume(subject)), Reason.VOLUME_PINS_POD);
+        }
         rehearse(plan, node, version);
         if (action.kind() == Action.Kind.RESTART && subject.containers().start().ready()) {
             requireBudget(subject);
@@ -251,9 +257,21 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
                 : spec(group).remediation();
         require(node.equals(job.node()) && job.isDue(policy, clock.get().wall()), Reason.READ_NOT_FRESH);
 
-        Result result = result(api.release(node.name(), node.uid(), read.version(), job.drained()));
+        Result result = result(api.release(
+                node.name(),
+                node.uid(),
+                read.version(),
+                job.drained(),
+                job.recordAfter(clock.get().wall())));
         LOG.info("removed the mark {} from node {}, drained={}", node.marker(), node.name(), job.drained());
         return result;
+    }
+
+    private Result writeRecord(Job.WriteRecord job) throws Blocked {
+        require(found(api.leading()), Reason.NOT_LEADING);
+        Read<NodeFact> read = api.node(job.node().name());
+        require(found(read).equals(job.node()), Reason.READ_NOT_FRESH);
+        return result(api.writeRecord(job.node(), read.version(), job.record(), job.avoidedFor()));
     }
 
     private static boolean isDryRun(Situation situation) {

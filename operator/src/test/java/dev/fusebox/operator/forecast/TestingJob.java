@@ -20,6 +20,7 @@ import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.DisruptionBudget;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.NodeStanding;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
@@ -131,7 +132,7 @@ final class TestingJob {
                 false,
                 false,
                 "",
-                "",
+                NodeStanding.NONE,
                 Set.of(),
                 NodeFact.Closure.NONE);
     }

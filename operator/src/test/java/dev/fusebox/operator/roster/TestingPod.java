@@ -26,6 +26,7 @@ public final class TestingPod {
     private Owner owner = new Owner("apps/v1", "Deployment", "cart", "o1");
     private boolean excluded;
     private boolean restartsInPlace = true;
+    private Scheduling scheduling = Scheduling.PLAIN;
 
     public TestingPod(String uid) {
         this.uid = uid;
@@ -160,6 +161,11 @@ public final class TestingPod {
         return this;
     }
 
+    public TestingPod scheduling(Scheduling its) {
+        scheduling = its;
+        return this;
+    }
+
     public PodFact fact() {
         return new PodFact(
                 uid,
@@ -182,6 +188,7 @@ public final class TestingPod {
                 owner,
                 excluded,
                 restartsInPlace,
+                scheduling,
                 List.of());
     }
 }

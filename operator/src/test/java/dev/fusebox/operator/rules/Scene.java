@@ -3,6 +3,7 @@ package dev.fusebox.operator.rules;
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.ContainerStart;
 import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.NodeStanding;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
@@ -195,7 +196,7 @@ final class Scene {
                 unschedulable,
                 tainted,
                 marker,
-                "",
+                NodeStanding.NONE,
                 Set.of(condition),
                 closure);
     }
@@ -204,6 +205,7 @@ final class Scene {
         RepairSituation facts = situation();
         return new ReplacementSituation(
                 onNode,
+                true,
                 epoch,
                 removal.orElseThrow(),
                 facts.cluster(),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.NodeStanding;
 import java.time.Instant;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ class TaintLimitTest {
                 false,
                 true,
                 mark,
-                "",
+                NodeStanding.NONE,
                 Set.of(),
                 NodeFact.Closure.NONE);
     }

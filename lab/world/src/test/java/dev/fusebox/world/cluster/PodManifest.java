@@ -32,6 +32,12 @@ record PodManifest(SimGroup group, int host, OptionalInt index) {
                                 : "")
                         + "'terminationGracePeriodSeconds':" + job.settings.terminationGraceSeconds())
                 .orElse("'containers':[{'name':'app'}]");
+        if (group.workload
+                .filter(its -> its.scheduler.poolSize < Integer.MAX_VALUE)
+                .isPresent()) {
+            containers +=
+                    ",'affinity':{'podAffinity':{'requiredDuringSchedulingIgnoredDuringExecution':[{'topologyKey':'pool'}]}}";
+        }
         String unschedulable = ",'conditions':[{'type':'PodScheduled','status':'False','reason':'Unschedulable'}]";
         return """
                 {'metadata':{'name':'%9$s','uid':'%1$s','namespace':'%2$s','labels':{'app':'%2$s'%6$s},

@@ -30,6 +30,8 @@ public final class ReplacementReferee {
     private final Spells<SimGroup> allowed = new Spells<>(0);
     private final Spells<SimPod> unheard = new Spells<>(LOST_AGENT_SECONDS);
 
+    private final Set<SimNode> refusing = new HashSet<>();
+
     /** Has a pod once for each of its crashes. */
     private final List<SimPod> crashed = new ArrayList<>();
 
@@ -85,6 +87,10 @@ public final class ReplacementReferee {
         }
     }
 
+    void onRefusal(SimPod pod) {
+        refusing.add(pod.node);
+    }
+
     void onLifelessStart(SimPod pod) {
         lifeless.sample(pod, true);
     }
@@ -94,7 +100,7 @@ public final class ReplacementReferee {
         if (isLost(pod)) {
             evictedAsLost.add(pod);
         }
-        boolean leavesBadNode = crashed.contains(pod) && (crashesOn(pod.node) > 1 || !pod.node.takesPods());
+        boolean leavesBadNode = hasEvidenceAgainst(pod.node) || (isClosedByOthers(pod.node) && crashed.size() > 1);
         forbid(!evicted, "not evicted first", pod);
         forbid(!allowed.isRecent(group), "removed against the owner's wish", pod);
         if (lifeless.isRecent(pod)) {
@@ -118,18 +124,25 @@ public final class ReplacementReferee {
     void onTaint(SimNode node) {
         sample();
         forbid(!allowed.isRecent(group), "tainted against the owner's wish", node);
-        forbid(!isGone(node) && !hasEvidenceAgainst(node), "tainted without evidence or a second failed pod", node);
+        forbid(!isGone(node) && !hasEvidenceAgainst(node), "tainted without evidence or a second failure", node);
     }
 
     /** A pod that freezes or loses its network causes a failure too. */
     private boolean hasEvidenceAgainst(SimNode node) {
-        List<SimPod> failed = world.pods.stream()
-                .filter(pod -> pod.node == node
-                        && (crashed.contains(pod) || evictedAsLost.contains(pod) || isLostOnLiveNode(pod)))
-                .toList();
+        List<SimPod> pods = world.pods.stream().filter(pod -> pod.node == node).toList();
+        long lost = pods.stream()
+                .filter(pod -> evictedAsLost.contains(pod) || isLostOnLiveNode(pod))
+                .count();
         boolean reported =
                 world.api.model.stored(node.path).at("/status/conditions").size() > 1;
-        return failed.size() > 1 || failed.stream().anyMatch(pod -> reported || pod.unhealthyDevice);
+        return crashesOn(node) + lost > 1
+                || reported
+                || refusing.contains(node)
+                || pods.stream().anyMatch(pod -> pod.unhealthyDevice || job.unkillable.contains(pod));
+    }
+
+    private static boolean isClosedByOthers(SimNode node) {
+        return !node.takesPods() && !node.isHeld();
     }
 
     private boolean isGone(SimNode node) {

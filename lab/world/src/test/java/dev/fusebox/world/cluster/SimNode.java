@@ -1,6 +1,7 @@
 package dev.fusebox.world.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.fusebox.operator.roster.NodeFact;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,7 +88,26 @@ public final class SimNode {
 
     /** Shows a new boot in the Node's status. */
     public void reportNewBoot() {
-        world.api.mergeStatus(path, "{'nodeInfo':{'bootID':'boot-" + (long) world.now() + "'}}");
+        world.api.mergeStatus(path, "{'nodeInfo':{'bootID':'%08x'}}".formatted((long) world.now()));
+    }
+
+    /** Returns what the Node says of its machine's past: its boot and its record. */
+    public List<String> history() {
+        JsonNode node = world.api.model.stored(path);
+        return List.of(
+                node.at("/status/nodeInfo/bootID").asText(),
+                node.at("/metadata/annotations").path(NodeFact.RECORD).asText());
+    }
+
+    /** Lets the Node stand for a machine with that past. */
+    public void takeHistory(List<String> past) {
+        if (!past.equals(history())) {
+            String record = past.getLast().isEmpty()
+                    ? "null"
+                    : TextNode.valueOf(past.getLast()).toString();
+            world.api.merge(path, "{'metadata':{'annotations':{'" + NodeFact.RECORD + "':" + record + "}}}");
+            world.api.mergeStatus(path, "{'nodeInfo':{'bootID':'" + past.getFirst() + "'}}");
+        }
     }
 
     public void setCutOff(boolean now) {
@@ -174,15 +194,10 @@ public final class SimNode {
         return world.api.has(FENCES + name);
     }
 
-    /** Returns whether the node has Fusebox's cordon, taint or remediation. */
+    /** Returns whether the node has Fusebox's cordon, NoSchedule taint or remediation. */
     public boolean isHeld() {
-        return isFenced()
-                || world.api
-                        .model
-                        .stored(path)
-                        .path("metadata")
-                        .path("annotations")
-                        .has(NodeFact.MARKER);
+        JsonNode mark = world.api.model.stored(path).at("/metadata/annotations").path(NodeFact.MARKER);
+        return isFenced() || (mark.isTextual() && !mark.asText().endsWith("/avoid.taint"));
     }
 
     /** Returns whether the node controller shows the node as Ready. */

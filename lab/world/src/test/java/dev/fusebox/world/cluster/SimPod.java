@@ -388,7 +388,8 @@ public final class SimPod {
         lastStatus = NOT_ADMITTED;
         terminating = true;
         failed = true;
-        world.api.mergeStatus(path, NOT_ADMITTED);
+        world.api.mergeStatus(path, NOT_ADMITTED.replace("}", ",'startTime':'" + world.wall() + "'}"));
+        world.referee.replacements.ifPresent(referee -> referee.onRefusal(this));
     }
 
     void markNotReady() {

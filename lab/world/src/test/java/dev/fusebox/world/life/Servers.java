@@ -33,6 +33,9 @@ final class Servers {
     /** The failures of the pods that are left out, by server. A restart of the JobSet forgets them. */
     private final Map<Integer, Failures> failures = new HashMap<>();
 
+    /** What the Nodes of those servers say of their past. */
+    private final Map<Integer, List<String>> histories = new HashMap<>();
+
     private record Failures(IndexedWorkload workload, int restarts, int count) {}
 
     Servers(World world, Settings settings, Machines machines) {
@@ -103,6 +106,8 @@ final class Servers {
                     .filter(other -> nodes.get(other) == pod.node)
                     .toList();
             replaced.forEach(other -> failures.put(other, before));
+            replaced.forEach(other -> histories.put(other, pod.node.history()));
+            pod.node.takeHistory(histories.getOrDefault(server, List.of("", "")));
             replaced.forEach(nodes::remove);
             nodes.put(server, pod.node);
         });

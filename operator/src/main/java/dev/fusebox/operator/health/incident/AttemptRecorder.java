@@ -5,6 +5,8 @@ import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.recovery.Attempt;
 import dev.fusebox.operator.health.recovery.Attempts;
+import dev.fusebox.operator.health.recovery.Suspects;
+import dev.fusebox.operator.roster.NodeRecord;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.CommandError;
 import dev.fusebox.proto.v1.FirstError;
@@ -36,16 +38,16 @@ public final class AttemptRecorder {
     /** When the commands of the current epoch started; empty if an earlier leader of the operator began the epoch. */
     private Optional<Long> startedNanos = Optional.empty();
 
-    /** The suspect of the newest attempt. It is kept here because its controller may delete the pod. */
-    private Optional<PodFact> suspect = Optional.empty();
+    /** The suspects of the newest attempt. They are kept here because their controller may delete the pods. */
+    private Suspects suspects = Suspects.NONE;
 
     public AttemptRecorder(CurrentEpoch epoch, IncidentTracker incidents) {
         this.epoch = epoch;
         this.incidents = incidents;
     }
 
-    public Optional<PodFact> suspect() {
-        return suspect;
+    public Suspects suspects() {
+        return suspects;
     }
 
     public void epochBegins(long nowNanos) {
@@ -91,17 +93,17 @@ public final class AttemptRecorder {
         // When an earlier leader has recorded the incident, its entry stays, because that leader had more reports. When
         // the stored incident may belong to an earlier job of the same name, it gets no entry.
         if (incident.isRestored() && (known.isPresent() || incidents.errorMayBeInherited())) {
-            suspect = known.flatMap(Attempt::suspect).flatMap(stored -> now.pods().selected().stream()
-                    .filter(pod -> pod.node().equals(stored.node())
-                            && Attempt.Suspect.of(pod).equals(stored))
-                    .findFirst());
+            suspects = new Suspects(
+                    NodeRecord.What.CRASH,
+                    known.flatMap(Attempt::suspect).stream()
+                            .flatMap(stored -> now.pods().selected().stream()
+                                    .filter(pod -> pod.node().equals(stored.node())
+                                            && Attempt.Suspect.of(pod).equals(stored)))
+                            .toList());
             return attempts;
         }
         Optional<ProgramFailure> failure = ProgramFailure.of(incident);
-        // When the program ran out of memory or asked for a restart, no pod is a suspect, because a new pod would not
-        // help.
-        suspect = failure.filter(its -> !its.traits().getOutOfMemory() && !its.requested())
-                .flatMap(its -> soleCause(causes(incident), now));
+        suspects = suspectsOf(incident, failure, now);
         Optional<CommandError> error = incident.countedError.map(FirstError::getError);
         Attempt.Run run = new Attempt.Run(
                 known.map(first -> first.run().seconds())
@@ -115,10 +117,36 @@ public final class AttemptRecorder {
                 failure.isPresent() ? Attempt.End.FAILED : Attempt.End.INTERRUPTED,
                 run,
                 new Attempt.Failure(
-                        failure.map(its -> its.traits().getFingerprint()).orElse(0),
+                        failure.map(its -> its.traits().getFingerprint())
+                                .orElse(
+                                        incident.explanation.how() == FailureKind.CRASHED
+                                                ? Attempt.Failure.KILLED_CONTAINER
+                                                : 0),
                         error.map(CommandError::getExitCode).orElse(0),
                         incident.countedError.map(FirstErrors::carried)),
-                suspect.map(Attempt.Suspect::of)));
+                suspects.certain().map(Attempt.Suspect::of)));
+    }
+
+    /**
+     * When the program ran out of memory or asked for a restart, no pod is a suspect, because a new pod would not help.
+     * A pause without a sign of life is no failure of the program, but the pod that the others waited for is a suspect.
+     */
+    private Suspects suspectsOf(OpenIncident incident, Optional<ProgramFailure> failure, Evaluation now) {
+        boolean hung = incident.explanation.how() == FailureKind.HUNG;
+        if (!failure.map(its -> !its.traits().getOutOfMemory() && !its.requested())
+                .orElse(hung)) {
+            return Suspects.NONE;
+        }
+        if (!hung && LinkEnds.explains(incident.evidence)) {
+            return new Suspects(
+                    NodeRecord.What.BROKEN_LINK,
+                    LinkEnds.of(incident.evidence).stream()
+                            .flatMap(uid -> soleCause(List.of(uid), now).stream())
+                            .toList());
+        }
+        return new Suspects(
+                hung ? NodeRecord.What.HANG : NodeRecord.What.CRASH,
+                soleCause(causes(incident), now).stream().toList());
     }
 
     /**
@@ -199,7 +227,9 @@ public final class AttemptRecorder {
                 .flatMap(uid -> Stream.ofNullable(now.byUid().get(uid)))
                 .toList();
         if (pods.size() < causes.size()) {
-            return suspect.filter(pod -> causes.contains(pod.uid()));
+            return suspects.pods().stream()
+                    .filter(pod -> causes.contains(pod.uid()))
+                    .findFirst();
         }
         return pods.stream()
                 .min(Comparator.comparing(PodFact::name))

@@ -1,8 +1,10 @@
 package dev.fusebox.operator.health.recovery;
 
 import dev.fusebox.operator.health.model.HealthEvent;
+import dev.fusebox.operator.roster.NodeRecord;
 import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.proto.v1.RunAdvice;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +25,8 @@ import java.util.stream.Stream;
  * @param epochWaitsFor what has to happen before the next epoch begins, as a clause for the status
  * @param probers by the UID of each pod that may be lost, the other pods that are to test whether they can reach it
  * @param releases the nodes that were tainted to move a pod away, and whose taint is to be lifted early
+ * @param notes what belongs in the records of nodes
+ * @param withdrawnSince from when the job's entries in those records are wrong, because its program was the cause
  * @param strongest the most disruptive of the replacements and hand-overs that are due now, which the status names
  * @param matches the rows that have matched, for the operator's log
  */
@@ -33,6 +37,8 @@ public record Actions(
         Optional<String> epochWaitsFor,
         Map<String, List<String>> probers,
         List<NodeRelease> releases,
+        List<NodeNote> notes,
+        Optional<Instant> withdrawnSince,
         List<HealthEvent> events,
         Optional<Remedy> strongest,
         List<Match> matches) {
@@ -46,13 +52,18 @@ public record Actions(
             List.of(),
             List.of(),
             Optional.empty(),
+            List.of(),
+            Optional.empty(),
             List.of());
 
     /**
      * The order to lift a node's taint. {@code mark} is the annotation that records the move for which the node was
-     * tainted, and {@code why} is a clause for the event.
+     * tainted.
      */
-    public record NodeRelease(Rule<?, ?> rule, String node, BadNodeMark mark, String why) {}
+    public record NodeRelease(Rule<?, ?> rule, String node, BadNodeMark mark, Reopening reopening) {}
+
+    /** An event for the record of a node. */
+    public record NodeNote(String node, Instant at, NodeRecord.What what) {}
 
     /**
      * A row that has matched.
@@ -65,7 +76,7 @@ public record Actions(
             String pod = remedy instanceof Replacement replacement
                     ? replacement.pod().name()
                     : "";
-            return new Match(remedy.rule(), remedy.rung().words, pod);
+            return new Match(remedy.rule(), remedy.words(), pod);
         }
 
         /** Returns the action with its object, such as {@code replace the pod train-0}. */

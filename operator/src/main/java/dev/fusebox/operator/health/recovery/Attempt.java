@@ -3,15 +3,15 @@ package dev.fusebox.operator.health.recovery;
 import dev.fusebox.operator.health.model.StoredFence;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.RemovalId;
-import dev.fusebox.operator.rules.RepairHistory;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One entry in a job's record of {@link Attempts}, from which the operator tells whether restarts help, and whether one
  * pod or node keeps causing failures. Most entries are runs: in a run, all the job's commands start together and go on
  * until they end. Each run has a number, its epoch. The other entries are pods that were replaced because they did not
- * answer.
+ * answer, or that their nodes did not start.
  *
  * @param at when it ended
  * @param suspect the pod that alone has caused the end, in a way that may come from the pod or from its node
@@ -27,7 +27,7 @@ public record Attempt(long epoch, Instant at, End end, Run run, Failure failure,
          * a pause may have been healthy work, so it does not count as a failure.
          */
         INTERRUPTED,
-        /** The pod did not answer although its node was alive, and was replaced. */
+        /** The pod did not answer although its node was alive, and was replaced. Or its node did not start it. */
         UNANSWERED
     }
 
@@ -68,6 +68,9 @@ public record Attempt(long epoch, Instant at, End end, Run run, Failure failure,
     public record Failure(int fingerprint, int exitCode, Optional<Integer> repeats) {
         public static final Failure NONE = new Failure(0, 0, Optional.empty());
 
+        /** The fingerprint of an interruption by the end of a whole container, as for lack of memory under cgroup v2. */
+        public static final int KILLED_CONTAINER = 137;
+
         /** Returns false for a hang, a failed check, or a restart that the program has asked for. */
         boolean isReportedByCommand() {
             return repeats.isPresent();
@@ -102,17 +105,21 @@ public record Attempt(long epoch, Instant at, End end, Run run, Failure failure,
                 && failure.hasExitCode(other.failure.exitCode);
     }
 
-    /** Returns whether this attempt had the error of the later one, within the six hours for which errors count. */
-    boolean isRepeatedBy(Attempt later) {
-        return hasSameErrorAs(later) && later.at.isBefore(at.plusSeconds(RepairHistory.MEMORY_SECONDS));
+    /** Returns whether the program has failed, or its container was killed. */
+    public boolean isFailure() {
+        return end == End.FAILED || failure.fingerprint == Failure.KILLED_CONTAINER;
+    }
+
+    /** Returns the number of different nodes that the attempts' suspects were on. */
+    static long countNodes(Stream<Attempt> attempts) {
+        return attempts.flatMap(one -> one.suspect.stream())
+                .map(Suspect::node)
+                .distinct()
+                .count();
     }
 
     boolean isOn(String node) {
         return suspect.filter(pod -> pod.node.equals(node)).isPresent();
-    }
-
-    boolean isOfRank(String rank) {
-        return suspect.filter(pod -> pod.rank.equals(rank)).isPresent();
     }
 
     /**

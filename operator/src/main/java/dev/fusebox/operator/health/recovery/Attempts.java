@@ -1,5 +1,6 @@
 package dev.fusebox.operator.health.recovery;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -25,6 +26,9 @@ public record Attempts(List<String> owners, List<Entry> entries, Tries tries) {
 
     /** A program that has run this long has probably saved some work. */
     public static final long LONG_RUN_SECONDS = 3_600;
+
+    /** A program that fails within this time may still be setting itself up. */
+    private static final long SET_UP_SECONDS = 600;
 
     /**
      * An attempt with the counts up to it, so that older entries can be dropped.
@@ -59,7 +63,43 @@ public record Attempts(List<String> owners, List<Entry> entries, Tries tries) {
         List<Entry> all = new ArrayList<>(entries);
         Optional<Rung> next = index < all.size() ? all.remove(index).next : Optional.empty();
         all.add(index, earlier.count(attempt, next));
-        return with(all.subList(Math.max(0, all.size() - MAX_ENTRIES), all.size()));
+        return all.size() > MAX_ENTRIES ? with(all).withoutOldest() : with(all);
+    }
+
+    /**
+     * Drops the oldest entry that no rule needs. While a job waits for an outage to pass, the rules need the run that
+     * shows that it has worked, its first failures, and those that have led to more than a restart.
+     */
+    private Attempts withoutOldest() {
+        List<Entry> stretch = Stretch.of(this).runs();
+        Stream<Entry> telling = stretch.stream()
+                .filter(entry -> stretch.indexOf(entry) <= Stretch.FAILURE_LIMIT || !entry.ledTo(Rung.RESTART))
+                .limit(MAX_ENTRIES - Stretch.FAILURE_LIMIT - 1);
+        List<Entry> needed = Stream.concat(telling, lastWork().stream()).toList();
+        List<Entry> rest = new ArrayList<>(entries);
+        rest.remove(entries.stream()
+                .filter(entry -> !needed.contains(entry))
+                .findFirst()
+                .orElseThrow());
+        return with(rest);
+    }
+
+    /** Returns whether the job has once run for so long that its program has got going. */
+    boolean hasWorked() {
+        return lastWork().isPresent();
+    }
+
+    private Optional<Entry> lastWork() {
+        return runs().filter(entry -> entry.attempt.run().seconds() >= SET_UP_SECONDS)
+                .findFirst();
+    }
+
+    /** Returns whether the oldest run is kept only to show that the job has worked, and those after it are dropped. */
+    boolean keepsAnOldRun() {
+        List<Entry> runs = runs().toList().reversed();
+        return entries.size() >= MAX_ENTRIES - 1
+                && runs.size() > 1
+                && runs.get(1).attempt.epoch() > runs.getFirst().attempt.epoch() + 1;
     }
 
     /** Records that the rung has followed the attempt, unless a stronger one has. */
@@ -157,49 +197,18 @@ public record Attempts(List<String> owners, List<Entry> entries, Tries tries) {
     }
 
     /**
-     * Returns the failures that no remedy has cured so far, newest first: those of the streak, or those with the same
-     * error if they are more. When a job's runs vary in length, they can seem to get further and so end the streak. With
-     * the streak, the record would forget that a new pod has been tried, and the job would get another at each failure.
+     * Returns since when the job has failed for a reason of its own, if that has shown: its runs have had one error on
+     * three nodes without progress, or its pods did not start or answer on three nodes since its last run.
      */
-    List<Entry> uncured() {
-        List<Entry> sameError = withSameError();
-        return sameError.size() > streak()
-                ? sameError
-                : failures().limit(streak()).toList();
-    }
-
-    /**
-     * Returns the failures of the last six hours that have the error of the newest run, and between which the steps
-     * show no progress. The newest comes first, and the result is empty if the newest run has not failed.
-     */
-    List<Entry> withSameError() {
-        return runs().limit(1)
+    Optional<Instant> programAtFaultSince() {
+        List<Attempt> unstarted = entries.reversed().stream()
                 .map(Entry::attempt)
-                .filter(last -> last.end() == Attempt.End.FAILED)
-                .flatMap(last -> sinceStepsRose().stream().filter(entry -> entry.attempt.isRepeatedBy(last)))
+                .takeWhile(attempt -> attempt.end() == Attempt.End.UNANSWERED)
                 .toList();
-    }
-
-    /**
-     * Returns the runs since the steps last showed progress, newest first. The list ends with the newest run that
-     * passed the highest step of the runs before it, or has all runs if none did. When a run has begun to count its
-     * steps anew, they cannot be compared with earlier ones, so it shows no progress.
-     */
-    List<Entry> sinceStepsRose() {
-        List<Entry> runs = runs().toList();
-        for (int index = 0; index < runs.size() - 1; index++) {
-            Attempt.Run run = runs.get(index).attempt.run();
-            long before = runs.get(index + 1).highestStep.orElse(-1L);
-            if (!run.newStage() && run.step().filter(step -> step > before).isPresent()) {
-                return runs.subList(0, index + 1);
-            }
+        if (Attempt.countNodes(unstarted.stream()) >= Stretch.NODES_FOR_PROGRAM) {
+            return unstarted.stream().map(Attempt::at).min(Comparator.naturalOrder());
         }
-        return runs;
-    }
-
-    /** Returns how often the rung has been tried against the {@linkplain #uncured uncured failures}. */
-    long timesTried(Rung rung) {
-        return uncured().stream().filter(entry -> entry.ledTo(rung)).count();
+        return Optional.of(Stretch.of(this)).filter(Stretch::pointsToProgram).map(Stretch::since);
     }
 
     Optional<Long> highestStep() {

@@ -65,6 +65,10 @@ public record Exits(
      * commands have already followed an earlier hand-over for it, which may have been another leader's.
      */
     static Optional<Exits> afterFailure(HandOver handOver, JobFailure failure, Observation seen) {
+        if (handOver.manner() == HandOver.Manner.FINAL) {
+            return Optional.of(afterWait(handOver, seen))
+                    .filter(any -> failure.pods().stream().anyMatch(seen.commands()::waits));
+        }
         // When the user has set a limit of failures (--restarts or --give-up-after), the cause never exits alone.
         boolean mayBeAlone = handOver.manner() == HandOver.Manner.CAUSE_MAY_EXIT_ALONE && failure.userLimit() == 0;
         Optional<PodFact> culprit = failure.culprit().map(JobFailure.Culprit::pod);
@@ -101,6 +105,10 @@ public record Exits(
     }
 
     HealthEvent event() {
+        if (handOver.manner() == HandOver.Manner.FINAL) {
+            return new HealthEvent.SteppedAside(handOver.why() + " The commands exit with code "
+                    + HandOver.GIVEN_UP_CODE + ", which ends the workload.");
+        }
         if (only.isPresent()) {
             return new HealthEvent.SteppedAside(
                     handOver.why() + " The failed command exits, and its controller decides what follows.");
@@ -118,7 +126,9 @@ public record Exits(
      */
     Optional<RunAdvice> order(PodFact pod, Observation seen) {
         boolean isCause = causeCodes.containsKey(pod.uid());
-        boolean runsOn = handOver.manner() == HandOver.Manner.ALL_RUN_ON || (!isCause && isIndependentShard(pod));
+        boolean isFinal = handOver.manner() == HandOver.Manner.FINAL;
+        boolean runsOn =
+                handOver.manner() == HandOver.Manner.ALL_RUN_ON || (!isCause && !isFinal && isIndependentShard(pod));
         long seconds = TimeUnit.NANOSECONDS.toSeconds(seen.nowNanos() - decidedNanos);
         boolean waitsForStatus = runsOn && !stored && seconds < STORE_SECONDS;
         boolean waitsForCause =
@@ -128,7 +138,7 @@ public record Exits(
         }
         return Optional.of(RunAdvice.newBuilder()
                 .setAction(runsOn && stored ? RunAdvice.Action.STEP_ASIDE : RunAdvice.Action.EXIT)
-                .setExitCode(causeCodes.getOrDefault(pod.uid(), neutralCode(pod)))
+                .setExitCode(isFinal ? HandOver.GIVEN_UP_CODE : causeCodes.getOrDefault(pod.uid(), neutralCode(pod)))
                 .setExitEpoch(seen.commands().hasRun(pod) ? seen.epoch().number() : 0)
                 .setReason(handOver.why())
                 .build());

@@ -10,6 +10,9 @@ package dev.fusebox.operator.health.recovery;
  */
 public record HandOver(Rule<?, ?> rule, Manner manner, String why) implements Remedy {
 
+    /** The exit code that says that Fusebox has given the job up, in workloads that declare it fatal. */
+    public static final int GIVEN_UP_CODE = 119;
+
     /** Which commands end, and in which order. */
     enum Manner {
         /** All commands that have run exit. */
@@ -28,6 +31,11 @@ public record HandOver(Rule<?, ?> rule, Manner manner, String why) implements Re
          * Pods that still wait for their command's first start exit too, because they take up room that new pods need.
          */
         WAITERS_EXIT,
+        /**
+         * All supervisors exit with {@link #GIVEN_UP_CODE}, so that the workload ends. That includes those of new pods,
+         * because after a killed container, the controller may have recreated all pods already.
+         */
+        FINAL,
         /** No command exits, because restarting all together may be what fails. Each goes on as without Fusebox. */
         ALL_RUN_ON
     }

@@ -1,22 +1,26 @@
 package dev.fusebox.operator.health.recovery;
 
-import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RemediationPolicy;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * A failure of the job's program, such as a crash or a hang, with all that a {@link FailureRule} needs to choose the
- * remedy. It exists only once the commands in all pods have ended, because until then their reports can change which
+ * The end of a job's attempt to run (epoch), with all that a {@link MoveRule} or a {@link FailureRule} needs to choose
+ * the remedy. It exists only once the commands in all pods have ended, because until then their reports can change which
  * pod is the cause.
  *
  * @param attempts the job's record, which ends with {@code attempt}
  * @param pods the job's live pods
  * @param culprit the pod whose command failed first; empty if no live pod is known as that
- * @param suspect the pod that a new pod or another node might cure; not every failure with a culprit has one
+ * @param suspects the pods whose nodes the failure points to. There are none once the failure has led to more than a
+ *     restart of the commands, or the program has shown to be the cause
+ * @param members the epoch's pods that are still there, on nodes that answer
  * @param requested whether the program has asked for the restart
  * @param userLimit the number of failures that the user allows with {@code --restarts} or {@code --give-up-after}; 0 if
  *     the user has set none
@@ -28,11 +32,13 @@ public record JobFailure(
         Attempt attempt,
         List<PodFact> pods,
         Optional<Culprit> culprit,
-        Optional<Suspect> suspect,
+        List<Site> suspects,
+        List<Site> members,
         boolean requested,
         int userLimit,
-        Set<Rung> barred) {
-
+        Set<Rung> barred,
+        RemediationPolicy policy,
+        Instant now) {
     /**
      * The live pod whose command failed first.
      *
@@ -42,40 +48,30 @@ public record JobFailure(
      */
     public record Culprit(PodFact pod, int exitCode, boolean mayHaveLeftovers) {}
 
-    /**
-     * The pod that alone has caused the failure, in a way that a new pod or another node might cure. A failure has no
-     * suspect if all pods failed, if the program ran out of memory, if the pod's command does not run under the
-     * supervisor {@code fusebox-run}, or once the failure has led to more than a restart of the commands, such as a new
-     * pod.
-     *
-     * @param nodeHasCondition whether its node has a condition that the spec lists as a fault in {@code nodeConditions}
-     * @param nodeIsClosed whether its node takes no new pods, while a worker node without a pod of the job does, so
-     *     that a replacement would land on another node
-     */
-    public record Suspect(PodFact pod, boolean nodeHasCondition, boolean nodeIsClosed) {}
-
-    /**
-     * Returns the failure that has ended the job's latest attempt to run (epoch); empty if none has, or a command may
-     * still run. {@code starts} says, by pod UID, how often the command has started in its container.
-     */
-    static Optional<JobFailure> find(
-            Observation seen, Attempts attempts, Map<String, Integer> starts, Set<Rung> barred) {
+    /** Returns the end of the job's latest epoch; empty if that has not ended, or a command may still run. */
+    static Optional<JobFailure> find(Observation seen, Attempts attempts, RecoveryState state, Set<Rung> barred) {
         return attempts.of(seen.epoch().number())
-                .filter(entry ->
-                        !seen.barrier().commandsMayRun() && entry.attempt().end() == Attempt.End.FAILED)
+                .filter(entry -> !seen.barrier().commandsMayRun()
+                        && !seen.epoch().phase().hasEpoch())
                 .map(entry -> new JobFailure(
                         attempts,
                         entry.attempt(),
                         seen.livePods(),
-                        culprit(seen, starts),
-                        seen.failure()
-                                .suspect()
-                                .filter(pod -> entry.attempt().suspect().isPresent() && entry.ledTo(Rung.RESTART))
-                                .filter(seen.commands()::isSupervised)
-                                .map(pod -> suspect(seen, pod)),
+                        culprit(seen, state.starts()),
+                        entry.ledTo(Rung.RESTART) && !Stretch.of(attempts).pointsToProgram()
+                                ? sites(seen.failure().suspects().pods().stream(), seen, state)
+                                : List.of(),
+                        sites(
+                                seen.livePods().stream()
+                                        .filter(pod -> seen.epoch().members().contains(pod.uid())
+                                                && seen.nodes().state(pod.node()) == NodeState.READY),
+                                seen,
+                                state),
                         seen.failure().requested(),
                         seen.commands().userLimit(),
-                        barred));
+                        barred,
+                        seen.spec().remediation(),
+                        seen.wall()));
     }
 
     private static Optional<Culprit> culprit(Observation seen, Map<String, Integer> starts) {
@@ -88,29 +84,28 @@ public record JobFailure(
                         pod, report.exitCode(), starts.getOrDefault(pod.uid(), 0) == 2 && !report.killed()));
     }
 
-    private static Suspect suspect(Observation seen, PodFact pod) {
-        Optional<NodeFact> node = seen.nodes().named(pod.node());
-        return new Suspect(
-                pod,
-                node.filter(seen.spec().remediation()::namesFaultOf).isPresent(),
-                node.filter(own -> !own.takesPods() && hasOtherNode(seen)).isPresent());
+    /** Only a command under the supervisor {@code fusebox-run} starts again with the others in a new pod. */
+    private static List<Site> sites(Stream<PodFact> pods, Observation seen, RecoveryState state) {
+        return pods.filter(seen.commands()::isSupervised)
+                .flatMap(pod -> Site.of(pod, seen, state).stream())
+                .toList();
     }
 
-    private static boolean hasOtherNode(Observation seen) {
-        Set<String> used = seen.livePods().stream().map(PodFact::node).collect(Collectors.toSet());
-        return seen.nodes().all().stream()
-                .anyMatch(node -> node.takesPods() && !node.controlPlane() && !used.contains(node.name()));
+    Stretch stretch() {
+        return Stretch.of(attempts);
     }
 
-    /** Compares the failure with earlier ones. It must have a suspect. */
-    Recurrence recurrence() {
-        return new Recurrence(attempts, attempt, pods);
+    Patience patience() {
+        return Patience.of(attempts, policy);
     }
 
-    /** Returns whether the suspect has left its node for this failure, so that the job has yet to try the new one. */
-    boolean hasJustMoved() {
-        return attempts.of(attempt.epoch())
-                .filter(entry -> entry.ledTo(Rung.ANOTHER_NODE))
-                .isPresent();
+    /** Returns whether the program itself has failed, as opposed to an interruption or a killed container. */
+    boolean isOfProgram() {
+        return attempt.end() == Attempt.End.FAILED;
+    }
+
+    /** Returns whether this failure has so far led to that remedy, and to no stronger one. */
+    boolean hasLedTo(Rung rung) {
+        return attempts.of(attempt.epoch()).filter(entry -> entry.ledTo(rung)).isPresent();
     }
 }

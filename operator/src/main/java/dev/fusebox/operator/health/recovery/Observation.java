@@ -5,11 +5,12 @@ import dev.fusebox.operator.health.epoch.GroupPhase;
 import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.PodDiagnosis;
 import dev.fusebox.operator.roster.PodFact;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The input from which the {@link RecoveryTable} decides how a job recovers: all that is known about one FailureGroup,
@@ -60,15 +61,23 @@ public record Observation(
      * @param exitCode that command's own; 0 if it did not exit by itself
      * @param killed whether a signal has killed one of its processes
      * @param requested whether the program has asked for the restart
-     * @param suspect the pod that {@link Attempt#suspect} names as the only cause, even if its controller has deleted
-     *     it
+     * @param suspects the pods whose nodes it points to, even if their controller has deleted them
      */
-    public record FailureReport(
-            String podName, int exitCode, boolean killed, boolean requested, Optional<PodFact> suspect) {}
+    public record FailureReport(String podName, int exitCode, boolean killed, boolean requested, Suspects suspects) {}
 
     /** Returns the job's pods that are neither terminating nor finished, sorted by name. */
     List<PodFact> livePods() {
         return pods.selected();
+    }
+
+    /** Returns the live pods that fit no node. */
+    Stream<PodFact> podsWithoutRoom() {
+        return livePods().stream()
+                .filter(pod -> pod.diagnosis(PodDiagnosis.Kind.UNSCHEDULABLE).isPresent());
+    }
+
+    boolean lacksRoom() {
+        return podsWithoutRoom().findAny().isPresent();
     }
 
     boolean isIntact() {

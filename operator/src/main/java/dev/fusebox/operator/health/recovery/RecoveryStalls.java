@@ -2,6 +2,7 @@ package dev.fusebox.operator.health.recovery;
 
 import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.health.model.Stalls;
+import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.proto.v1.RunAdvice;
 import java.util.Optional;
 
@@ -48,6 +49,7 @@ public final class RecoveryStalls {
                                 failsInSamePods(state.attempts(), seen, runSeconds),
                                 Stall.Kind.REPEATED_FAILURE,
                                 "The program keeps failing without getting further, and its controller only restarts the containers. Fix the error that kubectl fusebox why shows.")
+                        .or(() -> pauses(state.attempts(), seen, runSeconds))
                         .or(() -> state.obstacles()
                                 .inEffect()
                                 .flatMap(obstacle -> stallIf(
@@ -78,20 +80,36 @@ public final class RecoveryStalls {
      * further since.
      */
     private static boolean failsInSamePods(Attempts attempts, Observation seen, long runSeconds) {
-        // The current epoch is described as if it ended now, so that it can be compared with the earlier attempts.
-        Attempt soFar = new Attempt(
-                seen.epoch().number(),
-                seen.wall(),
-                Attempt.End.INTERRUPTED,
-                new Attempt.Run(runSeconds, Optional.empty(), false),
-                Attempt.Failure.NONE,
-                Optional.empty());
-        return attempts.timesTried(Rung.HAND_OVER) > 0
-                && !(seen.isIntact() && attempts.gotFurther(soFar))
+        return stillFails(attempts, seen, runSeconds)
+                && Stretch.of(attempts).timesTried(Rung.HAND_OVER) > 0
                 && seen.livePods().stream()
                         .anyMatch(pod -> pod.containers().restarts() > 0
                                 && pod.command().supervised()
                                 && !pod.command().rules().recreatesAllPods());
+    }
+
+    private static Optional<Stall> pauses(Attempts attempts, Observation seen, long runSeconds) {
+        RemediationPolicy policy = seen.spec().remediation();
+        return stallIf(
+                !seen.livePods().isEmpty()
+                        && stillFails(attempts, seen, runSeconds)
+                        && Patience.of(attempts, policy).waits(),
+                Stall.Kind.REPEATED_FAILURE,
+                "The program keeps failing without progress. Fusebox restarts it with growing pauses, in case the cause passes, and gives it up after "
+                        + policy.maxSecondsWithoutProgress() / 60
+                        + " minutes of this. Read its error with kubectl fusebox why.");
+    }
+
+    /** Returns false once the running epoch has outlasted the last failed one. */
+    private static boolean stillFails(Attempts attempts, Observation seen, long runSeconds) {
+        Attempt.Run soFar = new Attempt.Run(runSeconds, Optional.empty(), false);
+        return !seen.isIntact()
+                || (runSeconds < Attempts.LONG_RUN_SECONDS
+                        && attempts.runs()
+                                .map(Attempts.Entry::attempt)
+                                .filter(Attempt::isFailure)
+                                .limit(1)
+                                .anyMatch(last -> !soFar.outlasts(last.run())));
     }
 
     private static Optional<Stall> stallIf(boolean holds, Stall.Kind kind, String message) {

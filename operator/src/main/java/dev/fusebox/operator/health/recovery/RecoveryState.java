@@ -23,7 +23,9 @@ import java.util.stream.Collectors;
  * @param lostPods which pods do not answer, and since when
  * @param lifeless whether a restart has left the job without a sign of life
  * @param obstacles why no epoch can begin, and since when
- * @param withoutRoom runs while a pod fits no node after Fusebox has tainted its old one
+ * @param room for how long the job has waited for a node with room
+ * @param refused the pods that their nodes have just refused
+ * @param working runs while an epoch does
  */
 public record RecoveryState(
         Attempts attempts,
@@ -34,7 +36,9 @@ public record RecoveryState(
         LostPodWatch lostPods,
         LifelessWatch lifeless,
         ObstacleWatch obstacles,
-        Stopwatch withoutRoom) {
+        RoomWatch room,
+        RefusedPods refused,
+        Stopwatch working) {
 
     /**
      * Returns the state with which a leader begins.
@@ -52,6 +56,8 @@ public record RecoveryState(
                 LostPodWatch.IDLE,
                 LifelessWatch.restored(worked, inheritsEpoch),
                 ObstacleWatch.IDLE,
+                RoomWatch.IDLE,
+                RefusedPods.NONE,
                 Stopwatch.STOPPED);
     }
 
@@ -97,11 +103,13 @@ public record RecoveryState(
                 lostPods,
                 lifeless.afterEpochBegan(seen.epoch().members()),
                 obstacles,
-                withoutRoom);
+                room,
+                refused,
+                working);
     }
 
     private RecoveryState with(Attempts record, Optional<Exits> handOver, LifelessWatch watch) {
         return new RecoveryState(
-                record, starts, replacement, handOver, waitClock, lostPods, watch, obstacles, withoutRoom);
+                record, starts, replacement, handOver, waitClock, lostPods, watch, obstacles, room, refused, working);
     }
 }

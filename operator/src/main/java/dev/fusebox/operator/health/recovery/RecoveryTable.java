@@ -5,7 +5,6 @@ import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.proto.v1.RunAdvice;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,13 +23,13 @@ import java.util.stream.Stream;
  *
  * <p>A job runs in epochs, which are attempts of all its commands to run together. Its remedies
  * ({@linkplain Rung rungs}) are a restart of the commands, a new pod, a new pod on another node, and a hand-over, in
- * which the commands exit so that the workload's own controller acts. Each decision asks six sections, each an enum
+ * which the commands exit so that the workload's own controller acts. Each decision asks seven sections, each an enum
  * whose constants are its rows:
  *
  * <ol> <li>{@link ObstacleRule}: can the group begin an epoch at all? <li>{@link LostPodRule}: does the job wait for a
  * pod that will not come back? <li>{@link StuckJobRule}: has an earlier restart or replacement left the job stuck?
- * <li>{@link WaitRule}: have the commands waited too long for their restart? <li>{@link FailureRule}: if they have not,
- * what does the program's last failure call for? <li>{@link TaintRule}: should the taint be lifted from a node that a
+ * <li>{@link WaitRule}: have the commands waited too long for their restart? <li>{@link MoveRule}: if they have not,
+ * must a pod leave its node? <li>{@link FailureRule}: what else does the program's last failure call for? <li>{@link TaintRule}: should the taint be lifted from a node that a
  * pod was moved away from? </ol>
  *
  * <p>If no row matches, the commands restart as soon as enough pods are ready. The table never shortens the wait for
@@ -41,13 +40,20 @@ import java.util.stream.Stream;
  * @param rows the rows that are in force
  */
 public record RecoveryTable(Set<Rule<?, ?>> rows) {
+    /** The rows for the end of an epoch. An exit code that forbids a retry comes before any eviction. */
+    private static final List<Rule<JobFailure, Remedy>> FOR_FAILURE = Stream.<Rule<JobFailure, Remedy>>concat(
+                    Stream.concat(Stream.of(FailureRule.FATAL_EXIT_CODE), Stream.of(MoveRule.values())),
+                    Stream.of(FailureRule.values()))
+            .distinct()
+            .toList();
+
     /** All rows, in the order in which they are asked. */
     static final List<Rule<?, ?>> ALL_ROWS = Stream.<Rule<?, ?>[]>of(
                     ObstacleRule.values(),
                     LostPodRule.values(),
                     StuckJobRule.values(),
                     WaitRule.values(),
-                    FailureRule.values(),
+                    FOR_FAILURE.toArray(Rule<?, ?>[]::new),
                     TaintRule.values())
             .flatMap(Stream::of)
             .toList();
@@ -63,6 +69,9 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
      */
     private record Response(Attempts attempts, WaitClock clock, Optional<Remedy> remedy, Optional<Exits> begun) {}
 
+    /** The nodes to reopen, and the failures that count against nodes. */
+    private record OnNodes(List<Actions.NodeRelease> releases, List<Actions.NodeNote> failures) {}
+
     public Outcome decide(RecoveryState state, Observation seen) {
         ObstacleWatch obstacles = state.obstacles().follow(seen, start -> first(ObstacleRule.values(), start));
         LifelessWatch lifeless =
@@ -71,13 +80,21 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
         Attempts attempts = withResults(state, seen);
 
         LostPodWatch.Result search = state.lostPods().search(seen, attempts, pod -> first(LostPodRule.values(), pod));
-        attempts = LostPodWatch.withEvicted(attempts, search.lost());
+        RefusedPods refused = seen.mayReplacePods() ? state.refused().follow(seen) : RefusedPods.NONE;
+        attempts = refused.addTo(
+                LostPodWatch.withEvicted(attempts, search.lost()), seen.epoch().number());
         List<Replacement> forStuckJob =
-                forStuckJob(new StuckJobRule.Job(seen, attempts, search.lost(), lifeless.renewal()));
-
-        Stopwatch withoutRoom = state.withoutRoom().runningIf(TaintRule.awaitsRoom(seen), seen.nowNanos());
-        Response response = respond(state, seen, attempts, search.lost(), pending.skipped(), withoutRoom.isRunning());
-
+                forStuckJob(new StuckJobRule.Job(seen, state, attempts, search.lost(), refused, lifeless.renewal()));
+        RoomWatch room = state.room().follow(seen);
+        TaintRule.ClosedNodes closed =
+                new TaintRule.ClosedNodes(seen, attempts, room.waited().elapsed(seen.nowNanos()));
+        List<Actions.NodeRelease> releases =
+                matches(TaintRule.values(), closed).flatMap(List::stream).toList();
+        for (Actions.NodeRelease release : releases) {
+            room = release.reopening().waitedForRoom() ? room.afterWaitFor(release.node(), seen) : room;
+        }
+        Optional<JobFailure> failure = JobFailure.find(seen, attempts, state, barred(seen, pending.skipped()));
+        Response response = respond(state, seen, attempts, search.lost(), failure, awaitsReopening(closed));
         RecoveryState next = new RecoveryState(
                 response.attempts,
                 state.starts(),
@@ -88,7 +105,9 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
                 search.next(),
                 lifeless,
                 obstacles,
-                withoutRoom);
+                room,
+                refused,
+                state.working().runningIf(seen.isIntact(), seen.nowNanos()));
         List<HealthEvent> events = Stream.concat(
                         response.begun.map(Exits::event).stream(),
                         obstacles
@@ -97,7 +116,23 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
                                 .flatMap(Obstacle::event)
                                 .stream())
                 .toList();
-        return new Outcome(next, actions(next, seen, response.remedy, forStuckJob, events));
+        Stream<Actions.NodeNote> notes = Stream.concat(
+                failure.stream()
+                        .flatMap(its ->
+                                NodeNotes.of(its, seen.failure().suspects().what())),
+                NodeNotes.of(search.lost(), refused));
+        return new Outcome(
+                next, actions(next, seen, response.remedy, forStuckJob, new OnNodes(releases, notes.toList()), events));
+    }
+
+    /**
+     * Returns whether a pod without room will get a node that Fusebox has closed. A pod that must be near its peers does
+     * not wait for that, because a hand-over may find room for all of them.
+     */
+    private static boolean awaitsReopening(TaintRule.ClosedNodes closed) {
+        return closed.candidates().findAny().isPresent()
+                && closed.seen().podsWithoutRoom().noneMatch(pod -> pod.scheduling()
+                        .followsPeers());
     }
 
     /**
@@ -105,7 +140,9 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
      * The forecast in {@code status.protection} asks this about failures that have not happened.
      */
     public Optional<Remedy> remedyFor(JobFailure failure) {
-        return matches(FailureRule.values(), failure)
+        return FOR_FAILURE.stream()
+                .filter(rows::contains)
+                .flatMap(row -> row.match(failure).stream())
                 .filter(remedy -> !failure.barred().contains(remedy.rung()))
                 .findFirst();
     }
@@ -154,7 +191,7 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
     }
 
     /**
-     * Asks {@link WaitRule} and, if none of its rows matches, {@link FailureRule}. When a hand-over begins, the clock
+     * Takes the remedy from {@link WaitRule} or, if none of its rows matches, from the rows for the failure. When a hand-over begins, the clock
      * of the wait for a restart is reset. When the commands have run again, the count of hand-overs is reset too.
      */
     private Response respond(
@@ -162,15 +199,19 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
             Observation seen,
             Attempts known,
             List<Replacement> lost,
-            Set<Rung> skipped,
+            Optional<JobFailure> failure,
             boolean awaitsRoom) {
+        Optional<Remedy> remedy = failure.flatMap(this::remedyFor);
+        boolean stands =
+                awaitsRoom || remedy.filter(Remedy.Pause.class::isInstance).isPresent();
         boolean hasRun = state.waitClock().isOver(seen, known);
         int handOvers = hasRun ? 0 : known.tries().handOvers();
-        WaitClock clock = (hasRun ? state.waitClock().reset(known) : state.waitClock()).follow(seen, known, awaitsRoom);
+        WaitClock clock = (hasRun ? state.waitClock().reset(known) : state.waitClock()).follow(seen, known, stands);
         Attempts attempts = known.withWait(clock.minutes(), handOvers);
         long waited = clock.seconds(seen.nowNanos());
 
-        Optional<HandOver> forWait = first(WaitRule.values(), new WaitRule.Wait(seen, waited, handOvers, lost));
+        Optional<HandOver> forWait =
+                first(WaitRule.values(), new WaitRule.Wait(seen, waited, handOvers, lost, known.hasWorked()));
         if (forWait.isPresent()) {
             Exits exits = Exits.afterWait(forWait.get(), seen);
             return new Response(
@@ -180,8 +221,6 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
                     Optional.of(exits));
         }
 
-        Optional<JobFailure> failure = JobFailure.find(seen, attempts, state.starts(), barred(seen, skipped));
-        Optional<Remedy> remedy = failure.flatMap(this::remedyFor);
         Optional<Exits> begun = state.exits().isEmpty() && remedy.orElse(null) instanceof HandOver handOver
                 ? Exits.afterFailure(handOver, failure.orElseThrow(), seen)
                 : Optional.empty();
@@ -214,6 +253,7 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
             Observation seen,
             Optional<Remedy> remedy,
             List<Replacement> forStuckJob,
+            OnNodes onNodes,
             List<HealthEvent> events) {
         Optional<Obstacle> obstacle = next.obstacles().inEffect();
         Map<String, RunAdvice> commands = new HashMap<>();
@@ -222,11 +262,8 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
                     .or(() -> next.exits().flatMap(exits -> exits.order(pod, seen)))
                     .ifPresent(order -> commands.put(pod.uid(), order));
         }
-        Duration withoutRoom = next.withoutRoom().elapsed(seen.nowNanos());
-        List<Actions.NodeRelease> releases = seen.repairs().taintedNodes().entrySet().stream()
-                .map(node -> new TaintRule.TaintedNode(node.getKey(), node.getValue(), next.attempts(), withoutRoom))
-                .flatMap(node -> first(TaintRule.values(), node).stream())
-                .toList();
+        List<Actions.NodeRelease> releases = onNodes.releases;
+        boolean runsLong = next.working().hasReached(Attempts.LONG_RUN_SECONDS, seen.nowNanos());
         List<Remedy> due = Stream.concat(
                         forStuckJob.stream().filter(order -> order.removal().isConfirmed()), remedy.stream())
                 .toList();
@@ -243,12 +280,25 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
                 commands,
                 next.exits()
                         .map(any -> "the commands to exit, so that their controller can act")
-                        .or(next.replacement()::awaited),
+                        .or(next.replacement()::awaited)
+                        .or(() -> remedy.flatMap(RecoveryTable::awaited)),
                 next.lostPods().silences().probers(),
                 releases,
+                runsLong ? NodeNotes.ofLongRun(seen).toList() : onNodes.failures,
+                runsLong ? Optional.empty() : next.attempts().programAtFaultSince(),
                 events,
                 due.stream().filter(one -> one.rung() != Rung.RESTART).max(Comparator.comparing(Remedy::rung)),
                 matches);
+    }
+
+    /** A job that is given up begins no epoch, also before its new pods can take the order to exit. */
+    private static Optional<String> awaited(Remedy remedy) {
+        return switch (remedy) {
+            case Remedy.Pause pause -> Optional.of("the end of a pause after repeated failures");
+            case HandOver handOver
+            when handOver.manner() == HandOver.Manner.FINAL -> Optional.of("the workload to end");
+            default -> Optional.empty();
+        };
     }
 
     private <I, A> Optional<A> first(Rule<I, A>[] section, I input) {

@@ -4,7 +4,7 @@ package dev.fusebox.operator.health.recovery;
  * What a rule (row) of the {@link RecoveryTable} prescribes for a job that has stopped working: to restart its
  * commands, to replace a pod, or to leave the job to its workload's controller.
  */
-public sealed interface Remedy permits Remedy.Restart, Replacement, HandOver {
+public sealed interface Remedy permits Remedy.Restart, Remedy.Pause, Replacement, HandOver {
     /** Returns the row that has matched. */
     Rule<?, ?> rule();
 
@@ -16,7 +16,25 @@ public sealed interface Remedy permits Remedy.Restart, Replacement, HandOver {
      * {@code kubectl fusebox why}.
      */
     default String sentence() {
-        return "The recovery rule \"" + rule().words() + "\" matched: " + rung().words + ".";
+        return "The recovery rule \"" + rule().words() + "\" matched: " + words() + ".";
+    }
+
+    /** Returns the action, for the log and for messages. */
+    default String words() {
+        return rung().words;
+    }
+
+    /** The commands start again in their containers, but not yet. */
+    record Pause(Rule<?, ?> rule) implements Remedy {
+        @Override
+        public Rung rung() {
+            return Rung.RESTART;
+        }
+
+        @Override
+        public String words() {
+            return "pause before the restart";
+        }
     }
 
     /**

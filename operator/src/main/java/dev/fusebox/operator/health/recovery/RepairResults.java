@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param underWay whether a repair is being made, or is delayed only by something that passes by itself within a minute
  * @param made the group's recent repairs, by this leader of the operator or an earlier one; empty if the status has
  *     none
- * @param taintedNodes by name, the nodes that are tainted because a pod of this group kept failing there
+ * @param taintedNodes by name, the nodes that are tainted because a pod of any group has failed there
  */
 public record RepairResults(
         Optional<Removal> refused,

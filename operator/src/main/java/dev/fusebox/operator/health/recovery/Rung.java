@@ -1,6 +1,5 @@
 package dev.fusebox.operator.health.recovery;
 
-import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.RemovalId;
 import java.util.Optional;
@@ -17,7 +16,7 @@ public enum Rung {
     /** A pod is evicted, and its controller creates another. */
     NEW_POD("replace the pod", RemovalId.Kind.RENEW, "the failed pod to be replaced"),
 
-    /** The pod's node is tainted before the eviction, so that the new pod lands on another node. */
+    /** The pod's node is closed before the eviction, so that the new pod lands on another node. */
     ANOTHER_NODE("move the pod", RemovalId.Kind.MOVE, "the failed pod to leave its node"),
 
     /** The commands exit, and the workload's controller does what it would have done without Fusebox. */
@@ -49,7 +48,7 @@ public enum Rung {
 
     /**
      * Returns whether the repair that was ordered for the pod has taken effect: the pod is terminating or gone. For
-     * {@link #ANOTHER_NODE}, its node must also have the taint, because the new pod could otherwise land there again.
+     * {@link #ANOTHER_NODE}, its node must also be closed, because the new pod could otherwise land there again.
      */
     boolean hasTakenEffect(PodFact ordered, Observation seen) {
         boolean podIsGoing = seen.livePods().stream().noneMatch(pod -> pod.uid().equals(ordered.uid()));
@@ -57,7 +56,7 @@ public enum Rung {
                 && (this != ANOTHER_NODE
                         || seen.nodes()
                                 .named(ordered.node())
-                                .filter(NodeFact::tainted)
+                                .filter(node -> node.isClosedTo(ordered))
                                 .isPresent());
     }
 }

@@ -1,6 +1,7 @@
 package dev.fusebox.operator.health.recovery;
 
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.operator.rules.Removal.Ground;
 import dev.fusebox.operator.rules.RemovalId;
@@ -8,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Orders stronger remedies for a job that an earlier restart or a new pod has not got going again. Each constant is one
+ * Orders stronger remedies for a job that a restart or a new pod on the same node does not get going again. Each constant is one
  * rule (row) of the {@link RecoveryTable}, and all that match apply.
  */
 enum StuckJobRule implements Rule<StuckJobRule.Job, List<Replacement>> {
@@ -37,42 +38,84 @@ enum StuckJobRule implements Rule<StuckJobRule.Job, List<Replacement>> {
     },
 
     /**
-     * When a pod was replaced because it did not answer (it was lost), and the new pod is lost on the same live node
-     * before it has run a command, the node is tainted, so that the next pod lands on another. Otherwise each new pod
-     * would land on a node whose pod network is broken. The rule does not apply if the eviction would make the workload
-     * fail, the pod is pinned to its node, or too many moves have not helped.
+     * When a pod is lost on a live node whose record already has a failure, the node is closed, so that the next pod
+     * lands on another. Otherwise each new pod would land on a node whose pod network is broken. The lost pod is
+     * replaced even if the node may not be closed.
      */
-    SECOND_POD_LOST_ON_NODE {
+    LOST_POD_ON_BAD_NODE {
         @Override
         public Optional<List<Replacement>> match(Job job) {
-            long epoch = job.seen.epoch().number();
             return Optional.of(job.lost.stream()
-                    .filter(lost -> lost.pod().live()
-                            && lost.removal().id().round() > 1
-                            && lost.removal().ground().isOnLiveNode())
-                    .filter(lost -> WorkloadLimits.survivesEvictions(lost.pod(), 1)
-                            && Recurrence.mayMove(job.attempts, lost.pod()))
-                    .filter(lost -> new Recurrence(
-                                    job.attempts,
-                                    Attempt.unanswered(epoch, job.seen.wall(), lost.pod()),
-                                    job.seen.livePods())
-                            .pointsToNode())
-                    .map(lost -> Replacement.of(
-                            this,
-                            Rung.ANOTHER_NODE,
-                            lost.pod(),
-                            Ground.REPEATED_FAILURE,
-                            epoch,
-                            lost.removal().obstacles()))
+                    .filter(lost -> lost.pod().live() && lost.removal().ground().isOnLiveNode())
+                    .filter(lost -> job.site(lost.pod())
+                            .filter(site ->
+                                    site.node().record().failuresBefore(job.seen.wall()) > 0 && !site.backsOff())
+                            .filter(site -> job.attempts.programAtFaultSince().isEmpty())
+                            .isPresent())
+                    .map(lost -> close(
+                            lost.pod(), Ground.REPEATED_FAILURE, lost.removal().obstacles(), job))
+                    .toList());
+        }
+    },
+
+    /**
+     * When a pod is replaced because its command survives SIGKILL, its node is closed at once. Otherwise the next pod
+     * would get a device that the old processes still hold, because the kubelet forgets a pod that is deleted by force.
+     */
+    DEVICES_STAY_BUSY {
+        @Override
+        public Optional<List<Replacement>> match(Job job) {
+            return Optional.of(job.lost.stream()
+                    .filter(lost -> lost.removal().ground() == Ground.UNKILLABLE
+                            && lost.removal().isConfirmed())
+                    .filter(lost -> job.site(lost.pod())
+                            .filter(site -> !site.isClosed())
+                            .isPresent())
+                    .map(lost -> close(lost.pod(), Ground.UNKILLABLE, List.of(), job))
+                    .toList());
+        }
+    },
+
+    /**
+     * When a node does not admit a pod, or does not start its container, the node is closed at once, and the pod is
+     * evicted if it is still there. Otherwise each successor would fail there too, and use up a retry of the workload.
+     * When that has happened on three nodes, the pod's template is the cause.
+     */
+    REFUSED_POD {
+        @Override
+        public Optional<List<Replacement>> match(Job job) {
+            return Optional.of(job.refused.pods().stream()
+                    .filter(pod -> job.site(pod)
+                            .filter(site -> pod.live() || !site.isClosed())
+                            .isPresent())
+                    .filter(pod -> job.attempts.programAtFaultSince().isEmpty())
+                    .map(pod -> close(pod, Ground.REFUSED_POD, List.of(), job))
                     .toList());
         }
     };
+
+    Replacement close(PodFact pod, Ground ground, List<Reason> obstacles, Job job) {
+        return Replacement.of(
+                this, Rung.ANOTHER_NODE, pod, ground, job.seen.epoch().number(), obstacles);
+    }
 
     /**
      * What the table has found out about the job so far. {@code renewal} names the pods that are due to be replaced
      * because their restart shows no sign of life.
      *
+     * @param state the table's state before this decision
      * @param lost the replacements that the {@link LostPodRule rows for lost pods} call for
      */
-    record Job(Observation seen, Attempts attempts, List<Replacement> lost, Optional<LifelessWatch.Renewal> renewal) {}
+    record Job(
+            Observation seen,
+            RecoveryState state,
+            Attempts attempts,
+            List<Replacement> lost,
+            RefusedPods refused,
+            Optional<LifelessWatch.Renewal> renewal) {
+        /** Returns the pod on its node, if it can leave that. */
+        Optional<Site> site(PodFact pod) {
+            return Site.of(pod, seen, state).filter(Site::canLeave);
+        }
+    }
 }

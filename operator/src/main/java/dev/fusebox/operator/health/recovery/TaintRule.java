@@ -1,82 +1,114 @@
 package dev.fusebox.operator.health.recovery;
 
-import dev.fusebox.operator.roster.PodDiagnosis;
 import dev.fusebox.operator.rules.BadNodeMark;
-import dev.fusebox.operator.rules.RemovalId;
+import dev.fusebox.operator.rules.Removal.Ground;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * Decides when to lift a taint early. When a job's pod keeps failing on one node, Fusebox moves it: it taints the node
- * for an hour or more, and evicts the pod. These rules reopen the node before that time is over. They are rows of the
- * {@link RecoveryTable}, and the first that matches wins.
+ * Decides when to lift a taint early. To move a job's pod, Fusebox closes its node with a taint for an hour or more.
+ * These rules reopen the node before that time is over. They are rows of the {@link RecoveryTable}, and all that match
+ * apply.
  */
-enum TaintRule implements Rule<TaintRule.TaintedNode, Actions.NodeRelease> {
+enum TaintRule implements Rule<TaintRule.ClosedNodes, List<Actions.NodeRelease>> {
     /**
-     * When the new pod has fitted no other node for a minute, and no unhealthy device or node condition speaks against
-     * the old one, the old node is reopened. Otherwise the job would stand still for an hour beside a node that may
-     * work. The minute doubles with each move that has not helped, so that an autoscaler gets time to add a node.
+     * When a pod has fitted no node for ten minutes, in which an autoscaler can add one, a closed node is reopened.
+     * Otherwise the job would stand still for hours beside a node that may work. When the node was left for the first
+     * time, and only for failures of one pod, the wait is short, because a new pod there has yet to be tried. The node
+     * that was closed first comes first, also if another job of the same pool has closed it.
      */
     NO_OTHER_ROOM {
         @Override
-        public Optional<Actions.NodeRelease> match(TaintedNode node) {
-            long minutes = 1L << Math.max(0, node.attempts.timesTried(Rung.ANOTHER_NODE) - 1);
-            return releaseIf(
-                    !node.mark.hasOutsideEvidence() && node.withoutRoom.toMinutes() >= minutes,
-                    node,
-                    "the job finds no other room");
+        public Optional<List<Actions.NodeRelease>> match(ClosedNodes closed) {
+            return closed.candidates()
+                    .filter(node -> closed.withoutRoom.toSeconds()
+                            >= (isFirstTry(node.getValue()) ? SHORT_WAIT_SECONDS : WAIT_SECONDS))
+                    .min(Comparator.comparing(node -> node.getValue().since()))
+                    .map(node -> List.of(new Actions.NodeRelease(
+                            this,
+                            node.getKey(),
+                            node.getValue(),
+                            new Reopening("the job finds no other room", !isFirstTry(node.getValue())))));
         }
     },
 
     /**
-     * When the same error returns on another node, the tainted node is reopened, provided that the error came from the
-     * pod that replaced the moved one, or that the job has got no further since it last failed on the tainted node.
-     * Otherwise a bug would close one sound node after another: if all pods have it, the first to fail ends the others,
-     * and so its node seems to be the cause.
+     * When the program has shown to be the cause, or the job is given up although it has left a node, the nodes that it
+     * has left since its last progress are reopened. Otherwise a bug would keep sound nodes closed: if all pods have
+     * it, the first to fail ends the others, and so its node seems to be the cause. Evidence from outside the job
+     * stands.
      */
     FAILURE_FOLLOWS_JOB {
         @Override
-        public Optional<Actions.NodeRelease> match(TaintedNode node) {
-            List<Attempts.Entry> entries = node.attempts.entries();
-            RemovalId move = node.mark.move();
-            // When the operator's leader changed during the move, the failure that caused it may not be stored, so an
-            // earlier one on the node stands for it.
-            Optional<Attempts.Entry> lastOnNode = entries.reversed().stream()
-                    .filter(entry -> entry.attempt().epoch() <= move.epoch()
-                            && entry.attempt().isOn(node.name))
-                    .findFirst();
-            // A later attempt counts only once its remedy (next) is chosen, because reports can change it until then.
-            // Its streak is longer when the job has failed again without getting further.
-            boolean follows = lastOnNode.stream().anyMatch(last -> entries.stream()
-                    .dropWhile(Predicate.not(last::equals))
-                    .filter(later ->
-                            later.next().isPresent() && !later.attempt().isOn(node.name))
-                    .filter(later -> later.attempt().hasSameErrorAs(last.attempt()))
-                    .anyMatch(later -> later.attempt().isOfRank(move.rank()) || later.streak() > last.streak()));
-            return releaseIf(follows, node, "the job fails in the same way without it");
+        public Optional<List<Actions.NodeRelease>> match(ClosedNodes closed) {
+            return Optional.of(closed.marks()
+                    .filter(node ->
+                            closed.isOwn(node.getValue()) && closed.hasNotHelped(node.getKey(), node.getValue()))
+                    .filter(node -> node.getValue().isFor(Ground.REPEATED_FAILURE)
+                            || node.getValue().isFor(Ground.REFUSED_POD))
+                    .map(node -> new Actions.NodeRelease(
+                            this, node.getKey(), node.getValue(), new Reopening("the job fails without it too", false)))
+                    .toList());
         }
     };
 
-    /**
-     * A node that the job has left. {@code mark} is its annotation, which records the move and its reason.
-     *
-     * @param withoutRoom for how long a pod of the job has fitted no node
-     */
-    record TaintedNode(String name, BadNodeMark mark, Attempts attempts, Duration withoutRoom) {}
+    private static final long WAIT_SECONDS = 600;
+
+    /** An autoscaler notices a pod without room within this time, and then adds a node in any case. */
+    private static final long SHORT_WAIT_SECONDS = 20;
 
     /**
-     * Returns whether a pod fits no node, and a node is tainted for this job that {@link #NO_OTHER_ROOM} would reopen
-     * after its wait.
+     * The nodes that Fusebox keeps closed, as one job sees them.
+     *
+     * @param withoutRoom for how long the job has waited for room
      */
-    static boolean awaitsRoom(Observation seen) {
-        return seen.repairs().taintedNodes().values().stream().anyMatch(mark -> !mark.hasOutsideEvidence())
-                && seen.livePods().stream().anyMatch(pod -> pod.diagnosis(PodDiagnosis.Kind.UNSCHEDULABLE)
-                        .isPresent());
+    record ClosedNodes(Observation seen, Attempts attempts, Duration withoutRoom) {
+        /** Returns the marks by node. A mark records for which job, why and when the node was closed. */
+        Stream<Map.Entry<String, BadNodeMark>> marks() {
+            return seen.repairs().taintedNodes().entrySet().stream();
+        }
+
+        /** Returns the closed nodes that a pod without room might fit; none if no pod lacks room. */
+        Stream<Map.Entry<String, BadNodeMark>> candidates() {
+            return marks().filter(node -> seen.lacksRoom() && (isOwn(node.getValue()) || sharesPool(node.getKey())));
+        }
+
+        boolean isOwn(BadNodeMark mark) {
+            return mark.group().equals(seen.spec().key());
+        }
+
+        private boolean sharesPool(String node) {
+            return seen.mayReplacePods()
+                    && poolOf(node).stream().anyMatch(pool -> seen.livePods().stream()
+                            .anyMatch(pod -> poolOf(pod.node()).equals(Optional.of(pool))));
+        }
+
+        private Optional<String> poolOf(String node) {
+            return seen.nodes().named(node).map(found -> found.standing().pool());
+        }
+
+        boolean hasNotHelped(String node, BadNodeMark mark) {
+            if (attempts.programAtFaultSince()
+                    .filter(since -> !mark.since().isBefore(since))
+                    .isPresent()) {
+                return true;
+            }
+            Patience patience = Patience.of(attempts, seen.spec().remediation());
+            return patience.isOver()
+                    && !mark.since().isBefore(patience.stretch().since())
+                    && attempts.runs()
+                            .limit(1)
+                            .anyMatch(
+                                    last -> last.attempt().epoch() > mark.move().epoch()
+                                            && !last.attempt().isOn(node));
+        }
     }
 
-    Optional<Actions.NodeRelease> releaseIf(boolean matches, TaintedNode node, String why) {
-        return matches ? Optional.of(new Actions.NodeRelease(this, node.name, node.mark, why)) : Optional.empty();
+    private static boolean isFirstTry(BadNodeMark mark) {
+        return mark.move().round() == 1 && mark.isFor(Ground.REPEATED_FAILURE);
     }
 }

@@ -66,17 +66,17 @@ record WaitClock(
      * Moves the clock on. When none of the earlier pods is left, the wait begins anew, because new pods for all are
      * what a hand-over would bring.
      *
-     * @param awaitsRoom whether a pod fits no node because Fusebox has tainted its old one. The clock then stands,
-     *     because a {@link TaintRule} ends that wait
+     * @param stands whether the job waits for something that Fusebox ends by itself: a pause before the restart, or a
+     *     node that it has closed
      */
-    WaitClock follow(Observation seen, Attempts attempts, boolean awaitsRoom) {
+    WaitClock follow(Observation seen, Attempts attempts, boolean stands) {
         long now = seen.nowNanos();
         List<PodFact> live = seen.livePods();
         // The workload's size is 0 until the operator has read it from the workload's spec.
         boolean hasBeenIntact = wasIntact
                 || (seen.isIntact()
                         && live.stream().anyMatch(pod -> pod.command().rules().size() > 0));
-        boolean waits = (hasBeenIntact || !attempts.equals(Attempts.EMPTY)) && !awaitsRoom && nothingIsUnderWay(seen);
+        boolean waits = (hasBeenIntact || !attempts.equals(Attempts.EMPTY)) && !stands && nothingIsUnderWay(seen);
         Set<String> uids = PodUids.uids(live);
         Set<String> startingNow = PodUids.uids(live.stream()
                 .filter(pod -> waits

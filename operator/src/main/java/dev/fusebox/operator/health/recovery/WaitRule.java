@@ -3,6 +3,7 @@ package dev.fusebox.operator.health.recovery;
 import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.operator.rules.Removal.Ground;
 import java.util.List;
 import java.util.Optional;
@@ -12,9 +13,34 @@ import java.util.Optional;
  * epoch) that does not begin. The job is then <em>handed over</em>: its commands exit, so that the workload's own
  * controller acts. Each constant is one rule (row) of the {@link RecoveryTable}, with its own limit on the
  * {@link WaitClock}. When a hand-over has not helped, the next one waits twice as long, up to 45 minutes, so that a
- * lasting cause does not use up the workload's retries.
+ * lasting cause does not use up the workload's retries. A job that has worked is not handed over for lack of room.
  */
 enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
+    /**
+     * When a Job's back-off would keep a missing pod away for over a minute, and the controller has restarts to spare,
+     * the job is handed over at once. Otherwise each eviction would cost twice as much as the last, while new Jobs begin
+     * without a back-off.
+     */
+    CONTROLLER_DELAYS {
+        @Override
+        public Optional<HandOver> match(Wait wait) {
+            List<PodFact> pods = wait.seen.livePods();
+            return pods.stream()
+                    .filter(wait.seen.commands()::hasRun)
+                    .map(pod -> pod.command().rules())
+                    .filter(rules -> wait.seconds > 0 && pods.size() < rules.size())
+                    .map(RunRules::newPod)
+                    .filter(next ->
+                            next.hasSpareRestart() && next.delaySeconds() - wait.seconds > LONGEST_DELAY_SECONDS)
+                    .findFirst()
+                    .map(next -> new HandOver(
+                            this,
+                            HandOver.Manner.WAITERS_EXIT,
+                            "The Job's back-off delays the new pod by " + next.delaySeconds()
+                                    + " s, and new pods for all come sooner."));
+        }
+    },
+
     /**
      * When a pod of the last run is still there, it may hold the room that a missing pod needs, or be unable to reach
      * the new pods. New pods for all would mend that at once, so the job is handed over after two minutes, in two
@@ -65,6 +91,9 @@ enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
         }
     };
 
+    /** New pods for all take about this much longer than one new pod. */
+    private static final long LONGEST_DELAY_SECONDS = 60;
+
     /** A single new pod normally joins within this time, so it gets its chance first. */
     private static final long EARLY_SECONDS = 120;
 
@@ -80,7 +109,16 @@ enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
      * @param handOvers the number of hand-overs since the commands last ran
      * @param lost the orders to replace lost pods, which are those that will not come back by themselves
      */
-    record Wait(Observation seen, long seconds, int handOvers, List<Replacement> lost) {
+    record Wait(Observation seen, long seconds, int handOvers, List<Replacement> lost, boolean hasWorked) {
+        /**
+         * Returns whether a job that has worked waits for a node, which no hand-over can bring. The exception is the
+         * first hand-over of pods that must be near each other, because they may all fit somewhere else.
+         */
+        boolean mustWaitForRoom() {
+            return hasWorked
+                    && seen.podsWithoutRoom().anyMatch(pod -> !pod.scheduling().followsPeers() || handOvers > 0);
+        }
+
         /** Returns what would have made the program time out without Fusebox, as a clause for the message. */
         Optional<String> blocker() {
             return seen.livePods().stream()
@@ -97,7 +135,8 @@ enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
     }
 
     Optional<HandOver> after(long firstSeconds, Wait wait) {
-        if (wait.seconds < Math.min(LONGEST_SECONDS, Math.scalb((double) firstSeconds, wait.handOvers))) {
+        if (wait.seconds < Math.min(LONGEST_SECONDS, Math.scalb((double) firstSeconds, wait.handOvers))
+                || wait.mustWaitForRoom()) {
             return Optional.empty();
         }
         String why = "No epoch could begin for " + wait.seconds / 60 + " minutes"

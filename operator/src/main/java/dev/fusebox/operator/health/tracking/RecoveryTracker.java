@@ -212,7 +212,7 @@ public final class RecoveryTracker {
                         failure.map(ProgramFailure::exitCode).orElse(0),
                         failure.filter(ProgramFailure::killed).isPresent(),
                         failure.filter(ProgramFailure::requested).isPresent(),
-                        recorder.suspect()),
+                        recorder.suspects()),
                 repairs);
     }
 }

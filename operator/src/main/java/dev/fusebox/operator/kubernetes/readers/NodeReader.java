@@ -2,6 +2,7 @@ package dev.fusebox.operator.kubernetes.readers;
 
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.NodeMark;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -77,13 +78,15 @@ public final class NodeReader {
                 Optional.ofNullable(node.getSpec())
                         .map(s -> Boolean.TRUE.equals(s.getUnschedulable()))
                         .orElse(false),
-                taints.stream().anyMatch(taint -> NodeFact.TAINT.equals(taint.getKey())),
+                taints.stream()
+                        .anyMatch(taint -> NodeFact.TAINT.equals(taint.getKey()) && !StandingReader.isSoft(taint)),
                 Stream.of(NodeFact.MARKER, NodeFact.REMEDIATED)
                         .flatMap(key -> Stream.ofNullable(
                                 LabelsAndAnnotations.annotations(metadata).get(key)))
+                        .filter(mark -> !NodeMark.isOfAvoidance(mark))
                         .findFirst()
                         .orElse(""),
-                LabelsAndAnnotations.annotations(metadata).getOrDefault(NodeFact.WAS_BAD, ""),
+                StandingReader.read(node, taints),
                 conditions.stream()
                         .map(c -> (c.getType() + "=" + c.getStatus()).intern())
                         .collect(Collectors.toUnmodifiableSet()),
@@ -94,12 +97,14 @@ public final class NodeReader {
         if (taints.stream().map(Taint::getKey).anyMatch(POWERED_OFF_TAINTS::contains)) {
             return NodeFact.Closure.POWERED_OFF;
         }
-        return taints.stream().anyMatch(NodeReader::isForMaintenance) ? NodeFact.Closure.CLOSED : NodeFact.Closure.NONE;
+        return taints.stream().anyMatch(taint -> isForMaintenance(taint) || CondemningTaints.condemns(taint))
+                ? NodeFact.Closure.CLOSED
+                : NodeFact.Closure.NONE;
     }
 
     /** An autoscaler may leave a soft taint for good on a node that it never removes, so that is no maintenance. */
     private static boolean isForMaintenance(Taint taint) {
-        return MAINTENANCE_TAINTS.contains(taint.getKey()) && !"PreferNoSchedule".equals(taint.getEffect());
+        return MAINTENANCE_TAINTS.contains(taint.getKey()) && !StandingReader.isSoft(taint);
     }
 
     private static boolean maintenance(ObjectMeta metadata, List<NodeCondition> conditions, List<Taint> taints) {

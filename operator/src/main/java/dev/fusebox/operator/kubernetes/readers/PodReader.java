@@ -67,6 +67,7 @@ public final class PodReader {
                 owner(metadata),
                 LabelsAndAnnotations.excluded(metadata),
                 agent.filter(PodReader::restartsInPlace).isPresent(),
+                SchedulingReader.read(pod),
                 PodDiagnoses.of(pod, agent));
     }
 

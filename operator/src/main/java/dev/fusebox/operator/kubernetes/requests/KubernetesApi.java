@@ -7,14 +7,16 @@ import dev.fusebox.operator.kubernetes.readers.BudgetReader;
 import dev.fusebox.operator.kubernetes.readers.NodeReader;
 import dev.fusebox.operator.kubernetes.readers.PodReader;
 import dev.fusebox.operator.kubernetes.readers.SpecReader;
+import dev.fusebox.operator.kubernetes.readers.StoredRecord;
 import dev.fusebox.operator.kubernetes.requests.ApiRequests.Reply;
 import dev.fusebox.operator.roster.DisruptionBudget;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.NodeMark;
+import dev.fusebox.operator.roster.NodeRecord;
+import dev.fusebox.operator.roster.NodeStanding;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.Action;
-import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.RepairHistory;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -191,7 +193,7 @@ public final class KubernetesApi {
             case TAINT -> {
                 Reply now = requests.get("/api/v1/nodes/" + node);
                 List<Object> taints = new ArrayList<>(taints(now.body()));
-                taints.add(Map.of("key", NodeFact.TAINT, "value", "true", "effect", "NoSchedule"));
+                taints.add(ownTaint("NoSchedule"));
                 yield now.good()
                         ? patchNode(node, resourceVersion, uid, annotation, Map.of("taints", taints))
                         : now.answer();
@@ -209,30 +211,28 @@ public final class KubernetesApi {
         };
     }
 
-    /** Undoes what the node's markers stand for, and removes them. A node that was taken over keeps its cordon. */
-    public Answer release(String node, String uid, String resourceVersion, boolean takenOver) {
+    /**
+     * Undoes what the node's markers stand for, removes them, and stores the record. A node that was taken over keeps
+     * its cordon.
+     */
+    public Answer release(String node, String uid, String resourceVersion, boolean takenOver, NodeRecord record) {
         Reply now = requests.get("/api/v1/nodes/" + node);
         if (!now.good()) {
             return now.answer();
         }
         JsonNode marks = now.body().at("/metadata/annotations");
-        Map<String, @Nullable Object> annotations = new HashMap<>();
+        Map<String, @Nullable Object> annotations = annotationsOf(record);
         annotations.put(NodeFact.MARKER, null);
         Map<String, @Nullable Object> spec = new HashMap<>();
         List<JsonNode> taints = taints(now.body());
-        boolean tainted = taints.size() < now.body().at("/spec/taints").size();
-        if (tainted) {
+        boolean tainted = NodeReader.fact(convert(now.body(), Node.class)).tainted();
+        if (taints.size() < now.body().at("/spec/taints").size()) {
             spec.put("taints", taints);
         }
         Optional<NodeMark> mark = NodeMark.parse(marks.path(NodeFact.MARKER).asText());
         if (mark.filter(found -> found.isOfCordon(tainted)).isPresent() && !takenOver) {
             spec.put("unschedulable", null);
         }
-        // A node that is released early was not bad, or has been repaired, so its count of relapses begins anew.
-        BadNodeMark.parse(marks.path(NodeFact.MARKER).asText())
-                .ifPresent(bad -> annotations.put(
-                        NodeFact.WAS_BAD,
-                        wall.get().isBefore(bad.until()) ? null : bad.stored().text()));
         if (marks.has(NodeFact.REMEDIATED) && !takenOver) {
             annotations.put(NodeFact.REMEDIATED, null);
             String template = marks.path(NodeFact.REMEDIATED).asText().replaceFirst(".* ", "");
@@ -244,6 +244,57 @@ public final class KubernetesApi {
             }
         }
         return patchNode(node, resourceVersion, uid, annotations, spec);
+    }
+
+    /**
+     * Stores the node's record, if the node still has that version. With {@code avoidedFor}, a group's key, the node
+     * gets the taint that makes it the scheduler's last choice, and otherwise it loses that taint.
+     */
+    public Answer writeRecord(NodeFact node, String resourceVersion, NodeRecord record, Optional<String> avoidedFor) {
+        Reply now = requests.get("/api/v1/nodes/" + node.name());
+        if (!now.good()) {
+            return now.answer();
+        }
+        Map<String, @Nullable Object> annotations = annotationsOf(record);
+        if (avoidedFor.isPresent()
+                || NodeMark.isOfAvoidance(now.body()
+                        .at("/metadata/annotations")
+                        .path(NodeFact.MARKER)
+                        .asText())) {
+            annotations.put(
+                    NodeFact.MARKER,
+                    avoidedFor.map(group -> NodeMark.ofAvoidance(group).text()).orElse(null));
+        }
+        List<Object> taints = new ArrayList<>(taints(now.body()));
+        avoidedFor.ifPresent(any -> taints.add(ownTaint("PreferNoSchedule")));
+        if (node.tainted()) {
+            taints.add(ownTaint("NoSchedule"));
+        }
+        boolean changesTaints =
+                avoidedFor.isPresent() != (node.standing().avoidance() == NodeStanding.Avoidance.AVOIDED);
+        return patchNode(
+                node.name(),
+                resourceVersion,
+                node.uid(),
+                annotations,
+                changesTaints ? Map.of("taints", taints) : Map.of());
+    }
+
+    /** The record has taken over what the mark of an earlier release said, so that mark is removed. */
+    private static Map<String, @Nullable Object> annotationsOf(NodeRecord record) {
+        Map<String, @Nullable Object> annotations = new HashMap<>();
+        annotations.put(NodeFact.RECORD, StoredRecord.text(record).orElse(null));
+        annotations.put(NodeFact.WAS_BAD, null);
+        return annotations;
+    }
+
+    private static Map<String, String> ownTaint(String effect) {
+        return Map.of("key", NodeFact.TAINT, "value", "true", "effect", effect);
+    }
+
+    /** Reads whether a volume of the pod can be used only on its present node. */
+    public Read<Boolean> isPinnedByVolume(PodFact pod) {
+        return PinnedVolumes.pinsToNode(requests, pod.namespace(), pod.name(), pod.node());
     }
 
     /** Reads the id of the action that made the node's remediation object; empty if another tool made it. */

@@ -24,11 +24,6 @@ import org.slf4j.LoggerFactory;
 public final class NodeCleanup {
     private static final Logger LOG = LoggerFactory.getLogger(NodeCleanup.class);
 
-    private static final String RECORD = "fusebox.dev/record";
-    /** What releases up to 0.5.0 keep in place of a record. */
-    private static final String WAS_BAD = "fusebox.dev/was-bad";
-
-    private static final String AVOIDED_SUFFIX = "/avoid.taint";
     private static final int PAGE_SIZE = 100;
     /** When a kubelet writes its node between the list and the patch, the patch fails, and another pass repeats it. */
     private static final int MAX_PASSES = 5;
@@ -103,7 +98,7 @@ public final class NodeCleanup {
         if (isOfAnotherRelease(mark)) {
             return;
         }
-        if (mark.endsWith(AVOIDED_SUFFIX)) {
+        if (NodeMark.isOfAvoidance(mark)) {
             annotations(patch).putNull(NodeFact.MARKER);
         }
         ArrayNode kept = patch.arrayNode();
@@ -119,11 +114,11 @@ public final class NodeCleanup {
     }
 
     private void removeRecord(JsonNode node, ObjectNode patch) {
-        String wasBad = annotation(node, WAS_BAD);
+        String wasBad = annotation(node, NodeFact.WAS_BAD);
         if (!wasBad.isEmpty() && !isOfAnotherRelease(wasBad)) {
-            annotations(patch).putNull(WAS_BAD);
+            annotations(patch).putNull(NodeFact.WAS_BAD);
         }
-        String record = annotation(node, RECORD);
+        String record = annotation(node, NodeFact.RECORD);
         JsonNode entries = parse(record);
         ArrayNode kept = patch.arrayNode();
         for (JsonNode entry : entries) {
@@ -132,9 +127,9 @@ public final class NodeCleanup {
             }
         }
         if (kept.isEmpty() && !record.isEmpty()) {
-            annotations(patch).putNull(RECORD);
+            annotations(patch).putNull(NodeFact.RECORD);
         } else if (kept.size() < entries.size()) {
-            annotations(patch).put(RECORD, kept.toString());
+            annotations(patch).put(NodeFact.RECORD, kept.toString());
         }
     }
 

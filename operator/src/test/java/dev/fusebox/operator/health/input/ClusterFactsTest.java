@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.NodeStanding;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.TestingPod;
 import java.util.Set;
@@ -28,7 +29,7 @@ class ClusterFactsTest {
                 false,
                 false,
                 "",
-                "",
+                NodeStanding.NONE,
                 Set.of(),
                 NodeFact.Closure.NONE);
     }

@@ -5,6 +5,7 @@ import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.proto.v1.RunAdvice;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Puts the table's latest decision into the words that a story expects after {@code =>}. */
@@ -58,6 +59,13 @@ record Answers(StoryJob job) {
                                 .stream();
                     case "failures in a row" ->
                         Stream.of(String.valueOf(job.state.attempts().streak()));
+                    case "records" ->
+                        job.nodes.records.entrySet().stream()
+                                .filter(node -> !node.getValue().entries().isEmpty())
+                                .map(node -> node.getValue().entries().reversed().stream()
+                                        .map(entry ->
+                                                Reason.camelCase(entry.what().name()))
+                                        .collect(Collectors.joining(" ", node.getKey() + " ", "")));
                     case "minutes waited" ->
                         Stream.of(String.valueOf(job.state.attempts().tries().waitedMinutes()));
                     case "rungs" ->

@@ -2,10 +2,14 @@ package dev.fusebox.operator.health.recovery;
 
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.roster.NewPodRules.Placement;
+import dev.fusebox.operator.roster.NodeRecord;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.operator.roster.WorkloadState;
+import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.Lease;
+import dev.fusebox.operator.rules.Removal.Ground;
+import dev.fusebox.operator.rules.RemovalId;
 import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.ProgressReport;
@@ -17,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -71,6 +76,9 @@ final class Sentences {
         on("the workload recreates all pods after a failure", words -> workload.recreatesAllPods = true);
         on("the workload has a restart to spare", words -> workload.hasSpareRestart = true);
         on("the workload survives (\\d+) evictions?", words -> workload.evictionsLeft = Long.parseLong(words.group(1)));
+        on("the workload survives (\\d+) failures?", words -> workload.failuresLeft = Long.parseLong(words.group(1)));
+        on("the workload delays a new pod by " + TIME, words -> workload.delaySeconds = seconds(words.group(1)));
+        on("the workload keeps its pods near each other", words -> workload.followsPeers = true);
         on("the workload names the node of each pod", words -> workload.placement = Placement.PINNED);
         on("the workload gives each pod its own volume", words -> workload.placement = Placement.OWN_VOLUME);
         on(
@@ -83,6 +91,9 @@ final class Sentences {
     private void aboutTheGroup() {
         on("the group needs (\\d+) members", words -> job.minMembers = Integer.parseInt(words.group(1)));
         on("the group only observes", words -> job.policy.mode(RemediationPolicy.Mode.OBSERVE));
+        on(
+                "the group allows " + TIME + " without progress",
+                words -> job.policy.maxSecondsWithoutProgress((int) seconds(words.group(1))));
         on("the group is paused", words -> job.policy.paused("a person"));
         on("the group has reform Manual", words -> job.spec.manual(""));
         on("the group has fate None", words -> job.spec.fate(Fate.NONE));
@@ -125,6 +136,18 @@ final class Sentences {
         on(run + "the program asks for a restart", words -> {
             run(words);
             job.request();
+        });
+        on(run + "([a-z]\\d) shows no sign of life", words -> {
+            run(words);
+            job.suspect(NodeRecord.What.HANG, List.of(words.group(4)));
+        });
+        on(run + PODS + " lose each other", words -> {
+            run(words);
+            job.suspect(NodeRecord.What.BROKEN_LINK, names(words.group(4)));
+        });
+        on(run + "a container is killed", words -> {
+            run(words);
+            job.killContainer();
         });
         on("the commands will take long to save", words -> job.commandsMayRun = true);
         on("the commands have saved", words -> job.commandsMayRun = false);
@@ -172,6 +195,12 @@ final class Sentences {
         });
         onPods("(?:is|are) evicted", pod -> job.evict(pod.name));
         onPods("(?:is|are) gone", pod -> job.remove(pod.name));
+        onPods("(?:is|are) not admitted", pod -> {
+            pod.refusedAt = Optional.of(job.wall());
+            pod.failed = true;
+        });
+        onPods("cannot start its container", pod -> pod.refusedAt = Optional.of(job.wall()));
+        onPods("tolerates all taints", pod -> pod.tolerations = Set.of(""));
         onPods("completes", pod -> pod.succeeded = true);
         onPods("restarts? (?:its|their) containers?", StoryPod::restartContainer);
         onPods("loses its supervisor", pod -> pod.supervisor = Optional.of(SupervisorReport.State.ENDED));
@@ -218,7 +247,22 @@ final class Sentences {
         onNodes("belongs to the control plane", nodes.controlPlane::add);
         onNodes("has a listed condition", nodes.withCondition::add);
         onNodes("is tainted", job::taint);
-        onNodes("is reopened", nodes.tainted::remove);
+        onNodes("is reopened", job::reopen);
+        onNodes("is tainted by a health checker", nodes.condemned::add);
+        onNodes("has an unknown taint", nodes.withUnknownTaint::add);
+        onNodes("is added", nodes.names::add);
+        onNodes("belongs to another pool", node -> nodes.pools.put(node, "other"));
+        onNodes(
+                "boots again",
+                node -> nodes.records.put(
+                        node, new NodeRecord("new", nodes.record(node).entries())));
+        onNodes(
+                "has had a crash of another job",
+                node -> nodes.note(node, job.wall(), NodeRecord.What.CRASH, "other/job"));
+        onNodes("is tainted for another job", node -> {
+            RemovalId id = new RemovalId(RemovalId.Kind.MOVE, 1, "0", 2);
+            nodes.tainted.put(node, new BadNodeMark("other/job", id, Ground.REPEATED_FAILURE.text(), job.wall()));
+        });
         onNodes("is marked as shut down", nodes.poweredOff::add);
         onNodes(
                 "(?:stops renewing its Lease|stop renewing their Leases)",

@@ -8,12 +8,14 @@ import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.NodeRecord;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.TestingPolicy;
 import dev.fusebox.operator.roster.TestingSpec;
 import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.Removal;
+import dev.fusebox.operator.rules.RemovalId;
 import dev.fusebox.operator.rules.RepairHistory;
 import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.SupervisorReport;
@@ -31,9 +33,11 @@ import java.util.stream.Collectors;
 
 /**
  * The job of a story, with the table's state for it. It begins with the pods a1, b1 and c1 on the nodes x, y and z, whose
- * wrapped commands wait for their first epoch. No action takes effect unless the story says so.
+ * wrapped commands wait for their first epoch. No action takes effect unless the story says so, but the records of nodes are kept.
  */
 final class StoryJob {
+    static final String GROUP = "shop/cart";
+
     final StoryWorkload workload = new StoryWorkload();
     final StoryNodes nodes = new StoryNodes();
     final Map<String, StoryPod> pods = new TreeMap<>();
@@ -109,8 +113,21 @@ final class StoryJob {
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("no pod is to leave node " + node))
                 .removal();
-        nodes.tainted.put(
-                node, new BadNodeMark("shop/cart", move.id(), move.ground().text(), wall()));
+        int round = BadNodeMark.nextRound(nodes.named(node).orElseThrow(), wall());
+        RemovalId id =
+                new RemovalId(move.id().kind(), move.id().epoch(), move.id().rank(), round);
+        nodes.tainted.put(node, new BadNodeMark(GROUP, id, move.ground().text(), wall()));
+        nodes.note(node, wall(), NodeRecord.What.LEFT, GROUP);
+    }
+
+    /** Lifts the node's taint, and notes a wait for room that the table has given up. */
+    void reopen(String node) {
+        if (actions.releases().stream()
+                .anyMatch(release ->
+                        release.node().equals(node) && release.reopening().waitedForRoom())) {
+            nodes.note(node, wall(), NodeRecord.What.NO_ROOM, GROUP);
+        }
+        nodes.tainted.remove(node);
     }
 
     /** Begins the next epoch with the live pods that the operator hears. */
@@ -174,12 +191,35 @@ final class StoryJob {
                 error.exitCode(),
                 killed,
                 false,
-                Optional.of(culprit).filter(any -> alone).map(this::fact));
+                new Suspects(NodeRecord.What.CRASH, alone ? List.of(fact(culprit)) : List.of()));
         end(Attempt.End.FAILED, step, newStage, error);
     }
 
+    /** Ends the epoch by a failure that no command has caused by itself, but which points to those pods. */
+    void suspect(NodeRecord.What what, List<String> names) {
+        failure = new Observation.FailureReport(
+                "",
+                0,
+                false,
+                false,
+                new Suspects(what, names.stream().map(this::fact).toList()));
+        if (what == NodeRecord.What.HANG) {
+            interrupt(Optional.empty(), false);
+        } else {
+            end(Attempt.End.FAILED, Optional.empty(), false, new Attempt.Failure(3, 1, Optional.of(0)));
+        }
+    }
+
+    void killContainer() {
+        end(
+                Attempt.End.INTERRUPTED,
+                Optional.empty(),
+                false,
+                new Attempt.Failure(Attempt.Failure.KILLED_CONTAINER, 0, Optional.empty()));
+    }
+
     void request() {
-        failure = new Observation.FailureReport("", 0, false, true, Optional.empty());
+        failure = new Observation.FailureReport("", 0, false, true, Suspects.NONE);
         end(Attempt.End.FAILED, Optional.empty(), false, new Attempt.Failure(2, 0, Optional.empty()));
     }
 
@@ -188,7 +228,12 @@ final class StoryJob {
         Attempt.Run run = new Attempt.Run(runSeconds(), step, newStage);
         state = state.with(state.attempts()
                 .with(new Attempt(
-                        epoch, wall(), end, run, error, failure.suspect().map(Attempt.Suspect::of))));
+                        epoch,
+                        wall(),
+                        end,
+                        run,
+                        error,
+                        failure.suspects().certain().map(Attempt.Suspect::of))));
     }
 
     /** The table decides after the first second, and at the end. */
@@ -206,6 +251,10 @@ final class StoryJob {
         state = outcome.state();
         actions = outcome.actions();
         events.addAll(actions.events());
+        actions.notes().forEach(note -> nodes.note(note.node(), note.at(), note.what(), GROUP));
+        actions.withdrawnSince()
+                .ifPresent(since -> nodes.records.replaceAll(
+                        (node, record) -> nodes.tainted.containsKey(node) ? record : record.without(GROUP, since)));
     }
 
     Stalls stalls() {
@@ -232,7 +281,11 @@ final class StoryJob {
         List<String> unkillable =
                 pods.keySet().stream().filter(name -> pod(name).unkillable).toList();
         StoryAgents agents = new StoryAgents(this);
-        Optional<PodFact> suspect = failure.suspect().map(pod -> byUid.getOrDefault(pod.uid(), pod));
+        Suspects suspect = new Suspects(
+                failure.suspects().what(),
+                failure.suspects().pods().stream()
+                        .map(pod -> byUid.getOrDefault(pod.uid(), pod))
+                        .toList());
         RepairHistory made = new RepairHistory("", List.copyOf(repairs), false);
         return new Observation(
                 nowNanos,
@@ -263,6 +316,6 @@ final class StoryJob {
     }
 
     private static Observation.FailureReport noFailure() {
-        return new Observation.FailureReport("", 0, false, false, Optional.empty());
+        return new Observation.FailureReport("", 0, false, false, Suspects.NONE);
     }
 }

@@ -3,8 +3,11 @@ package dev.fusebox.operator.health.recovery;
 import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.NodeRecord;
+import dev.fusebox.operator.roster.NodeStanding;
 import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.Lease;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,6 +20,7 @@ import java.util.TreeSet;
 /** The nodes of a story: x, y and z with one pod each, and the spare node w. */
 final class StoryNodes implements Nodes {
     static final String CONDITION = "GpuFault=True";
+    static final String OTHER_TAINT = "other=true";
 
     final Set<String> names = new TreeSet<>(Set.of("w", "x", "y", "z"));
     final Set<String> cordoned = new HashSet<>();
@@ -25,6 +29,22 @@ final class StoryNodes implements Nodes {
     final Set<String> poweredOff = new HashSet<>();
     final Map<String, Lease> leases = new HashMap<>();
     final Map<String, BadNodeMark> tainted = new TreeMap<>();
+    final Set<String> condemned = new HashSet<>();
+    final Set<String> withUnknownTaint = new HashSet<>();
+    final Map<String, String> pools = new HashMap<>();
+    final Map<String, NodeRecord> records = new TreeMap<>();
+
+    NodeRecord record(String name) {
+        return records.getOrDefault(name, NodeRecord.EMPTY);
+    }
+
+    void note(String name, Instant at, NodeRecord.What what, String group) {
+        records.put(name, record(name).with(at, what, group));
+    }
+
+    private Set<String> otherTaints(String name) {
+        return condemned.contains(name) || withUnknownTaint.contains(name) ? Set.of(OTHER_TAINT) : Set.of();
+    }
 
     @Override
     public Collection<NodeFact> all() {
@@ -44,9 +64,14 @@ final class StoryNodes implements Nodes {
                         cordoned.contains(name),
                         tainted.containsKey(name),
                         "",
-                        "",
+                        new NodeStanding(
+                                pools.getOrDefault(name, ""),
+                                otherTaints(name),
+                                record(name),
+                                true,
+                                NodeStanding.Avoidance.NONE),
                         withCondition.contains(name) ? Set.of(CONDITION) : Set.of(),
-                        NodeFact.Closure.NONE))
+                        condemned.contains(name) ? NodeFact.Closure.CLOSED : NodeFact.Closure.NONE))
                 .filter(node -> names.contains(name));
     }
 

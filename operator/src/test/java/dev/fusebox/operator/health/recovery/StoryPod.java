@@ -5,14 +5,17 @@ import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.PodDiagnosis;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.Scheduling;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.operator.roster.WrappedCommand;
 import dev.fusebox.proto.v1.SupervisorReport;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** A pod of a story, with its agent and supervisor. The pod {@code a2} is the second one of the rank {@code a}. */
 final class StoryPod {
@@ -27,6 +30,9 @@ final class StoryPod {
     boolean excluded;
     boolean unhealthyDevice;
     boolean agentCrashes;
+    boolean failed;
+    Set<String> tolerations = Set.of();
+    Optional<Instant> refusedAt = Optional.empty();
     int restarts;
     OptionalLong probeSeconds = OptionalLong.empty();
     Optional<CommandFact.Deletion> deletion = Optional.empty();
@@ -77,9 +83,11 @@ final class StoryPod {
                 .injected(injected)
                 .excluded(excluded)
                 .running(running)
-                .finished(succeeded)
+                .finished(succeeded || failed)
+                .scheduling(new Scheduling(tolerations, workload.followsPeers, refusedAt))
                 .ending(deletion.isPresent())
-                .containers(new PodFact.Containers(false, comingBack, restarts, "", true, unhealthyDevice))
+                .containers(new PodFact.Containers(
+                        false, comingBack, restarts, failed ? "Failed" : "", true, unhealthyDevice))
                 .command(new CommandFact(
                         supervised && !aside, running, false, 0, deletion, command, workload.rules(), aside))
                 .fact()

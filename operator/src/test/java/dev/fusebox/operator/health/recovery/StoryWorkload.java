@@ -20,6 +20,7 @@ final class StoryWorkload {
     boolean failsAlone;
     boolean recreatesAllPods;
     boolean hasSpareRestart;
+    boolean followsPeers;
     long evictionsLeft = Long.MAX_VALUE;
     long failuresLeft = Long.MAX_VALUE;
     long delaySeconds;

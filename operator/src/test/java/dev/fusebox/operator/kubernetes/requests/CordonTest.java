@@ -8,6 +8,7 @@ import dev.fusebox.operator.repair.Job;
 import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.NodeMark;
+import dev.fusebox.operator.roster.NodeRecord;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.ReleaseRule;
@@ -81,7 +82,7 @@ class CordonTest {
         String version = node().version();
         assertThat(close(taints, uid, "1")).isEqualTo(Answer.CONFLICT);
         assertThat(close(taints, "another", version)).isEqualTo(Answer.CONFLICT);
-        assertThat(api("a").release("n1", uid, "1", false)).isEqualTo(Answer.CONFLICT);
+        assertThat(api("a").release("n1", uid, "1", false, NodeRecord.EMPTY)).isEqualTo(Answer.CONFLICT);
         assertThat(node().found().orElseThrow().marker()).isEmpty();
         assertThat(close(taints, uid, version)).isEqualTo(Answer.DONE);
         assertThat(node().found().orElseThrow().marker()).isEqualTo(taints ? MARKER + ".taint" : MARKER);
@@ -113,14 +114,14 @@ class CordonTest {
     @Test
     void handingANodeOverRemovesFuseboxsMarkerButKeepsTheCordon() {
         close(false, node().found().orElseThrow().uid(), node().version());
-        assertThat(api("a").release("n1", node().found().orElseThrow().uid(), node().version(), true))
+        assertThat(api("a").release("n1", node().found().orElseThrow().uid(), node().version(), true, NodeRecord.EMPTY))
                 .isEqualTo(Answer.DONE);
         assertThat(node().found().orElseThrow().marker()).isEmpty();
         assertThat(node().found().orElseThrow().unschedulable()).isTrue();
     }
 
     private Answer release() {
-        return api("a").release("n1", node().found().orElseThrow().uid(), node().version(), false);
+        return api("a").release("n1", node().found().orElseThrow().uid(), node().version(), false, NodeRecord.EMPTY);
     }
 
     @ParameterizedTest

@@ -1,0 +1,63 @@
+package dev.fusebox.operator.health.incident;
+
+import dev.fusebox.proto.v1.CommandFailure.Symptom;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Finds the pods at the ends of a failed connection. When a node's link to the training network dies, no process fails
+ * by itself. The processes on both sides only report that they have lost each other, and either may be first. Pure.
+ */
+final class LinkEnds {
+    /** The errors within this time of the first come from the link, and later ones from the processes that ended. */
+    private static final long FIRST_ERRORS_NANOS = 2_000_000_000L;
+
+    private LinkEnds() {}
+
+    /** Returns whether commands have failed, and each says only that it has lost a peer. */
+    static boolean explains(EpochEvidence evidence) {
+        Collection<CommandReport> reports = evidence.reports.values();
+        return !reports.isEmpty() && reports.stream().allMatch(report -> report.symptom() == Symptom.LOST_PEER);
+    }
+
+    /**
+     * Returns the UIDs of at most two pods, one of which has the dead link. When errors name their peers, these are the
+     * pods that all such connections have in common. Otherwise they are the pods with the first errors, unless there
+     * are more than two, as when all ranks time out.
+     */
+    static List<String> of(EpochEvidence evidence) {
+        Collection<CommandReport> all = evidence.reports.values();
+        long origin = all.iterator().next().beganNanos();
+        long earliest = all.stream()
+                .mapToLong(report -> report.beganNanos() - origin)
+                .min()
+                .orElseThrow();
+        List<CommandReport> first = all.stream()
+                .filter(report -> report.beganNanos() - origin - earliest < FIRST_ERRORS_NANOS)
+                .toList();
+        Set<String> ends = new TreeSet<>();
+        List<List<String>> connections = first.stream()
+                .flatMap(report -> peer(report, evidence).map(peer -> List.of(report.uid(), peer)))
+                .toList();
+        if (connections.isEmpty()) {
+            first.forEach(report -> ends.add(report.uid()));
+        } else {
+            ends.addAll(connections.getFirst());
+            connections.forEach(ends::retainAll);
+        }
+        return ends.size() <= 2 ? List.copyOf(ends) : List.of();
+    }
+
+    /** An address that several pods share, as on the host's network, identifies none of them. */
+    private static Stream<String> peer(CommandReport report, EpochEvidence evidence) {
+        List<String> uids = report.peerAddress().stream()
+                .flatMap(address -> evidence.members.values().stream()
+                        .filter(member -> member.address().equals(address)))
+                .map(CauseRule.Member::uid)
+                .toList();
+        return uids.size() == 1 ? uids.stream() : Stream.empty();
+    }
+}

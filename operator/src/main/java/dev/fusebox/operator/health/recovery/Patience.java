@@ -1,0 +1,59 @@
+package dev.fusebox.operator.health.recovery;
+
+import dev.fusebox.operator.roster.RemediationPolicy;
+import java.time.Instant;
+import java.util.Objects;
+
+/**
+ * Says for how long Fusebox restarts a job that keeps failing without progress. An outage of storage and a bug look
+ * alike, so a job that has worked is restarted with growing pauses until one limit of time has passed. A job that never
+ * got going gets only a few tries, because its cause is unlikely to pass.
+ *
+ * @param stretch the runs since the job's last progress
+ * @param limitSeconds the group's {@code maxSecondsWithoutProgress}
+ */
+record Patience(Attempts attempts, Stretch stretch, int limitSeconds) {
+    private static final long FIRST_PAUSE_SECONDS = 25;
+
+    /** With its jitter, the longest pause ends within five minutes after an outage. */
+    private static final int MAX_DOUBLINGS = 3;
+
+    static Patience of(Attempts attempts, RemediationPolicy policy) {
+        return new Patience(attempts, Stretch.of(attempts), policy.maxSecondsWithoutProgress());
+    }
+
+    /** Returns whether the job keeps failing, and Fusebox waits for its cause to pass. */
+    boolean waits() {
+        return stretch.keepsFailing() && attempts.hasWorked() && stretch.seconds() < limitSeconds;
+    }
+
+    /** Returns whether the job keeps failing, and its time or its tries are used up. */
+    boolean isOver() {
+        return stretch.keepsFailing() && !waits();
+    }
+
+    /** Returns whether that was so before the newest run, so that the job has had its try in new pods. */
+    boolean wasOver() {
+        Attempts earlier = attempts.before(stretch.runs().getLast().attempt());
+        return isOver() && new Patience(earlier, Stretch.of(earlier), limitSeconds).isOver();
+    }
+
+    /**
+     * Returns when the next run may begin, while Fusebox {@linkplain #waits waits}. The time that the last run took is
+     * part of the pause. A jitter of a fifth keeps the jobs of one outage from starting together.
+     */
+    Instant pauseEnd() {
+        Attempt last = stretch.runs().getLast().attempt();
+        long seconds = FIRST_PAUSE_SECONDS
+                << Math.min(MAX_DOUBLINGS, stretch.failures().size() - Stretch.FAILURE_LIMIT);
+        int percent = 80 + Math.floorMod(Objects.hash(attempts.owners(), last.at()), 41);
+        return last.at().plusSeconds(seconds * percent / 100 - last.run().seconds());
+    }
+
+    /** Returns the sentence for a job that is handed over. */
+    String why() {
+        return attempts.hasWorked()
+                ? "The program has kept failing for " + stretch.seconds() / 60 + " minutes without progress."
+                : "The program has failed " + Stretch.FAILURE_LIMIT + " times in a row without getting further.";
+    }
+}

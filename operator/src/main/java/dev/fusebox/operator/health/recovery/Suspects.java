@@ -1,0 +1,22 @@
+package dev.fusebox.operator.health.recovery;
+
+import dev.fusebox.operator.roster.NodeRecord;
+import dev.fusebox.operator.roster.PodFact;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The pods whose nodes a job's failure points to. A failure has none if all pods failed, or if the program ran out of
+ * memory or asked for the restart.
+ *
+ * @param what the failure's name in the records of these nodes
+ * @param pods one pod, or up to two for a broken link, of which only one has the fault
+ */
+public record Suspects(NodeRecord.What what, List<PodFact> pods) {
+    public static final Suspects NONE = new Suspects(NodeRecord.What.CRASH, List.of());
+
+    /** Returns the pod that alone has caused the failure. A pod at the end of a broken link may be the sound one. */
+    public Optional<PodFact> certain() {
+        return pods.stream().findFirst().filter(any -> what != NodeRecord.What.BROKEN_LINK);
+    }
+}

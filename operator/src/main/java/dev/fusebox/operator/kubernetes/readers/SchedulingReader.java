@@ -1,0 +1,79 @@
+package dev.fusebox.operator.kubernetes.readers;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.fusebox.operator.roster.Scheduling;
+import io.fabric8.kubernetes.api.model.Affinity;
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.api.model.Toleration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads what a pod asks of its node, and whether the node has refused it. Pure. */
+final class SchedulingReader {
+    /** The annotations by which JobSet and Kueue keep a job's pods in one domain of the cluster. */
+    private static final Set<String> ONE_DOMAIN =
+            Set.of("alpha.jobset.sigs.k8s.io/exclusive-topology", "kueue.x-k8s.io/podset-required-topology");
+
+    /** The reasons with which containerd and CRI-O end a container that they could not start. */
+    private static final Set<String> NOT_STARTED = Set.of("StartError", "ContainerCannotRun");
+
+    private SchedulingReader() {}
+
+    static Scheduling read(Pod pod) {
+        boolean followsPeers =
+                ONE_DOMAIN.stream().anyMatch(LabelsAndAnnotations.annotations(pod.getMetadata())::containsKey)
+                        || Optional.ofNullable(pod.getSpec().getAffinity())
+                                .map(Affinity::getPodAffinity)
+                                .filter(near -> !near.getRequiredDuringSchedulingIgnoredDuringExecution()
+                                        .isEmpty())
+                                .isPresent();
+        return new Scheduling(
+                pod.getSpec().getTolerations().stream()
+                        .filter(its -> Set.of("", "NoSchedule").contains(requireNonNullElse(its.getEffect(), "")))
+                        .map(SchedulingReader::text)
+                        .collect(Collectors.toUnmodifiableSet()),
+                followsPeers,
+                Optional.ofNullable(pod.getStatus()).flatMap(SchedulingReader::refusedAt));
+    }
+
+    private static String text(Toleration toleration) {
+        String key = requireNonNullElse(toleration.getKey(), "");
+        return ("Exists".equals(toleration.getOperator())
+                        ? key
+                        : key + "=" + requireNonNullElse(toleration.getValue(), ""))
+                .intern();
+    }
+
+    /**
+     * A wrong image and a missing Secret leave a container waiting, and are not read here. A lack of processors or
+     * memory at admission comes from a race with the scheduler, while a lack of devices comes from the node.
+     */
+    private static Optional<Instant> refusedAt(PodStatus status) {
+        String reason = requireNonNullElse(status.getReason(), "");
+        if (reason.equals("UnexpectedAdmissionError") || (reason.startsWith("OutOf") && reason.contains("/"))) {
+            return Optional.ofNullable(status.getStartTime()).flatMap(ContainersReader::instant);
+        }
+        return Stream.concat(status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
+                .flatMap(container -> lastEnd(container).stream())
+                .filter(end -> NOT_STARTED.contains(requireNonNullElse(end.getReason(), "")))
+                // When the pod's own memory limit is too low for a start, the runtime says so only in its message.
+                .filter(end -> !requireNonNullElse(end.getMessage(), "").contains("OOM"))
+                .flatMap(end -> Optional.ofNullable(end.getFinishedAt()).flatMap(ContainersReader::instant).stream())
+                .findFirst();
+    }
+
+    private static Optional<ContainerStateTerminated> lastEnd(ContainerStatus container) {
+        return Optional.ofNullable(container.getState())
+                .filter(state -> state.getRunning() == null)
+                .flatMap(state -> Optional.ofNullable(state.getTerminated())
+                        .or(() -> Optional.ofNullable(container.getLastState()).map(ContainerState::getTerminated)));
+    }
+}

@@ -1,0 +1,171 @@
+package dev.fusebox.operator.repair;
+
+import dev.fusebox.operator.health.model.BoundedMap;
+import dev.fusebox.operator.health.model.Moment;
+import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.NodeRecord;
+import dev.fusebox.operator.roster.NodeStanding.Avoidance;
+import dev.fusebox.operator.rules.Grants;
+import dev.fusebox.operator.rules.NodeQuota;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Keeps the {@linkplain NodeRecord records of nodes} up to date, and decides which nodes are avoided. An avoided node
+ * has a PreferNoSchedule taint, so that the scheduler takes it last, because a pod has left it and it is not known to be
+ * repaired.
+ *
+ * <p>Each review works out what all nodes should have, and returns a write for those that differ. Only the events that
+ * are not yet written are kept here, so a new leader of the operator loses at most those. Not thread-safe.
+ */
+final class NodeRecords {
+    private static final int MAX_EVENTS = 4_096;
+
+    /** The events that have yet to be written. */
+    private final Map<Event, Boolean> unwritten = new BoundedMap<>(MAX_EVENTS);
+
+    /**
+     * The events that were written. A job tells of a failure until it runs again, and that must not restore a record
+     * that a person has cleared.
+     */
+    private final Map<Event, Boolean> written = new BoundedMap<>(MAX_EVENTS);
+
+    private final Map<String, Retry> retries = new HashMap<>();
+
+    /** Something that belongs in a node's record. {@code group} is a FailureGroup's {@code namespace/name}. */
+    record Event(String node, Instant at, NodeRecord.What what, String group) {}
+
+    void add(Event event) {
+        if (!written.containsKey(event)) {
+            unwritten.put(event, true);
+        }
+    }
+
+    /**
+     * Returns the writes that are due. Those that make no node avoided come first, so that the quota holds in between.
+     *
+     * @param withdrawals by group, the time from which its entries are wrong, because its program was the cause
+     */
+    List<Job.WriteRecord> review(ClusterView cluster, Grants grants, Map<String, Instant> withdrawals) {
+        Moment now = cluster.now();
+        unwritten.keySet().removeIf(event -> cluster.facts()
+                .node(event.node)
+                .filter(node -> !node.excluded())
+                .isEmpty());
+        Map<NodeFact, NodeRecord> wanted = new LinkedHashMap<>();
+        for (NodeFact node : cluster.facts().nodes()) {
+            if (hasTraces(node) || !eventsOf(node).isEmpty()) {
+                wanted.put(node, wanted(node, withdrawals, now.wall()));
+            }
+        }
+        Map<NodeFact, String> avoided = avoided(wanted, cluster.facts().nodes(), grants);
+        List<Job.WriteRecord> writes = new ArrayList<>();
+        wanted.forEach((node, record) -> {
+            Optional<String> avoidedFor = Optional.ofNullable(avoided.get(node));
+            boolean differs = !record.equals(node.record())
+                    || !node.standing().recordIsStored()
+                    || node.standing().avoidance() != (avoidedFor.isPresent() ? Avoidance.AVOIDED : Avoidance.NONE);
+            if (differs) {
+                writes.add(new Job.WriteRecord(node, record, avoidedFor));
+            } else {
+                // The watch shows the node's events in its record, or they change nothing there.
+                eventsOf(node).forEach(event -> written.put(event, unwritten.remove(event)));
+            }
+        });
+        retries.keySet()
+                .retainAll(writes.stream().map(write -> write.node().name()).toList());
+        written.keySet().removeIf(event -> event.at.isBefore(now.wall().minus(NodeRecord.FAILURE_MEMORY)));
+        return writes.stream()
+                .filter(write ->
+                        retries.getOrDefault(write.node().name(), new Retry()).isDue(now.nanos()))
+                .sorted(Comparator.comparing(write -> write.avoidedFor().isPresent()))
+                .toList();
+    }
+
+    /** Records an attempt at a write, so that another one waits for its back-off, and for the watch. */
+    void ended(Job.WriteRecord job, Moment now) {
+        retries.computeIfAbsent(job.node().name(), name -> new Retry()).attempted(now.nanos());
+    }
+
+    private static boolean hasTraces(NodeFact node) {
+        return !node.record().entries().isEmpty()
+                || !node.standing().recordIsStored()
+                || node.standing().avoidance() != Avoidance.NONE;
+    }
+
+    private List<Event> eventsOf(NodeFact node) {
+        return unwritten.isEmpty()
+                ? List.of()
+                : unwritten.keySet().stream()
+                        .filter(event -> event.node.equals(node.name()))
+                        .toList();
+    }
+
+    /** While Fusebox holds a node, its record only grows, because the release depends on it. */
+    private NodeRecord wanted(NodeFact node, Map<String, Instant> withdrawals, Instant now) {
+        boolean held = !node.marker().isEmpty();
+        NodeRecord record = held ? node.record() : node.record().current(now);
+        if (node.standing().avoidance() == Avoidance.CLEARED) {
+            record = record.cleared();
+        }
+        for (Event event : eventsOf(node)) {
+            record = record.with(event.at, event.what, event.group);
+        }
+        if (held) {
+            return record;
+        }
+        for (Map.Entry<String, Instant> wrong : withdrawals.entrySet()) {
+            record = record.without(wrong.getKey(), wrong.getValue());
+        }
+        return record.current(now);
+    }
+
+    /**
+     * Returns the nodes to avoid, each with the group whose pod has left it. When the quota is too small for all, those
+     * that were left last get it, because they are the least likely to be repaired. A closed node needs no such taint. A namespace without a grant may belong to another installation of Fusebox, so its nodes stay as they are.
+     */
+    private static Map<NodeFact, String> avoided(
+            Map<NodeFact, NodeRecord> records, Collection<NodeFact> all, Grants grants) {
+        List<Map.Entry<NodeFact, NodeRecord.Entry>> left = records.entrySet().stream()
+                .filter(node -> mayAvoid(node.getKey()))
+                .flatMap(node ->
+                        node.getValue().leftAndUnproved().map(entry -> Map.entry(node.getKey(), entry)).stream())
+                .filter(node -> grants.keepsRecordsOf(node.getValue().namespace())
+                        ? grants.avoidsBadNodes()
+                        : node.getKey().standing().avoidance() == Avoidance.AVOIDED)
+                .sorted(Comparator.comparing((Map.Entry<NodeFact, NodeRecord.Entry> node) ->
+                                node.getValue().at())
+                        .reversed()
+                        .thenComparing(node -> node.getKey().name()))
+                .toList();
+        Map<String, NodeQuota> quotas = new HashMap<>();
+        Map<String, List<String>> holders = new HashMap<>();
+        Map<NodeFact, String> avoided = new HashMap<>();
+        for (Map.Entry<NodeFact, NodeRecord.Entry> node : left) {
+            String pool = node.getKey().standing().pool();
+            List<String> taken = holders.computeIfAbsent(pool, first -> new ArrayList<>());
+            if (quotas.computeIfAbsent(pool, first -> NodeQuota.of(pool, all))
+                    .allows(node.getValue().namespace(), taken)) {
+                taken.add(node.getValue().namespace());
+                avoided.put(node.getKey(), node.getValue().group());
+            }
+        }
+        return avoided;
+    }
+
+    private static boolean mayAvoid(NodeFact node) {
+        return node.marker().isEmpty()
+                && !node.tainted()
+                && !node.unschedulable()
+                && node.closure() == NodeFact.Closure.NONE
+                && !node.excluded()
+                && !node.controlPlane();
+    }
+}
