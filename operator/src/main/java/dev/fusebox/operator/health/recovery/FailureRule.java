@@ -92,8 +92,7 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
         @Override
         public Optional<Remedy> match(JobFailure failure) {
             boolean matches = failure.userLimit() == 0
-                    && WorkloadLimits.holdsForAll(
-                            failure.pods(), rules -> rules.fatalCodes().contains(HandOver.GIVEN_UP_CODE))
+                    && WorkloadLimits.canBeGivenUp(failure.pods())
                     && NO_PROGRESS.match(failure).isPresent()
                     && failure.patience().wasOver()
                     && !failure.stretch().mayHideProgress();

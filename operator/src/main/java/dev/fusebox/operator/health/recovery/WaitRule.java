@@ -94,6 +94,9 @@ enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
     /** New pods for all take about this much longer than one new pod. */
     private static final long LONGEST_DELAY_SECONDS = 60;
 
+    /** When this many hand-overs in a row have brought no run, the next one ends the workload, if that allows it. */
+    private static final int TRIES = 3;
+
     /** A single new pod normally joins within this time, so it gets its chance first. */
     private static final long EARLY_SECONDS = 120;
 
@@ -141,6 +144,7 @@ enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
         }
         String why = "No epoch could begin for " + wait.seconds / 60 + " minutes"
                 + wait.blocker().map(clause -> ", because " + clause).orElse("") + ".";
-        return Optional.of(new HandOver(this, HandOver.Manner.WAITERS_EXIT, why));
+        boolean isLast = wait.handOvers >= TRIES && WorkloadLimits.canBeGivenUp(wait.seen.livePods());
+        return Optional.of(new HandOver(this, isLast ? HandOver.Manner.FINAL : HandOver.Manner.WAITERS_EXIT, why));
     }
 }

@@ -24,6 +24,11 @@ public final class WorkloadLimits {
         return !pod.live() || rules.newPod().evictionsLeft() >= (rules.recreatesAllPods() ? 1 : evictions);
     }
 
+    /** Returns whether the workload ends when its commands exit with {@link HandOver#GIVEN_UP_CODE}. */
+    static boolean canBeGivenUp(List<PodFact> pods) {
+        return holdsForAll(pods, rules -> rules.fatalCodes().contains(HandOver.GIVEN_UP_CODE));
+    }
+
     /** Returns how closely the pod's template or volumes tie its replacement to the same node. */
     static Placement placement(PodFact pod) {
         return pod.command().rules().newPod().placement();
