@@ -20,8 +20,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +84,32 @@ class CertificateEnrolmentTest {
             assertThat(left(credentials)).isGreaterThanOrEqualTo(VirtualOperator.LIFE.dividedBy(2));
         }
         assertThat(operator.tokens).hasSizeBetween(6, 8).containsOnly("a token");
+        assertThat(changes).hasValue(1);
+    }
+
+    /** The kubelet replaces the token, and brings the published authorities up to a month late. */
+    @Test
+    @Tag("long")
+    void agentStaysCertifiedForLongerThanItsFirstAuthorityLasts() throws IOException {
+        TlsCredentials credentials = start();
+
+        for (int day = 0; day < 400; day++) {
+            Files.writeString(folder.resolve("token"), "token " + day);
+            if (day % 30 == 0) {
+                Files.writeString(
+                        folder.resolve("authorities.pem"),
+                        operator.authorities.certificates().stream()
+                                .map(Pem::encode)
+                                .collect(Collectors.joining()));
+            }
+            thread.run(Duration.ofDays(1));
+            assertThat(operator.tokens.getLast()).isEqualTo("token " + day);
+            assertThat(credentials.accepts(credentials.own().orElseThrow().certificate(), name -> true))
+                    .as("day %d", day)
+                    .isTrue();
+        }
+
+        assertThat(operator.tokens).hasSizeBetween(800, 900);
         assertThat(changes).hasValue(1);
     }
 

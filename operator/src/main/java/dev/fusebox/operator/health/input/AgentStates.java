@@ -48,9 +48,6 @@ public final class AgentStates {
     /** The longest time for which an agent can claim that a failed member has been reachable, or unreachable. */
     private static final long MAX_AGE_MILLISECONDS = 86_400_000;
 
-    /** Maximum number of burn reports kept per agent; the oldest are dropped. */
-    static final int MAX_BURNS = 128;
-
     /** The group's status shows the agents' versions, so any text that does not look like a version is dropped. */
     private static final Pattern VERSION = Pattern.compile("[0-9A-Za-z.+-]{1,63}");
 
@@ -95,7 +92,7 @@ public final class AgentStates {
         Optional<String> addressAtHello = Optional.empty();
 
         final Map<String, GroupReport> groups = new BoundedMap<>(MAX_GROUPS);
-        final Map<GroupEpoch, ReceivedBurn> burns = new BoundedMap<>(MAX_BURNS);
+        final ReceivedBurns burns = new ReceivedBurns();
         final Map<SubjectKey, MemberReport> members = new BoundedMap<>(MAX_MEMBERS);
         final Map<SubjectKey, Evidence> votes = new BoundedMap<>(MAX_MEMBERS);
         final Map<String, ProbeResult> probed = new BoundedMap<>(Case.MAX_OPEN);
@@ -127,7 +124,7 @@ public final class AgentStates {
             String group = report.getGroupEpoch().getGroup();
             long before = epochOf(group);
             if (report.getFuse() == FuseState.BURNT) {
-                burns.putIfAbsent(report.getGroupEpoch(), ReceivedBurn.of(report, inHello, lastMessageNanos));
+                burns.add(ReceivedBurn.of(report, inHello, lastMessageNanos));
             }
             if (epoch(report) >= before) {
                 groups.put(group, report);
@@ -337,6 +334,8 @@ public final class AgentStates {
     public void report(String uid, CaseReport report, long nowNanos) {
         long age = Math.clamp(report.getForMilliseconds(), 0, MAX_AGE_MILLISECONDS) * 1_000_000L;
         ProbeResult result = new ProbeResult(report.getReachable(), nowNanos - age, nowNanos);
+        // A full map drops its first entry, so the subject moves to the end.
+        agent(uid).ifPresent(a -> a.probed.remove(report.getSubject()));
         agent(uid).ifPresent(a -> a.probed.put(report.getSubject(), result));
     }
 
@@ -428,7 +427,7 @@ public final class AgentStates {
 
     /** Returns the agent's burn report for that epoch, even if the agent is in a later epoch now. */
     public Optional<ReceivedBurn> burn(String uid, GroupEpoch groupEpoch) {
-        return agent(uid).map(a -> a.burns.get(groupEpoch));
+        return agent(uid).flatMap(a -> a.burns.of(groupEpoch));
     }
 
     /** Returns whether the agent's latest report about the group says that this epoch burnt. */
@@ -458,7 +457,7 @@ public final class AgentStates {
         for (AgentState agent : agents.values()) {
             highest = Math.max(highest, agent.epochOf(group));
             agent.groups.remove(group);
-            agent.burns.keySet().removeIf(e -> e.getGroup().equals(group));
+            agent.burns.forget(group);
             agent.forgetEvidence(group);
         }
         return highest;

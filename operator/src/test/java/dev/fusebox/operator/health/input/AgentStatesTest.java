@@ -2,6 +2,7 @@ package dev.fusebox.operator.health.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.CaseReport;
 import dev.fusebox.proto.v1.Evidence;
@@ -10,6 +11,8 @@ import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.Vote;
 import dev.fusebox.proto.v1.Withdrawal;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class AgentStatesTest {
@@ -141,6 +144,45 @@ class AgentStatesTest {
         agentStates.report("a", lost, 10_000_000_000L);
         assertThat(agentStates.probed("a", "b"))
                 .contains(new AgentStates.ProbeResult(false, 7_000_000_000L, 10_000_000_000L));
+    }
+
+    @Test
+    void onlyTheLatestBurnsOfEachGroupAreKept() {
+        attach(report("shop/other", 1, FuseState.BURNT));
+        for (long number = 1; number <= 300; number++) {
+            agentStates.report("a", report(GROUP, number, FuseState.BURNT));
+        }
+
+        assertThat(LongStream.rangeClosed(1, 300)
+                        .filter(number -> agentStates.burn("a", epoch(number)).isPresent()))
+                .containsExactly(297L, 298L, 299L, 300L);
+        assertThat(agentStates.burn(
+                        "a", epoch(1).toBuilder().setGroup("shop/other").build()))
+                .isPresent();
+    }
+
+    @Test
+    void olderBurnsInAHelloDoNotDisplaceThatOfTheCurrentEpoch() {
+        attach(LongStream.of(9, 1, 2, 3, 4, 5)
+                .mapToObj(number -> report(GROUP, number, FuseState.BURNT))
+                .toArray(GroupReport[]::new));
+
+        assertThat(agentStates.burn("a", epoch(9))).isPresent();
+    }
+
+    @Test
+    void newProbeResultOfAPodThatWasProbedLongAgoOutlastsThoseOfFormerPods() {
+        attach();
+        probe("b");
+        IntStream.range(1, Case.MAX_OPEN).forEach(number -> probe("former-" + number));
+        probe("b");
+        probe("c");
+
+        assertThat(agentStates.probed("a", "b")).isPresent();
+    }
+
+    private void probe(String subject) {
+        agentStates.report("a", CaseReport.newBuilder().setSubject(subject).build(), 1);
     }
 
     private static GroupEpoch epoch(long number) {
