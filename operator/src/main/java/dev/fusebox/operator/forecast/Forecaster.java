@@ -313,7 +313,13 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
                 ? ENDS_THE_JOB
                 : new Consequence(
                                 Outcome.MOVE, "The node is closed to new pods, and the pod moves to another by itself.")
-                        .unless(tiedToNode())
+                        .unless(tiedToNode()
+                                .map(tied ->
+                                        setUp.placement() == Placement.OWN_VOLUME && tied.outcome() == Outcome.UNKNOWN
+                                                ? Consequence.unknown(
+                                                        "If its volume cannot leave the node, the pod stays, and keeps failing there.",
+                                                        "")
+                                                : tied))
                         .unless(setUp.evictions().uncertainty());
     }
 

@@ -16,6 +16,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Keeps the {@linkplain NodeRecord records of nodes} up to date, and decides which nodes are avoided. An avoided node
@@ -28,6 +30,9 @@ import java.util.Optional;
 final class NodeRecords {
     private static final int MAX_EVENTS = 4_096;
 
+    /** A review reads all nodes. When it has found nothing to write, the next waits this long, unless an event comes or a node is reopened. */
+    private static final int REST_SECONDS = 5;
+
     /** The events that have yet to be written. */
     private final Map<Event, Boolean> unwritten = new BoundedMap<>(MAX_EVENTS);
 
@@ -38,6 +43,12 @@ final class NodeRecords {
     private final Map<Event, Boolean> written = new BoundedMap<>(MAX_EVENTS);
 
     private final Map<String, Retry> retries = new HashMap<>();
+
+    /** When the last review ran, if it found nothing to write. */
+    private Optional<Long> settledNanos = Optional.empty();
+
+    /** The nodes that were closed as bad at that review. */
+    private Set<String> closed = Set.of();
 
     /** Something that belongs in a node's record. {@code group} is a FailureGroup's {@code namespace/name}. */
     record Event(String node, Instant at, NodeRecord.What what, String group) {}
@@ -55,14 +66,22 @@ final class NodeRecords {
      */
     List<Job.WriteRecord> review(ClusterView cluster, Grants grants, Map<String, Instant> withdrawals) {
         Moment now = cluster.now();
+        if (unwritten.isEmpty()
+                && closed.equals(cluster.bad().marks().keySet())
+                && settledNanos
+                        .filter(at -> now.secondsSince(at) < REST_SECONDS)
+                        .isPresent()) {
+            return List.of();
+        }
         unwritten.keySet().removeIf(event -> cluster.facts()
                 .node(event.node)
                 .filter(node -> !node.excluded())
                 .isEmpty());
+        Map<String, List<Event>> events = unwritten.keySet().stream().collect(Collectors.groupingBy(Event::node));
         Map<NodeFact, NodeRecord> wanted = new LinkedHashMap<>();
         for (NodeFact node : cluster.facts().nodes()) {
-            if (hasTraces(node) || !eventsOf(node).isEmpty()) {
-                wanted.put(node, wanted(node, withdrawals, now.wall()));
+            if (hasTraces(node) || events.containsKey(node.name())) {
+                wanted.put(node, wanted(node, events.getOrDefault(node.name(), List.of()), withdrawals, now.wall()));
             }
         }
         Map<NodeFact, String> avoided = avoided(wanted, cluster.facts().nodes(), grants);
@@ -76,12 +95,15 @@ final class NodeRecords {
                 writes.add(new Job.WriteRecord(node, record, avoidedFor));
             } else {
                 // The watch shows the node's events in its record, or they change nothing there.
-                eventsOf(node).forEach(event -> written.put(event, unwritten.remove(event)));
+                events.getOrDefault(node.name(), List.of())
+                        .forEach(event -> written.put(event, unwritten.remove(event)));
             }
         });
         retries.keySet()
                 .retainAll(writes.stream().map(write -> write.node().name()).toList());
         written.keySet().removeIf(event -> event.at.isBefore(now.wall().minus(NodeRecord.FAILURE_MEMORY)));
+        settledNanos = Optional.of(now.nanos()).filter(any -> writes.isEmpty());
+        closed = cluster.bad().marks().keySet();
         return writes.stream()
                 .filter(write ->
                         retries.getOrDefault(write.node().name(), new Retry()).isDue(now.nanos()))
@@ -100,22 +122,14 @@ final class NodeRecords {
                 || node.standing().avoidance() != Avoidance.NONE;
     }
 
-    private List<Event> eventsOf(NodeFact node) {
-        return unwritten.isEmpty()
-                ? List.of()
-                : unwritten.keySet().stream()
-                        .filter(event -> event.node.equals(node.name()))
-                        .toList();
-    }
-
     /** While Fusebox holds a node, its record only grows, because the release depends on it. */
-    private NodeRecord wanted(NodeFact node, Map<String, Instant> withdrawals, Instant now) {
+    private static NodeRecord wanted(NodeFact node, List<Event> events, Map<String, Instant> withdrawals, Instant now) {
         boolean held = !node.marker().isEmpty();
         NodeRecord record = held ? node.record() : node.record().current(now);
         if (node.standing().avoidance() == Avoidance.CLEARED) {
             record = record.cleared();
         }
-        for (Event event : eventsOf(node)) {
+        for (Event event : events) {
             record = record.with(event.at, event.what, event.group);
         }
         if (held) {
@@ -129,7 +143,7 @@ final class NodeRecords {
 
     /**
      * Returns the nodes to avoid, each with the group whose pod has left it. When the quota is too small for all, those
-     * that were left last get it, because they are the least likely to be repaired. A closed node needs no such taint. A namespace without a grant may belong to another installation of Fusebox, so its nodes stay as they are.
+     * that were left last get it, because they are the least likely to be repaired. A closed node needs no such taint. A namespace without a grant may belong to another installation of Fusebox, so its nodes keep the taint, but get none.
      */
     private static Map<NodeFact, String> avoided(
             Map<NodeFact, NodeRecord> records, Collection<NodeFact> all, Grants grants) {
@@ -137,9 +151,9 @@ final class NodeRecords {
                 .filter(node -> mayAvoid(node.getKey()))
                 .flatMap(node ->
                         node.getValue().leftAndUnproved().map(entry -> Map.entry(node.getKey(), entry)).stream())
-                .filter(node -> grants.keepsRecordsOf(node.getValue().namespace())
-                        ? grants.avoidsBadNodes()
-                        : node.getKey().standing().avoidance() == Avoidance.AVOIDED)
+                .filter(node -> grants.avoidsBadNodes()
+                        && (grants.keepsRecordsOf(node.getValue().namespace())
+                                || node.getKey().standing().avoidance() == Avoidance.AVOIDED))
                 .sorted(Comparator.comparing((Map.Entry<NodeFact, NodeRecord.Entry> node) ->
                                 node.getValue().at())
                         .reversed()

@@ -165,7 +165,11 @@ public final class RepairPlanner {
                                 release.node().equals(node) && release.mark().equals(mark))
                         .map(Actions.NodeRelease::reopening)
                         .findFirst(),
-                records::add);
+                relapse -> {
+                    if (now.leading()) {
+                        records.add(relapse);
+                    }
+                });
         List<Job.WriteRecord> writes =
                 grants.allowsWritesOnNodes() ? records.review(view, grants, withdrawals()) : List.of();
         if (running.isPresent() || !now.leading() || awaitsOwnTaint(now)) {
@@ -322,7 +326,7 @@ public final class RepairPlanner {
                     + planned.badNodeMark()
                             .map(mark -> ". The pod moves, and the node stays out for "
                                     + mark.hold().toHours()
-                                    + " h, and is the last choice after that. Check the node's hardware")
+                                    + " h unless the job needs it. Check the node's hardware")
                             .orElse(". Repair the node, and Fusebox releases it");
             emit.accept(new HealthEvent.NodeCordoned(action.node(), action.uid(), why));
         }

@@ -2,9 +2,11 @@ package dev.fusebox.operator.roster;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -73,12 +75,18 @@ public record NodeRecord(String boot, List<Entry> entries) {
         if (known || (what == What.WORKED && leftAndUnproved().isEmpty())) {
             return this;
         }
-        return new NodeRecord(
-                boot,
-                Stream.concat(Stream.of(new Entry(second, what, group, boot)), entries.stream())
-                        .sorted(Comparator.comparing(Entry::at).reversed())
-                        .limit(MAX_ENTRIES)
-                        .toList());
+        List<Entry> all = new ArrayList<>(entries);
+        all.addFirst(new Entry(second, what, group, boot));
+        all.sort(Comparator.comparing(Entry::at).reversed());
+        if (all.size() > MAX_ENTRIES) {
+            // The failures of a flaky node must not push out the entries on which its avoidance and back-off rest.
+            Optional<Entry> oldestFailure = all.subList(MAX_ENTRIES / 2, all.size()).reversed().stream()
+                    .filter(entry ->
+                            !Set.of(What.LEFT, What.NO_ROOM, What.WORKED).contains(entry.what))
+                    .findFirst();
+            all.remove(oldestFailure.orElse(all.getLast()));
+        }
+        return new NodeRecord(boot, List.copyOf(all));
     }
 
     /** Returns the record without the group's entries from that time on. */

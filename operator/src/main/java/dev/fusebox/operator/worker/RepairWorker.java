@@ -105,7 +105,9 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
         String version = plan.onNode() ? node.version() : pod.version();
         if (plan instanceof ReplacementSituation replacement
                 && replacement.removal().isMove()) {
-            require(!found(api.isPinnedByVolume(subject)), Reason.VOLUME_PINS_POD);
+            Read<Boolean> pinned = api.isPinnedByVolume(subject);
+            // Mode DryRun is for use before the rights are granted, and those include the right to read volumes.
+            require(!(isDryRun(plan) ? pinned.found().orElse(false) : found(pinned)), Reason.VOLUME_PINS_POD);
         }
         rehearse(plan, node, version);
         if (action.kind() == Action.Kind.RESTART && subject.containers().start().ready()) {

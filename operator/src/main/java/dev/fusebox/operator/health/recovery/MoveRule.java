@@ -59,21 +59,6 @@ enum MoveRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * When the job fails again without progress, a pod leaves a node that is cordoned or has an unknown taint, whichever
-     * pod failed first. Otherwise a hang or a dead link would keep the job on a node that was closed for that very
-     * fault. One failure is not enough, because a node may be cordoned only to empty it, and Fusebox cannot reopen it
-     * if the pod finds no other.
-     */
-    CLOSED_NODE {
-        @Override
-        public Optional<Remedy> match(JobFailure failure) {
-            Stream<Site> closed = failure.members().stream().filter(Site::isClosed);
-            return move(failure, Ground.CLOSED_NODE, closed)
-                    .filter(any -> failsAgain(failure) && mayTryAnotherPod(failure));
-        }
-    },
-
-    /**
      * When the failure points to a node whose record already has one, of this job or of another, the pod moves.
      * Otherwise each job would find out anew that the node is broken. Of the two ends of a broken link, the node with
      * more failures is left first, and then that of the pod which has run less often with the others.
@@ -87,6 +72,21 @@ enum MoveRule implements Rule<JobFailure, Remedy> {
                     .filter(site -> earlier.applyAsLong(site) > 0)
                     .sorted(Comparator.comparingLong(earlier).reversed().thenComparingInt(Site::starts));
             return move(failure, Ground.REPEATED_FAILURE, accused).filter(any -> mayTryAnotherPod(failure));
+        }
+    },
+
+    /**
+     * When the job fails again without progress, a pod leaves a node that is cordoned or has an unknown taint, whichever
+     * pod failed first. Otherwise a hang or a dead link would keep the job on a node that was closed for that very
+     * fault. One failure is not enough, because a node may be cordoned only to empty it, and Fusebox cannot reopen it
+     * if the pod finds no other.
+     */
+    CLOSED_NODE {
+        @Override
+        public Optional<Remedy> match(JobFailure failure) {
+            Stream<Site> closed = failure.members().stream().filter(Site::isClosed);
+            return move(failure, Ground.CLOSED_NODE, closed)
+                    .filter(any -> failsAgain(failure) && mayTryAnotherPod(failure));
         }
     },
 

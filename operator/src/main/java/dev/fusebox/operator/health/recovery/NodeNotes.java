@@ -2,6 +2,7 @@ package dev.fusebox.operator.health.recovery;
 
 import dev.fusebox.operator.roster.NodeRecord;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -47,6 +48,7 @@ final class NodeNotes {
                         .leftAndUnproved()
                         .filter(left -> left.at().isBefore(before))
                         .isPresent())
-                .map(node -> new Actions.NodeNote(node.name(), seen.wall(), NodeRecord.What.WORKED));
+                .map(node -> new Actions.NodeNote(
+                        node.name(), seen.wall().truncatedTo(ChronoUnit.MINUTES), NodeRecord.What.WORKED));
     }
 }

@@ -19,20 +19,22 @@ enum TaintRule implements Rule<TaintRule.ClosedNodes, List<Actions.NodeRelease>>
      * When a pod has fitted no node for ten minutes, in which an autoscaler can add one, a closed node is reopened.
      * Otherwise the job would stand still for hours beside a node that may work. When the node was left for the first
      * time, and only for failures of one pod, the wait is short, because a new pod there has yet to be tried. The node
-     * that was closed first comes first, also if another job of the same pool has closed it.
+     * that was closed first comes first, also if another job of the same pool has closed it for failures.
      */
     NO_OTHER_ROOM {
         @Override
         public Optional<List<Actions.NodeRelease>> match(ClosedNodes closed) {
             return closed.candidates()
                     .filter(node -> closed.withoutRoom.toSeconds()
-                            >= (isFirstTry(node.getValue()) ? SHORT_WAIT_SECONDS : WAIT_SECONDS))
+                            >= (closed.isFirstTry(node.getValue()) ? SHORT_WAIT_SECONDS : WAIT_SECONDS))
                     .min(Comparator.comparing(node -> node.getValue().since()))
                     .map(node -> List.of(new Actions.NodeRelease(
                             this,
                             node.getKey(),
                             node.getValue(),
-                            new Reopening("the job finds no other room", !isFirstTry(node.getValue())))));
+                            new Reopening(
+                                    "the job finds no other room",
+                                    closed.isOwn(node.getValue()) && !closed.isFirstTry(node.getValue())))));
         }
     },
 
@@ -74,15 +76,22 @@ enum TaintRule implements Rule<TaintRule.ClosedNodes, List<Actions.NodeRelease>>
 
         /** Returns the closed nodes that a pod without room might fit; none if no pod lacks room. */
         Stream<Map.Entry<String, BadNodeMark>> candidates() {
-            return marks().filter(node -> seen.lacksRoom() && (isOwn(node.getValue()) || sharesPool(node.getKey())));
+            return marks().filter(node ->
+                    seen.lacksRoom() && (isOwn(node.getValue()) || mayBorrow(node.getKey(), node.getValue())));
         }
 
         boolean isOwn(BadNodeMark mark) {
             return mark.group().equals(seen.spec().key());
         }
 
-        private boolean sharesPool(String node) {
+        boolean isFirstTry(BadNodeMark mark) {
+            return isOwn(mark) && mark.move().round() == 1 && mark.isFor(Ground.REPEATED_FAILURE);
+        }
+
+        /** Another job's node counts if only that job's failures speak against it, and it is in a pool of this job. */
+        private boolean mayBorrow(String node, BadNodeMark mark) {
             return seen.mayReplacePods()
+                    && mark.isFor(Ground.REPEATED_FAILURE)
                     && poolOf(node).stream().anyMatch(pool -> seen.livePods().stream()
                             .anyMatch(pod -> poolOf(pod.node()).equals(Optional.of(pool))));
         }
@@ -106,9 +115,5 @@ enum TaintRule implements Rule<TaintRule.ClosedNodes, List<Actions.NodeRelease>>
                                     last -> last.attempt().epoch() > mark.move().epoch()
                                             && !last.attempt().isOn(node));
         }
-    }
-
-    private static boolean isFirstTry(BadNodeMark mark) {
-        return mark.move().round() == 1 && mark.isFor(Ground.REPEATED_FAILURE);
     }
 }

@@ -25,6 +25,9 @@ final class SchedulingReader {
     /** The reasons with which containerd and CRI-O end a container that they could not start. */
     private static final Set<String> NOT_STARTED = Set.of("StartError", "ContainerCannotRun");
 
+    /** Only the runtime's message shows that the pod's memory limit is too low, or that its image lacks the command. */
+    private static final Set<String> OWN_FAULTS = Set.of("OOM", "exec: \"");
+
     private SchedulingReader() {}
 
     static Scheduling read(Pod pod) {
@@ -64,8 +67,7 @@ final class SchedulingReader {
         return Stream.concat(status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
                 .flatMap(container -> lastEnd(container).stream())
                 .filter(end -> NOT_STARTED.contains(requireNonNullElse(end.getReason(), "")))
-                // When the pod's own memory limit is too low for a start, the runtime says so only in its message.
-                .filter(end -> !requireNonNullElse(end.getMessage(), "").contains("OOM"))
+                .filter(end -> OWN_FAULTS.stream().noneMatch(requireNonNullElse(end.getMessage(), "")::contains))
                 .flatMap(end -> Optional.ofNullable(end.getFinishedAt()).flatMap(ContainersReader::instant).stream())
                 .findFirst();
     }
