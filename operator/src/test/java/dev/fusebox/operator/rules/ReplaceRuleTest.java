@@ -152,8 +152,8 @@ class ReplaceRuleTest {
 
     @Test
     void taintOfABadNodeKeepsTheNamespacesTheControlPlanesGuardAndTheCap() {
-        assertThat(obstacle(s -> badNode(s).heldAlive = 1)).isEmpty();
-        assertThat(obstacle(s -> badNode(s).heldAlive = 2)).isEqualTo("NodePacing");
+        assertThat(obstacle(s -> badNode(s).heldAlive = 2)).isEmpty();
+        assertThat(obstacle(s -> badNode(s).fitsQuota = false)).isEqualTo("NodePacing");
         assertThat(obstacle(s -> badNode(s).controlPlane = true)).isEqualTo("ControlPlaneNode");
         assertThat(obstacle(s -> badNode(s).unattended = Set.of())).isEqualTo("NodeActionsNotAllowed");
         assertThat(obstacle(s -> badNode(s).held())).isEqualTo("AlreadyCordoned");

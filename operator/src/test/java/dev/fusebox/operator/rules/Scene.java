@@ -49,6 +49,7 @@ final class Scene {
     int staleWithMembers = 1;
     int staleWithPods = 1;
     int heldAlive;
+    boolean fitsQuota = true;
     boolean hasWorkers = true;
     Set<String> namespaces = Set.of();
     Set<String> unattended = Set.of();
@@ -205,7 +206,7 @@ final class Scene {
         RepairSituation facts = situation();
         return new ReplacementSituation(
                 onNode,
-                true,
+                fitsQuota,
                 epoch,
                 removal.orElseThrow(),
                 facts.cluster(),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.NodeRecord;
 import dev.fusebox.operator.roster.NodeStanding;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -37,7 +38,7 @@ class NodeReaderTest {
                         false,
                         false,
                         "",
-                        NodeStanding.NONE,
+                        new NodeStanding(":", Set.of(), NodeRecord.EMPTY, true, NodeStanding.Avoidance.NONE),
                         Set.of("Ready=True"),
                         NodeFact.Closure.NONE));
     }

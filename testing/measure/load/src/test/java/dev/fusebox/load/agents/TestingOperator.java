@@ -18,6 +18,7 @@ import dev.fusebox.operator.roster.LabelRequirement;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.roster.Scheduling;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.Fate;
@@ -176,6 +177,7 @@ final class TestingOperator implements AutoCloseable {
                 Owner.NONE,
                 false,
                 false,
+                Scheduling.PLAIN,
                 List.of());
     }
 

@@ -1,0 +1,102 @@
+package dev.fusebox.operator.health.incident;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.operator.roster.TestingPod;
+import dev.fusebox.proto.v1.CommandFailure;
+import dev.fusebox.proto.v1.CommandFailure.Symptom;
+import dev.fusebox.proto.v1.ErrorTraits;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class LinkEndsTest {
+    private static final String UNNAMED = "";
+
+    private final EpochEvidence evidence = new EpochEvidence();
+
+    LinkEndsTest() {
+        List.of("a", "b", "c", "d").forEach(uid -> member(uid, "address-of-" + uid));
+    }
+
+    private void member(String uid, String address) {
+        evidence.add(new TestingPod(uid).address(address).fact(), true);
+    }
+
+    private void fails(String uid, Symptom symptom, String peerAddress, long atMillis) {
+        ErrorTraits traits =
+                ErrorTraits.newBuilder().setPeerAddress(peerAddress).build();
+        evidence.add(new CommandReport(
+                uid,
+                uid,
+                CommandFailure.getDefaultInstance(),
+                symptom,
+                TimeUnit.MILLISECONDS.toNanos(atMillis),
+                "",
+                traits));
+    }
+
+    private void loses(String uid, String peer, long atMillis) {
+        fails(uid, Symptom.LOST_PEER, peer.isEmpty() ? "" : "address-of-" + peer, atMillis);
+    }
+
+    @Test
+    void linkExplainsAFailureOnlyIfEveryCommandHasLostAPeer() {
+        assertThat(LinkEnds.explains(evidence)).isFalse();
+        loses("a", "b", 0);
+        assertThat(LinkEnds.explains(evidence)).isTrue();
+        fails("b", Symptom.RAISED, "", 0);
+        assertThat(LinkEnds.explains(evidence)).isFalse();
+    }
+
+    @Test
+    void oneConnectionPointsToBothOfItsEnds() {
+        loses("a", "b", 0);
+        loses("c", UNNAMED, 0);
+
+        assertThat(LinkEnds.of(evidence)).containsExactly("a", "b");
+    }
+
+    @Test
+    void severalConnectionsPointToThePodThatTheyShare() {
+        loses("a", "b", 0);
+        loses("b", "c", 1_999);
+
+        assertThat(LinkEnds.of(evidence)).containsExactly("b");
+    }
+
+    @Test
+    void connectionsWithoutACommonEndPointToNoPod() {
+        loses("a", "b", 0);
+        loses("c", "d", 0);
+
+        assertThat(LinkEnds.of(evidence)).isEmpty();
+    }
+
+    @Test
+    void errorsTwoSecondsAfterTheFirstDoNotCount() {
+        loses("a", "b", 2_000);
+        loses("c", "d", 0);
+
+        assertThat(LinkEnds.of(evidence)).containsExactly("c", "d");
+    }
+
+    @Test
+    void errorsWithoutAddressesPointToTheirPodsUnlessThereAreMoreThanTwo() {
+        loses("a", UNNAMED, 0);
+        loses("b", UNNAMED, 100);
+        assertThat(LinkEnds.of(evidence)).containsExactly("a", "b");
+
+        loses("c", UNNAMED, 200);
+        assertThat(LinkEnds.of(evidence)).isEmpty();
+    }
+
+    @Test
+    void addressOfSeveralPodsOrOfNoMemberNamesNoPeer() {
+        member("e", "address-of-d");
+        loses("a", "d", 0);
+        loses("b", "a-stranger", 0);
+
+        assertThat(LinkEnds.of(evidence)).containsExactly("a", "b");
+    }
+}
