@@ -3,6 +3,7 @@ package dev.fusebox.operator.health.recovery;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.proto.v1.RunAdvice;
+import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -59,6 +60,18 @@ record Answers(StoryJob job) {
                                 .stream();
                     case "failures in a row" ->
                         Stream.of(String.valueOf(job.state.attempts().streak()));
+                    case "failures without progress" ->
+                        Stream.of(String.valueOf(
+                                Stretch.of(job.state.attempts()).failures().size()));
+                    case "seconds without progress" ->
+                        Stream.of(
+                                String.valueOf(Stretch.of(job.state.attempts()).seconds()));
+                    case "withdrawn" ->
+                        actions
+                                .withdrawnSince()
+                                .map(since -> "the last "
+                                        + Duration.between(since, job.wall()).toSeconds() + " s")
+                                .stream();
                     case "records" ->
                         job.nodes.records.entrySet().stream()
                                 .filter(node -> !node.getValue().entries().isEmpty())

@@ -250,6 +250,7 @@ final class Sentences {
         onNodes("is reopened", job::reopen);
         onNodes("is tainted by a health checker", nodes.condemned::add);
         onNodes("has an unknown taint", nodes.withUnknownTaint::add);
+        onNodes("has opted out of repairs", nodes.excluded::add);
         onNodes("is added", nodes.names::add);
         onNodes("belongs to another pool", node -> nodes.pools.put(node, "other"));
         onNodes(
@@ -259,15 +260,20 @@ final class Sentences {
         onNodes(
                 "has had a crash of another job",
                 node -> nodes.note(node, job.wall(), NodeRecord.What.CRASH, "other/job"));
-        onNodes("is tainted for another job", node -> {
-            RemovalId id = new RemovalId(RemovalId.Kind.MOVE, 1, "0", 2);
-            nodes.tainted.put(node, new BadNodeMark("other/job", id, Ground.REPEATED_FAILURE.text(), job.wall()));
-        });
+        onNodes("is tainted for another job", node -> taintForAnotherJob(node, Ground.REPEATED_FAILURE));
+        onNodes(
+                "is tainted for another job's unhealthy device",
+                node -> taintForAnotherJob(node, Ground.UNHEALTHY_DEVICE));
         onNodes("is marked as shut down", nodes.poweredOff::add);
         onNodes(
                 "(?:stops renewing its Lease|stop renewing their Leases)",
                 node -> nodes.leases.put(node, Lease.EXPIRED));
         onNodes("has a Lease of unknown age", node -> nodes.leases.put(node, Lease.UNKNOWN));
+    }
+
+    private void taintForAnotherJob(String node, Ground ground) {
+        RemovalId id = new RemovalId(RemovalId.Kind.MOVE, 1, "0", 1);
+        job.nodes.tainted.put(node, new BadNodeMark("other/job", id, ground.text(), job.wall()));
     }
 
     private void aboutTheOperator() {

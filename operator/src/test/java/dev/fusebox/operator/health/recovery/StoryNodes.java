@@ -25,6 +25,7 @@ final class StoryNodes implements Nodes {
     final Set<String> names = new TreeSet<>(Set.of("w", "x", "y", "z"));
     final Set<String> cordoned = new HashSet<>();
     final Set<String> controlPlane = new HashSet<>();
+    final Set<String> excluded = new HashSet<>();
     final Set<String> withCondition = new HashSet<>();
     final Set<String> poweredOff = new HashSet<>();
     final Map<String, Lease> leases = new HashMap<>();
@@ -59,7 +60,7 @@ final class StoryNodes implements Nodes {
                         "",
                         lease(name).isStale() ? ConditionStatus.UNKNOWN : ConditionStatus.TRUE,
                         controlPlane.contains(name),
-                        false,
+                        excluded.contains(name),
                         false,
                         cordoned.contains(name),
                         tainted.containsKey(name),
