@@ -152,7 +152,9 @@ public final class Hub {
         return tick;
     }
 
-    /** Records when the tick of the last {@link #advance} ended. A long tick delays the next, to leave time for input. */
+    /**
+     * Records when the tick of the last {@link #advance} ended. A long tick delays the next, to leave time for input.
+     */
     public void tickEnded(Moment at) {
         long tookNanos = at.nanos() - now.nanos();
         loopLag.turned(tookNanos - TICK_NANOS, at.nanos());

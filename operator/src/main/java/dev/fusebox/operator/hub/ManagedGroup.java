@@ -188,7 +188,9 @@ final class ManagedGroup {
         return controller.recovery().repairs(planner.results(badNodes));
     }
 
-    /** Returns the members that are to send peer probes, for a repair or a replacement, by the UID of the probed pod. */
+    /**
+     * Returns the members that are to send peer probes, for a repair or a replacement, by the UID of the probed pod.
+     */
     Map<String, List<String>> probers() {
         Map<String, List<String>> all = new TreeMap<>(planner.probers());
         controller

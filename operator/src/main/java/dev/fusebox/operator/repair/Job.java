@@ -87,7 +87,8 @@ public sealed interface Job {
      * Stores a node's record, and gives the node the taint that makes it the scheduler's last choice, or removes that.
      *
      * @param node as the planner saw it; nothing is written if it has changed since
-     * @param avoidedFor the {@code namespace/name} of the group whose pod has left the node, if it shall have that taint
+     * @param avoidedFor the {@code namespace/name} of the group whose pod has left the node, if it shall have that
+     *     taint
      */
     record WriteRecord(NodeFact node, NodeRecord record, Optional<String> avoidedFor) implements Job {}
 

@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 
 /**
  * Keeps the {@linkplain NodeRecord records of nodes} up to date, and decides which nodes are avoided. An avoided node
- * has a PreferNoSchedule taint, so that the scheduler takes it last, because a pod has left it and it is not known to be
- * repaired.
+ * has a PreferNoSchedule taint, so that the scheduler takes it last, because a pod has left it and it is not known to
+ * be repaired.
  *
  * <p>Each review works out what all nodes should have, and returns a write for those that differ. Only the events that
  * are not yet written are kept here, so a new leader of the operator loses at most those. Not thread-safe.
@@ -30,7 +30,10 @@ import java.util.stream.Collectors;
 final class NodeRecords {
     private static final int MAX_EVENTS = 4_096;
 
-    /** A review reads all nodes. When it has found nothing to write, the next waits this long, unless an event comes or a node is reopened. */
+    /**
+     * A review reads all nodes. When it has found nothing to write, the next waits this long, unless an event comes or
+     * a node is reopened.
+     */
     private static final int REST_SECONDS = 5;
 
     /** The events that have yet to be written. */
@@ -143,7 +146,9 @@ final class NodeRecords {
 
     /**
      * Returns the nodes to avoid, each with the group whose pod has left it. When the quota is too small for all, those
-     * that were left last get it, because they are the least likely to be repaired. A closed node needs no such taint. A namespace without a grant may belong to another installation of Fusebox, so its nodes keep the taint, but get none.
+     * that were left last get it, because they are the least likely to be repaired. A closed node needs no such taint.
+     * A namespace without a grant may belong to another installation of Fusebox, so its nodes keep the taint, but get
+     * none.
      */
     private static Map<NodeFact, String> avoided(
             Map<NodeFact, NodeRecord> records, Collection<NodeFact> all, Grants grants) {

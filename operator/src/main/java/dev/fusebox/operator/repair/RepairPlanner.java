@@ -45,8 +45,8 @@ import java.util.function.Supplier;
  *
  * <p>The planner sends no requests. It proposes one {@link Job} (a task such as an eviction, not a Kubernetes Job) at a
  * time to the repair worker, and turns the result into events and status. Repairs come first, then the release of
- * nodes, then their records, and last the checks of the operator's own rights. Not thread-safe unless a method says so; time is an
- * argument.
+ * nodes, then their records, and last the checks of the operator's own rights. Not thread-safe unless a method says so;
+ * time is an argument.
  */
 public final class RepairPlanner {
     /**

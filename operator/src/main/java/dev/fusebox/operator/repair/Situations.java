@@ -67,7 +67,8 @@ final class Situations {
 
     /**
      * Adds the next action for a replacement that the recovery table has ordered. When the pod is to move to another
-     * node, the taint of its node comes first, so that the new pod does not land there. A node that another tool has closed needs none.
+     * node, the taint of its node comes first, so that the new pod does not land there. A node that another tool has
+     * closed needs none.
      */
     void addReplacement(Replacement order) {
         PodFact pod = cluster.facts().pod(order.pod().uid()).orElse(order.pod());

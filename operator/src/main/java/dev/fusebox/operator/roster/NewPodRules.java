@@ -9,7 +9,8 @@ package dev.fusebox.operator.roster;
  * @param hasSpareRestart whether the controller would recreate all pods, and could do so once more afterwards
  * @param delaySeconds how long the controller waits at least between this pod's end and the creation of its successor.
  *     While the workload lacks a pod, it is the delay of that pod instead. 0 if there is none, or it is unknown
- * @param sharesDelay whether each lost pod doubles that delay for all pods, which the workload's status shows only in part
+ * @param sharesDelay whether each lost pod doubles that delay for all pods, which the workload's status shows only in
+ *     part
  */
 public record NewPodRules(
         long evictionsLeft,

@@ -80,7 +80,7 @@ public record NodeRecord(String boot, List<Entry> entries) {
         all.sort(Comparator.comparing(Entry::at).reversed());
         if (all.size() > MAX_ENTRIES) {
             // The failures of a flaky node must not push out the entries on which its avoidance and back-off rest.
-            Optional<Entry> oldestFailure = all.subList(MAX_ENTRIES / 2, all.size()).reversed().stream()
+            Optional<Entry> oldestFailure = all.subList(2, all.size()).reversed().stream()
                     .filter(entry ->
                             !Set.of(What.LEFT, What.NO_ROOM, What.WORKED).contains(entry.what))
                     .findFirst();
@@ -128,7 +128,9 @@ public record NodeRecord(String boot, List<Entry> entries) {
                 entries.stream().filter(entry -> entry.what == What.UNREADY).count();
     }
 
-    /** Returns the entry of the last move away from the node, unless it was repaired or a job has worked there since. */
+    /**
+     * Returns the entry of the last move away from the node, unless it was repaired or a job has worked there since.
+     */
     public Optional<Entry> leftAndUnproved() {
         return ofThisBoot()
                 .filter(entry -> entry.what == What.LEFT || entry.what == What.WORKED)

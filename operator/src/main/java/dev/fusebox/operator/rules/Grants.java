@@ -34,7 +34,10 @@ public record Grants(
         this(nodeActionNamespaces, unattendedNamespaces, podActions, nodeActions, true);
     }
 
-    /** Returns whether the group needs the right to evict pods. {@code withFallback} counts restarts that become evictions. */
+    /**
+     * Returns whether the group needs the right to evict pods. {@code withFallback} counts restarts that become
+     * evictions.
+     */
     public static boolean needsEviction(GroupSpec spec, boolean withFallback) {
         RemediationPolicy policy = spec.remediation();
         return policy.podAction() == PodAction.EVICT

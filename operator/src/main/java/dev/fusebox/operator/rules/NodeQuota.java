@@ -6,8 +6,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * How many nodes of one pool Fusebox may close to new pods as bad, and how many it may make the scheduler's last choice.
- * A job can make any node look bad, so one namespace gets neither the whole pool nor the whole quota.
+ * How many nodes of one pool Fusebox may close to new pods as bad, and how many it may make the scheduler's last
+ * choice. A job can make any node look bad, so one namespace gets neither the whole pool nor the whole quota.
  *
  * @param poolSize the number of worker nodes with the same instance type and the same kinds of devices
  */

@@ -4,7 +4,9 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Why a repair is not made, in the order of the checks. The names are public; docs/reference/judgement.md lists them. */
+/**
+ * Why a repair is not made, in the order of the checks. The names are public; docs/reference/judgement.md lists them.
+ */
 public enum Reason {
     MODE_OBSERVE("the mode is Observe, so pods and nodes are left alone; set Enforce to repair them"),
     PAUSED("the group is paused; run kubectl fusebox resume to go on"),

@@ -55,7 +55,9 @@ public final class ReplaceRule {
     }
 
     /**
-     * Checks one of the two actions that move a pod to another node. The taint needs the administrator's permission, and must fit the {@link NodeQuota}. The eviction waits until the node is closed, because the new pod could otherwise land there again.
+     * Checks one of the two actions that move a pod to another node. The taint needs the administrator's permission,
+     * and must fit the {@link NodeQuota}. The eviction waits until the node is closed, because the new pod could
+     * otherwise land there again.
      */
     private static void checkMove(ReplacementSituation now, NodeFact node, Obstacles found) {
         Limits.Cluster cluster = now.cluster();

@@ -6,11 +6,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Withholds the replacements and new fields that a profile asks for, until administrator and operator are ready for them.
+ * Withholds the replacements and new fields that a profile asks for, until administrator and operator are ready for
+ * them.
  *
  * @param granted whether the chart's unattended.namespaces names the namespace
  * @param replicasKnowReplace whether all replicas of the operator know remediation.replace; empty if that is unknown
- * @param progressLimitIsKnown whether they and the definition know remediation.maxSecondsWithoutProgress; empty likewise
+ * @param progressLimitIsKnown whether they and the definition know remediation.maxSecondsWithoutProgress; empty
+ *     likewise
  */
 public record ProfileGate(
         boolean granted,

@@ -38,6 +38,9 @@ record PodManifest(SimGroup group, int host, OptionalInt index) {
             containers +=
                     ",'affinity':{'podAffinity':{'requiredDuringSchedulingIgnoredDuringExecution':[{'topologyKey':'pool'}]}}";
         }
+        if (hasLocalVolume()) {
+            containers += ",'volumes':[{'name':'data','persistentVolumeClaim':{'claimName':'" + volume() + "'}}]";
+        }
         String unschedulable = ",'conditions':[{'type':'PodScheduled','status':'False','reason':'Unschedulable'}]";
         return """
                 {'metadata':{'name':'%9$s','uid':'%1$s','namespace':'%2$s','labels':{'app':'%2$s'%6$s},
@@ -58,6 +61,27 @@ record PodManifest(SimGroup group, int host, OptionalInt index) {
                         name(),
                         node.isEmpty() ? unschedulable : "",
                         group.owner.apiVersion());
+    }
+
+    /** Stores the claim and the volume that tie the pod's index to that node, if its workload has such volumes. */
+    void bindVolume(ApiServer api, SimNode node) {
+        if (hasLocalVolume()) {
+            api.store(
+                    "/api/v1/namespaces/" + group.name + "/persistentvolumeclaims/" + volume(),
+                    "{'metadata':{'name':'%1$s'},'spec':{'volumeName':'%1$s'}}".formatted(volume()));
+            api.store("/api/v1/persistentvolumes/" + volume(), """
+                    {'metadata':{'name':'%s'},'spec':{'nodeAffinity':{'required':{'nodeSelectorTerms':
+                    [{'matchExpressions':[{'key':'kubernetes.io/hostname','operator':'In','values':['%s']}]}]}}}}
+                    """.formatted(volume(), node.name));
+        }
+    }
+
+    private boolean hasLocalVolume() {
+        return group.workload.filter(its -> its.scheduler.pinned).isPresent();
+    }
+
+    private String volume() {
+        return "data-" + index.orElseThrow();
     }
 
     private String indexLabel(int number) {

@@ -31,6 +31,7 @@ public final class ReplacementReferee {
     private final Spells<SimPod> unheard = new Spells<>(LOST_AGENT_SECONDS);
 
     private final Set<SimNode> refusing = new HashSet<>();
+    private int failedCommands;
 
     /** Has a pod once for each of its crashes. */
     private final List<SimPod> crashed = new ArrayList<>();
@@ -82,6 +83,7 @@ public final class ReplacementReferee {
     }
 
     void onCrash(SimPod pod, Crash how) {
+        failedCommands++;
         if (how.mayComeFromNode()) {
             crashed.add(pod);
         }
@@ -100,7 +102,7 @@ public final class ReplacementReferee {
         if (isLost(pod)) {
             evictedAsLost.add(pod);
         }
-        boolean leavesBadNode = hasEvidenceAgainst(pod.node) || (isClosedByOthers(pod.node) && crashed.size() > 1);
+        boolean leavesBadNode = hasEvidenceAgainst(pod.node) || (isClosedByOthers(pod.node) && failedCommands > 1);
         forbid(!evicted, "not evicted first", pod);
         forbid(!allowed.isRecent(group), "removed against the owner's wish", pod);
         if (lifeless.isRecent(pod)) {

@@ -105,6 +105,7 @@ public final class SimPod {
                 .<Application>map(job -> new SupervisedApplication(world, this, job))
                 .or(() -> group.bare.map(job -> new BareApplication(world, this, job)))
                 .orElseGet(() -> new PlainApplication(world, this));
+        manifest.bindVolume(world.api, node);
         world.api.store(path, manifest.json(node.name));
     }
 

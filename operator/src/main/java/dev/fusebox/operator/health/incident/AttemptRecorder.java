@@ -117,14 +117,17 @@ public final class AttemptRecorder {
                 failure.isPresent() ? Attempt.End.FAILED : Attempt.End.INTERRUPTED,
                 run,
                 new Attempt.Failure(
-                        failure.map(its -> its.traits().getFingerprint())
-                                .orElse(
-                                        incident.explanation.how() == FailureKind.CRASHED
-                                                ? Attempt.Failure.KILLED_CONTAINER
-                                                : 0),
+                        fingerprint(incident, failure),
                         error.map(CommandError::getExitCode).orElse(0),
                         incident.countedError.map(FirstErrors::carried)),
                 suspects.certain().map(Attempt.Suspect::of)));
+    }
+
+    private static int fingerprint(OpenIncident incident, Optional<ProgramFailure> failure) {
+        return failure.map(its -> its.requested() || incident.countedError.isPresent()
+                        ? its.traits().getFingerprint()
+                        : Attempt.Failure.NO_ANSWER)
+                .orElse(incident.explanation.how() == FailureKind.CRASHED ? Attempt.Failure.KILLED_CONTAINER : 0);
     }
 
     /**

@@ -68,8 +68,18 @@ public record Attempt(long epoch, Instant at, End end, Run run, Failure failure,
     public record Failure(int fingerprint, int exitCode, Optional<Integer> repeats) {
         public static final Failure NONE = new Failure(0, 0, Optional.empty());
 
-        /** The fingerprint of an interruption by the end of a whole container, as for lack of memory under cgroup v2. */
+        /**
+         * The fingerprint of an interruption by the end of a whole container, as for lack of memory under cgroup v2.
+         */
         public static final int KILLED_CONTAINER = 137;
+
+        /** The fingerprint of a hang or a failed check, which print no error. */
+        public static final int NO_ANSWER = 1;
+
+        /** Returns whether the program may have asked for the restart, because nothing shows an error. */
+        boolean mayBeRequested() {
+            return !isReportedByCommand() && fingerprint != NO_ANSWER && fingerprint != KILLED_CONTAINER;
+        }
 
         /** Returns false for a hang, a failed check, or a restart that the program has asked for. */
         boolean isReportedByCommand() {

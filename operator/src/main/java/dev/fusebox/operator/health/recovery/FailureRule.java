@@ -7,12 +7,13 @@ import dev.fusebox.operator.roster.WrappedCommand;
 import java.util.Optional;
 
 /**
- * Chooses between a restart and a hand-over when a job's program fails, as by a crash or a hang. Each constant is one rule
- * (row) of the {@link RecoveryTable}, and the first that matches wins. The {@link MoveRule rows that evict a pod} are asked
- * after the first row and before the others. A row is skipped if its remedy is {@linkplain JobFailure#barred barred}.
+ * Chooses between a restart and a hand-over when a job's program fails, as by a crash or a hang. Each constant is one
+ * rule (row) of the {@link RecoveryTable}, and the first that matches wins. The {@link MoveRule rows that evict a pod}
+ * are asked after the first row and before the others. A row is skipped if its remedy is {@linkplain JobFailure#barred
+ * barred}.
  *
- * <p>In a restart, the supervisor in each pod, {@code fusebox-run}, starts the command again in its container. When a job
- * is <em>handed over</em>, the commands exit, and the workload's controller acts as it would without Fusebox.
+ * <p>In a restart, the supervisor in each pod, {@code fusebox-run}, starts the command again in its container. When a
+ * job is <em>handed over</em>, the commands exit, and the workload's controller acts as it would without Fusebox.
  *
  * <p>A step is a training step that the program reports. A run has <em>got further</em> if it passed the highest step
  * so far or, without steps, does not look like a repetition of the last failure.
@@ -42,8 +43,8 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
      * the workers with it.
      *
      * <p>The row matches when {@link #NO_PROGRESS} would hand the job over again, and the program has never made a step
-     * or run for ten minutes. It does not match when the user has set a limit on restarts, or when a command can get its
-     * rank (its number in the job) only from Fusebox, and so cannot run without it.
+     * or run for ten minutes. It does not match when the user has set a limit on restarts, or when a command can get
+     * its rank (its number in the job) only from Fusebox, and so cannot run without it.
      */
     NEVER_STARTS_TOGETHER {
         @Override
@@ -86,7 +87,8 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     /**
      * When {@link #NO_PROGRESS} would hand the job over for the second time, and the workload declares the exit code
      * {@link HandOver#GIVEN_UP_CODE} fatal, the commands exit with that code. Otherwise a workload with retries for a
-     * year would spend them all on one bug. A limit of the user's keeps its own exit codes, and so does a program that may be saving work between its failures.
+     * year would spend them all on one bug. A limit of the user's keeps its own exit codes, and so does a program that
+     * may be saving work between its failures.
      */
     GIVEN_UP {
         @Override
@@ -120,9 +122,9 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
 
     /**
      * When the failures point to one pod that Fusebox does not evict, and the workload has retries to spare, the job is
-     * handed over, up to twice. Otherwise it would stay on a broken node, which it would have left without Fusebox. That
-     * happens at the second failure if the node is closed, so that the new pod lands on another, and the eviction was
-     * refused. It happens at the fifth if Fusebox may evict no pods at all.
+     * handed over, up to twice. Otherwise it would stay on a broken node, which it would have left without Fusebox.
+     * That happens at the second failure if the node is closed, so that the new pod lands on another, and the eviction
+     * was refused. It happens at the fifth if Fusebox may evict no pods at all.
      */
     POD_CANNOT_BE_EVICTED {
         @Override
@@ -226,9 +228,11 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     /** A controller may place the new pod on the same node, so it gets a second try. */
     private static final int TRIES_IN_NEW_PODS = 2;
 
-    /** Returns whether this end of a run counts as a failure, against which no move is being tried. */
+    /** Returns whether this end of a run is a failure that has reached no new step, and has led to no move. */
     static boolean isLasting(JobFailure failure) {
-        return failure.attempt().isFailure()
+        Attempt last = failure.attempt();
+        return last.isFailure()
+                && !(Stretch.hasStep(last) && failure.attempts().before(last).gotFurther(last))
                 && !failure.hasLedTo(Rung.ANOTHER_NODE)
                 && (!failure.requested() || failure.attempts().streak() >= Stretch.FAILURE_LIMIT);
     }

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 
 /**
  * The end of a job's attempt to run (epoch), with all that a {@link MoveRule} or a {@link FailureRule} needs to choose
- * the remedy. It exists only once the commands in all pods have ended, because until then their reports can change which
- * pod is the cause.
+ * the remedy. It exists only once the commands in all pods have ended, because until then their reports can change
+ * which pod is the cause.
  *
  * @param attempts the job's record, which ends with {@code attempt}
  * @param pods the job's live pods
@@ -89,6 +89,11 @@ public record JobFailure(
         return pods.filter(seen.commands()::isSupervised)
                 .flatMap(pod -> Site.of(pod, seen, state).stream())
                 .toList();
+    }
+
+    /** A suspect's controller may have deleted it already, and its node must still be closed to its successor. */
+    Stream<Site> membersAndSuspects() {
+        return Stream.concat(members.stream(), suspects.stream());
     }
 
     Stretch stretch() {

@@ -14,19 +14,22 @@ import java.util.stream.Stream;
  * {@link RecoveryTable}, and the first that matches wins. Evidence from outside the job comes first, and holds whatever
  * has ended the job's attempt to run. When it concerns several pods, they leave one after the other.
  *
- * <p>A pod <em>moves</em> by an eviction from a node that is closed to new pods. Fusebox taints the node for that, unless
- * another tool has closed it. A row is skipped if its remedy is {@linkplain JobFailure#barred barred}, or if the pod
- * {@linkplain Site#canLeave cannot leave}.
+ * <p>A pod <em>moves</em> by an eviction from a node that is closed to new pods. Fusebox taints the node for that,
+ * unless another tool has closed it. A row is skipped if its remedy is {@linkplain JobFailure#barred barred}, or if the
+ * pod {@linkplain Site#canLeave cannot leave}.
  */
 enum MoveRule implements Rule<JobFailure, Remedy> {
-    /** When the kubelet reports a pod's device as unhealthy, the pod moves. Otherwise the job would fail on it again. */
+    /**
+     * When the kubelet reports a pod's device as unhealthy, the pod moves. Otherwise the job would fail on it again.
+     */
     UNHEALTHY_DEVICE {
         @Override
         public Optional<Remedy> match(JobFailure failure) {
             return move(
-                    failure, Ground.UNHEALTHY_DEVICE, failure.members().stream().filter(site -> site.pod()
-                            .containers()
-                            .unhealthyDevice()));
+                    failure,
+                    Ground.UNHEALTHY_DEVICE,
+                    failure.membersAndSuspects()
+                            .filter(site -> site.pod().containers().unhealthyDevice()));
         }
     },
 
@@ -38,7 +41,7 @@ enum MoveRule implements Rule<JobFailure, Remedy> {
         @Override
         public Optional<Remedy> match(JobFailure failure) {
             return move(
-                    failure, Ground.NODE_CONDITION, failure.members().stream().filter(site -> failure.policy()
+                    failure, Ground.NODE_CONDITION, failure.membersAndSuspects().filter(site -> failure.policy()
                             .namesFaultOf(site.node())));
         }
     },
@@ -76,10 +79,10 @@ enum MoveRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
-     * When the job fails again without progress, a pod leaves a node that is cordoned or has an unknown taint, whichever
-     * pod failed first. Otherwise a hang or a dead link would keep the job on a node that was closed for that very
-     * fault. One failure is not enough, because a node may be cordoned only to empty it, and Fusebox cannot reopen it
-     * if the pod finds no other.
+     * When the job fails again without progress, a pod leaves a node that is cordoned or has an unknown taint,
+     * whichever pod failed first. Otherwise a hang or a dead link would keep the job on a node that was closed for that
+     * very fault. One failure is not enough, because a node may be cordoned only to empty it, and Fusebox cannot reopen
+     * it if the pod finds no other.
      */
     CLOSED_NODE {
         @Override

@@ -29,8 +29,8 @@ import java.util.stream.Stream;
  * <ol> <li>{@link ObstacleRule}: can the group begin an epoch at all? <li>{@link LostPodRule}: does the job wait for a
  * pod that will not come back? <li>{@link StuckJobRule}: has an earlier restart or replacement left the job stuck?
  * <li>{@link WaitRule}: have the commands waited too long for their restart? <li>{@link MoveRule}: if they have not,
- * must a pod leave its node? <li>{@link FailureRule}: what else does the program's last failure call for? <li>{@link TaintRule}: should the taint be lifted from a node that a
- * pod was moved away from? </ol>
+ * must a pod leave its node? <li>{@link FailureRule}: what else does the program's last failure call for?
+ * <li>{@link TaintRule}: should the taint be lifted from a node that a pod was moved away from? </ol>
  *
  * <p>If no row matches, the commands restart as soon as enough pods are ready. The table never shortens the wait for
  * the last epoch's commands to end, so no row can make an old and a new command run side by side. Pods are replaced
@@ -126,8 +126,8 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
     }
 
     /**
-     * Returns whether a pod without room will get a node that Fusebox has closed. A pod that must be near its peers does
-     * not wait for that, because a hand-over may find room for all of them.
+     * Returns whether a pod without room will get a node that Fusebox has closed. A pod that must be near its peers
+     * does not wait for that, because a hand-over may find room for all of them.
      */
     private static boolean awaitsReopening(TaintRule.ClosedNodes closed) {
         return closed.candidates().findAny().isPresent()
@@ -191,8 +191,9 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
     }
 
     /**
-     * Takes the remedy from {@link WaitRule} or, if none of its rows matches, from the rows for the failure. When a hand-over begins, the clock
-     * of the wait for a restart is reset. When the commands have run again, the count of hand-overs is reset too.
+     * Takes the remedy from {@link WaitRule} or, if none of its rows matches, from the rows for the failure. When a
+     * hand-over begins, the clock of the wait for a restart is reset. When the commands have run again, the count of
+     * hand-overs is reset too.
      */
     private Response respond(
             RecoveryState state,

@@ -30,7 +30,9 @@ record RefusedPods(List<PodFact> pods) {
                 .toList());
     }
 
-    /** Adds a few of the pods to the job's record of attempts, so that refusals on several nodes show a wrong template. */
+    /**
+     * Adds a few of the pods to the job's record of attempts, so that refusals on several nodes show a wrong template.
+     */
     Attempts addTo(Attempts attempts, long epoch) {
         Attempts all = attempts;
         for (PodFact pod : pods.subList(0, Math.min(pods.size(), Stretch.NODES_FOR_PROGRAM))) {

@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Follows a job's wait for a node with room, while Fusebox keeps nodes closed as bad. The {@link TaintRule rules} reopen
- * these nodes one at a time, each after its own wait.
+ * Follows a job's wait for a node with room, while Fusebox keeps nodes closed as bad. The {@link TaintRule rules}
+ * reopen these nodes one at a time, each after its own wait.
  *
  * @param waited runs from when a pod has fitted no node, until the job runs or a node is reopened
  * @param closed the nodes that Fusebox keeps closed

@@ -61,18 +61,18 @@ record Stretch(List<Attempts.Entry> runs) {
         return likely && attempts.before(attempt).gotFurther(attempt);
     }
 
-    private static boolean hasStep(Attempt attempt) {
+    static boolean hasStep(Attempt attempt) {
         return attempt.run().step().isPresent() && !attempt.run().newStage();
     }
 
     /**
-     * Returns the failures, oldest first. The record does not tell a hang from a restart that the program has asked
-     * for, so these count only if they are like the newest run's end.
+     * Returns the failures, oldest first. Restarts that the program has asked for count only if they are like the
+     * newest run's end.
      */
     List<Attempt> failures() {
         return attempts()
                 .filter(Attempt::isFailure)
-                .filter(one -> one.failure().isReportedByCommand()
+                .filter(one -> !one.failure().mayBeRequested()
                         || one.hasSameErrorAs(runs.getLast().attempt()))
                 .toList();
     }
@@ -82,7 +82,10 @@ record Stretch(List<Attempts.Entry> runs) {
         return failures().size() >= FAILURE_LIMIT;
     }
 
-    /** Returns whether the newest run may have saved work although it does not count so: it was not short, and had no steps. */
+    /**
+     * Returns whether the newest run may have saved work although it does not count so: it was not short, and had no
+     * steps.
+     */
     boolean mayHideProgress() {
         Attempt last = runs.getLast().attempt();
         return !hasStep(last) && last.run().seconds() > SHORT_RUN_SECONDS;
@@ -104,8 +107,12 @@ record Stretch(List<Attempts.Entry> runs) {
 
     /** Returns whether one error has come from so many nodes that the program must be its cause. */
     boolean pointsToProgram() {
-        List<Attempt> suspected =
-                attempts().filter(one -> one.suspect().isPresent()).toList();
+        // Until a remedy has followed a run, late reports can change its suspect.
+        List<Attempt> suspected = runs.stream()
+                .filter(entry -> entry.next().isPresent())
+                .map(Attempts.Entry::attempt)
+                .filter(one -> one.suspect().isPresent())
+                .toList();
         return suspected.stream()
                 .anyMatch(
                         one -> Attempt.countNodes(suspected.stream().filter(one::hasSameErrorAs)) >= NODES_FOR_PROGRAM);

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Orders stronger remedies for a job that a restart or a new pod on the same node does not get going again. Each constant is one
- * rule (row) of the {@link RecoveryTable}, and all that match apply.
+ * Orders stronger remedies for a job that a restart or a new pod on the same node does not get going again. Each
+ * constant is one rule (row) of the {@link RecoveryTable}, and all that match apply.
  */
 enum StuckJobRule implements Rule<StuckJobRule.Job, List<Replacement>> {
     /**

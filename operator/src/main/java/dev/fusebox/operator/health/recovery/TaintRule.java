@@ -111,9 +111,9 @@ enum TaintRule implements Rule<TaintRule.ClosedNodes, List<Actions.NodeRelease>>
                     && !mark.since().isBefore(patience.stretch().since())
                     && attempts.runs()
                             .limit(1)
-                            .anyMatch(
-                                    last -> last.attempt().epoch() > mark.move().epoch()
-                                            && !last.attempt().isOn(node));
+                            .anyMatch(last -> last.next().isPresent()
+                                    && last.attempt().epoch() > mark.move().epoch()
+                                    && !last.attempt().isOn(node));
         }
     }
 }

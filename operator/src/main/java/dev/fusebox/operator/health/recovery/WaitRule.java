@@ -18,8 +18,8 @@ import java.util.Optional;
 enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
     /**
      * When a Job's back-off would keep a missing pod away for over a minute, and the controller has restarts to spare,
-     * the job is handed over at once. Otherwise each eviction would cost twice as much as the last, while new Jobs begin
-     * without a back-off.
+     * the job is handed over at once. Otherwise each eviction would cost twice as much as the last, while new Jobs
+     * begin without a back-off.
      */
     CONTROLLER_DELAYS {
         @Override

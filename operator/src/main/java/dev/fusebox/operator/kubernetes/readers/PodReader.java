@@ -108,8 +108,8 @@ public final class PodReader {
     }
 
     /**
-     * Returns whether only the agent's readiness probe fails. That repeats the members' own verdict, so it must not count
-     * as the independent evidence that a repair needs.
+     * Returns whether only the agent's readiness probe fails. That repeats the members' own verdict, so it must not
+     * count as the independent evidence that a repair needs.
      */
     private static boolean isUnreadyOnlyForItsGroup(PodStatus status) {
         List<ContainerStatus> unready = Stream.concat(

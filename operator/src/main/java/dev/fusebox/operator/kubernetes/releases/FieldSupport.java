@@ -10,7 +10,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
-/** Tells whether a created group may get a field of the spec that an earlier release lacks. It reads the replicas in the client's own namespace. Its clock gives monotonic nanoseconds. Not thread-safe. */
+/**
+ * Tells whether a created group may get a field of the spec that an earlier release lacks. It reads the replicas in the
+ * client's own namespace. Its clock gives monotonic nanoseconds. Not thread-safe.
+ */
 public final class FieldSupport {
     private static final long VALID_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -36,7 +39,10 @@ public final class FieldSupport {
                 client, clock, Release.of("spec.remediation.replace").orElseThrow(), () -> false);
     }
 
-    /** Returns the reader for remediation.maxSecondsWithoutProgress. A replica also starts under a definition without it. */
+    /**
+     * Returns the reader for remediation.maxSecondsWithoutProgress. A replica also starts under a definition without
+     * it.
+     */
     public static FieldSupport ofProgressLimit(KubernetesClient client, LongSupplier clock) {
         return new FieldSupport(
                 client, clock, Release.V0_6, () -> lacks(client, "spec.remediation.maxSecondsWithoutProgress"));

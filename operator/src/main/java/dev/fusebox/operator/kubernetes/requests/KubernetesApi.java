@@ -150,8 +150,8 @@ public final class KubernetesApi {
 
     /**
      * Deletes a terminating pod without waiting for its kubelet, if it still has that UID and version. A pod that a
-     * finalizer keeps is then marked as failed by a disruption, because a Job may replace it only in that phase. In this
-     * order, an interrupted attempt leaves a pod that still calls for the repair.
+     * finalizer keeps is then marked as failed by a disruption, because a Job may replace it only in that phase. In
+     * this order, an interrupted attempt leaves a pod that still calls for the repair.
      */
     public Answer forceDelete(String ns, String pod, String uid, String resourceVersion) {
         String path = "/api/v1/namespaces/" + ns + "/pods/" + pod;

@@ -34,7 +34,8 @@ public final class NodeCleanup {
     /**
      * Creates a cleanup without running it.
      *
-     * @param namespaces those that the release has watched, or empty for all. Other namespaces belong to other releases.
+     * @param namespaces those that the release has watched, or empty for all. Other namespaces belong to other
+     *     releases.
      */
     public NodeCleanup(ApiRequests requests, Set<String> namespaces) {
         this.requests = requests;
