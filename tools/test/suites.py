@@ -93,7 +93,7 @@ _SUITES = [
     Suite("build-releases", BUILD_RELEASES, frozenset(AGENT | HISTORY), has_tests=False),
     Suite("build-controllers", f"{BUILD_CLUSTER} --controllers all", frozenset(CLUSTER), has_tests=False),
     Suite("downloads", f"{DOWNLOADS}; {ENVIRONMENTS}", frozenset(AGENT | NODE | {"micromamba"}), has_tests=False),
-    junit("long-modules", "core operator", set(), suffix="Test"),
+    junit("long-modules", "core agent operator", set(), suffix="Test"),
     in_idle_time(junit("long-seeds", "lab lab/world", set(), suffix="Test")),
     go("long-fusebox-run", "run", AGENT, "-run=BesideBusyLoops ./cmd/fusebox-run -long"),
     pytest("long-browser", testing(PAGES), BROWSER),
