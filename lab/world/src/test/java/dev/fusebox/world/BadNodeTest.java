@@ -17,31 +17,28 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An unattended job leaves a node on which two successive pods have failed, or that other evidence accuses. */
+/** An unattended job leaves a node on which it has failed twice, or that other evidence accuses. */
 class BadNodeTest extends UnattendedScenario {
-    private static final String[] MOVED = {"evicted m0", "held n0", "evicted m3"};
+    private static final String[] MOVED = {"held n0", "evicted m0"};
 
     @ParameterizedTest
     @EnumSource
-    void jobRunsElsewhereAfterAtMostThreeCrashesOnOneNode(SimOwner owner) {
+    void jobRunsElsewhereAfterTwoCrashesOnOneNode(SimOwner owner) {
         start(new UnattendedJob.Shape(owner, 3, 1, 3, 30, true, false), 6);
         inject(LastingFault.BAD_NODE, 0);
 
         expectRecoveryWithin(120);
         expectForced();
-        // A ReplicaSet's new pod comes while the old one still has the room.
-        boolean returned = owner != SimOwner.REPLICA_SET;
-        assertThat(job.referee.crashesOn(node(0))).as(world::timeline).isEqualTo(returned ? 3 : 2);
-        assertThat(node(0).taints().map(taint -> taint.path("effect").asText()))
-                .isEqualTo(returned ? List.of("NoSchedule") : List.of());
-        assertThat(world.operators.events.contains("NodeCordoned")).isEqualTo(returned);
+        assertThat(job.referee.crashesOn(node(0))).as(world::timeline).isEqualTo(2);
+        assertThat(node(0).taints().map(taint -> taint.path("effect").asText())).containsExactly("NoSchedule");
+        assertThat(world.operators.events.contains("NodeCordoned")).isTrue();
     }
 
     @ParameterizedTest
     @CsvSource({"true, EXCEPTION", "false, EXCEPTION", "true, EXIT"})
-    void threeCrashesSufficeIfPodsShareTheNode(boolean together, Crash how) {
+    void twoCrashesSufficeIfPodsShareTheNode(boolean together, Crash how) {
         start(new UnattendedJob.Shape(SimOwner.JOB_SET, 4, 2, 4, 30, false, false), 6);
-        for (int index : List.of(0, 1, 1)) {
+        for (int index : List.of(0, 1)) {
             world.run(5);
             job.crash(pod(index), how);
             if (together) {
@@ -82,30 +79,30 @@ class BadNodeTest extends UnattendedScenario {
         leader().crash();
 
         expectRecoveryWithin(180);
-        expectAfter(0, MOVED);
+        // The first crash has not reached the node's record, so the second brings only a new pod.
+        expectAfter(0, "evicted m0", "held n0", "evicted m3");
     }
 
     @Test
-    void nodeWithTheSameCrashEveryTwoHoursIsLeftAtTheThirdAlsoUnderNewLeaders() {
+    void nodeIsLeftAtASecondCrashTwoHoursLaterAlsoUnderANewLeader() {
         start();
-        world.operators.busy = true;
         crash(0, Crash.EXCEPTION);
-        for (int time = 0; time < 2; time++) {
-            leader().crash();
-            world.run(2 * HOUR);
-            crash(0, Crash.EXCEPTION);
-        }
+        // A leader that ends within a second of a failure has not yet written it into the node's record.
+        world.run(5);
+        leader().crash();
+        idle(2 * HOUR);
+        crash(0, Crash.EXCEPTION);
 
         expectAfter(0, MOVED);
     }
 
     @Test
-    void twoUnrelatedCrashesMoveNothing() {
+    void twoCrashesOnOneNodeMoveThePodAlsoIfTheirErrorsDiffer() {
         start();
         crash(0, Crash.STORAGE);
         crash(0, Crash.EXCEPTION);
 
-        expectAfter(30);
+        expectAfter(30, MOVED);
     }
 
     @Test
@@ -120,12 +117,22 @@ class BadNodeTest extends UnattendedScenario {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"OUT_OF_MEMORY", "OUT_OF_GPU_MEMORY", "LOST_PEER"})
-    void runningOutOfMemoryOrLosingAPeerDoesNotCount(Crash how) {
+    @EnumSource(names = {"OUT_OF_MEMORY", "OUT_OF_GPU_MEMORY"})
+    void runningOutOfMemoryDoesNotCount(Crash how) {
         start();
         IntStream.range(0, 3).forEach(time -> crash(0, how));
 
         expectAfter(30);
+    }
+
+    @Test
+    void podThatAloneLosesItsPeersTwiceLeavesItsNode() {
+        start();
+        crash(0, Crash.REMOTE_ERROR);
+        expectAfter(0);
+
+        crash(0, Crash.REMOTE_ERROR);
+        expectAfter(0, MOVED);
     }
 
     @Test
@@ -144,7 +151,7 @@ class BadNodeTest extends UnattendedScenario {
     void podStaysOnANodeThatMustNotBeTainted(String patch) {
         start();
         world.api.merge(node(0).path, patch);
-        crashThreeTimes(0);
+        crashTwice(0);
 
         expectNodes();
     }
@@ -153,7 +160,7 @@ class BadNodeTest extends UnattendedScenario {
     void podThatHasOptedOutStays() {
         start();
         world.api.merge(pod(0).path, OPT_OUT);
-        crashThreeTimes(0);
+        crashTwice(0);
 
         expectAfter(30);
     }
@@ -163,7 +170,7 @@ class BadNodeTest extends UnattendedScenario {
     void jobRestartsInPlaceWhileItsOwnerForbidsActions(String wish) {
         start();
         job.group.editRemediation(wish);
-        crashThreeTimes(0);
+        crashTwice(0);
 
         expectAfter(30);
     }
@@ -172,7 +179,7 @@ class BadNodeTest extends UnattendedScenario {
     void jobRestartsInPlaceIfTheTaintIsRefused() {
         start();
         world.api.failingWebhooks.add(node(0).path);
-        crashThreeTimes(0);
+        crashTwice(0);
 
         expectAfter(30, "evicted m0");
     }
@@ -181,7 +188,7 @@ class BadNodeTest extends UnattendedScenario {
     void jobRestartsInPlaceIfADisruptionBudgetRefusesTheMoveAndIsNotMovedLater() {
         start();
         job.group.setEvictionsRefused(true);
-        crashThreeTimes(0);
+        crashTwice(0);
         job.group.setEvictionsRefused(false);
         world.run(120);
 
@@ -191,53 +198,47 @@ class BadNodeTest extends UnattendedScenario {
     @Test
     void liveNodeIsNotTaintedForANamespaceThatTheAdministratorHasNotNamed() {
         start(UnattendedJob.Shape.of(SimOwner.JOB, 3), 6, Grants.DEFAULT);
-        crashThreeTimes(0);
+        crashTwice(0);
 
         expectAfter(30, "evicted m0");
     }
 
     @Test
-    void secondNodeIsNotTaintedBeyondTheCapOfTheCluster() {
+    void nodeIsReleasedOnlyWhenTheSameErrorHasComeFromThreeNodes() {
         start();
-        crashThreeTimes(0);
-        IntStream.range(0, 3).forEach(time -> crash(1, Crash.SEGFAULT));
-
-        expectNodes("held n0");
-    }
-
-    @Test
-    void nodeIsReleasedIfAnotherRankFailsAsSoonAndInTheSameWay() {
-        start();
-        crashThreeTimes(0);
+        crashTwice(0);
         crash(1, Crash.EXCEPTION);
         world.run(30);
+        expectNodes("held n0");
 
+        crash(2, Crash.EXCEPTION);
+        world.run(30);
         expectNodes("held n0", "released n0");
     }
 
     @ParameterizedTest
     @EnumSource(names = "REPLICA_SET", mode = EnumSource.Mode.EXCLUDE)
-    void bugInOneRankTaintsOneNodeAndReleasesIt(SimOwner owner) {
+    void bugInOneRankTaintsTwoNodesAndLeavesNoTraceOnThem(SimOwner owner) {
         start(UnattendedJob.Shape.of(owner, 3), 6);
         job.alwaysCrash(pod -> pod.index() == 0, Crash.EXCEPTION);
 
         world.run(180);
-        expectNodes("held n0", "released n0");
+        expectTwoNodesTakenAndGivenBack();
     }
 
     @Test
-    void bugInAllRanksTaintsAtMostOneNodeAndReleasesIt() {
+    void bugInAllRanksTaintsAtMostTwoNodesAndReleasesThem() {
         start(UnattendedJob.Shape.of(SimOwner.JOB_SET, 3), 20);
         job.job.endsAtFailure = true;
         job.alwaysCrash(pod -> true, Crash.EXCEPTION);
 
         await(() -> job.group.replicas == 0, 900);
         await(() -> world.nodes.stream().noneMatch(SimNode::isHeld), 700);
-        assertThat(actions("held")).as(world::timeline).hasSizeLessThanOrEqualTo(1);
+        assertThat(actions("held")).as(world::timeline).hasSizeLessThanOrEqualTo(2);
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"EXCEPTION", "EXIT"})
+    @EnumSource(names = {"EXCEPTION", "EXIT", "LOST_PEER"})
     void sameFailureInAllRanksAtOnceMovesNothing(Crash how) {
         start();
         for (int time = 0; time < 3; time++) {
@@ -249,34 +250,58 @@ class BadNodeTest extends UnattendedScenario {
     }
 
     @Test
-    void rankWhoseFailureFollowedItTaintsNoOtherNodeAlsoUnderANewLeader() {
+    void rankWhoseFailureFollowedItTaintsNoThirdNodeAlsoUnderANewLeader() {
         start();
         job.alwaysCrash(pod -> pod.index() == 0, Crash.EXCEPTION);
         await(() -> actions("evicted").size() == 2, 90);
         leader().crash();
         world.run(600);
 
-        expectNodes("held n0", "released n0");
+        expectTwoNodesTakenAndGivenBack();
     }
 
     @Test
-    void nodeIsReleasedAfterAMinuteWithoutOtherRoomAndLeftAgainAtTheNextCrash() {
+    void nodeWithoutASpareIsReopenedSoonThenAfterTenMinutesAndThenIsNotLeft() {
         start(UnattendedJob.Shape.of(SimOwner.JOB_SET, 3), 3);
-        crash(0, Crash.EXCEPTION);
-        crash(0, Crash.EXCEPTION);
-        job.crash(pod(0), Crash.EXCEPTION);
+        world.operators.busy = true;
+        crashTwice(0);
+        expectNodes("held n0", "released n0");
 
-        expectAfter(60, MOVED);
-        expectRecoveryWithin(40);
+        world.run(5);
         job.crash(pod(0), Crash.EXCEPTION);
-        world.run(10);
+        world.run(600);
         expectNodes("held n0", "released n0", "held n0");
+        expectRecoveryWithin(60);
+
+        crash(0, Crash.EXCEPTION);
+        expectAfter(30, "held n0", "evicted m0", "released n0", "held n0", "evicted m3", "released n0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void rebootReopensAndClearsANodeThatIsClosedOrAvoided(boolean closed) {
+        start();
+        node(0).reportNewBoot();
+        crashTwice(0);
+        idle(closed ? 60 : HOUR + 180);
+        assertThat(node(0).taints().map(taint -> taint.path("effect").asText()))
+                .as(world::timeline)
+                .containsExactly(closed ? "NoSchedule" : "PreferNoSchedule");
+
+        node(0).reportNewBoot();
+        await(() -> node(0).taints().findAny().isEmpty(), 30);
+        pod(1).evict();
+        expectRecoveryWithin(60);
+        assertThat(pod(1).node).as(world::timeline).isSameAs(node(0));
+
+        crash(1, Crash.EXCEPTION);
+        expectAfter(30, "held n0", "evicted m0", "released n0");
     }
 
     @Test
     void personReleasesABadNodeByRemovingItsTaint() {
         start();
-        crashThreeTimes(0);
+        crashTwice(0);
         world.api.merge(node(0).path, "{'spec':{'taints':null}}");
         world.run(60);
 
@@ -296,7 +321,11 @@ class BadNodeTest extends UnattendedScenario {
         }
         world.run(120);
 
+        // The node is now the last choice, so the next pod lands there only while the others are taken.
+        job.workload.scheduler.taken.addAll(world.nodes.subList(4, 6));
         inject(LastingFault.NODE_LOST, 1);
+        await(() -> !node(0).pods().isEmpty(), 120);
+        job.workload.scheduler.taken.clear();
         assertThat(secondsHeld(leaderChanges)).as(world::timeline).isGreaterThan(1.5 * HOUR);
         assertThat(job.works()).as(world::timeline).isTrue();
     }
@@ -314,6 +343,18 @@ class BadNodeTest extends UnattendedScenario {
         return world.now() - from;
     }
 
+    private void idle(int seconds) {
+        new IdleTime(world, job::works).runUntil(() -> false, seconds, skipped -> {});
+    }
+
+    private void expectTwoNodesTakenAndGivenBack() {
+        assertThat(actions("held")).as(world::timeline).hasSize(2);
+        assertThat(world.nodes)
+                .as(world::timeline)
+                .allMatch(node -> node.taints().findAny().isEmpty()
+                        && node.history().getLast().isEmpty());
+    }
+
     private void expectNodes(String... actions) {
         assertThat(world.referee.actions())
                 .as(world::timeline)
@@ -321,8 +362,8 @@ class BadNodeTest extends UnattendedScenario {
                 .containsExactly(actions);
     }
 
-    private void crashThreeTimes(int index) {
-        IntStream.range(0, 3).forEach(time -> crash(index, Crash.EXCEPTION));
+    private void crashTwice(int index) {
+        IntStream.range(0, 2).forEach(time -> crash(index, Crash.EXCEPTION));
     }
 
     private void crash(int index, Crash how) {

@@ -15,7 +15,6 @@ import dev.fusebox.world.cluster.UnattendedJob;
 import dev.fusebox.world.cluster.World;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
@@ -24,12 +23,6 @@ import org.junit.jupiter.api.Test;
 
 /** The sample JobSet with two pods, on four of six nodes. Each story prints its figures, for comparison with a real cluster. */
 class FaultsInARowTest {
-    private static final ExpectedFailures<String> EXPECTED = new ExpectedFailures<>(Map.of(
-            "second bad node", KnownFault.BROKEN_SPARE,
-            "lost GPU", KnownFault.NODE_STARTS_NO_POD,
-            "twelve faults", KnownFault.THREE_RESTARTS,
-            "five evictions", KnownFault.JOB_BACKOFF));
-
     /** The job trains again when it has made this many steps. */
     private static final int STEPS = 8;
 
@@ -47,7 +40,7 @@ class FaultsInARowTest {
                 world,
                 new UnattendedJob.Shape(SimOwner.JOB_SET, 2, 1, 2, 10, false, false),
                 "unattended",
-                new FailurePolicy(false, 0, true, true, 3));
+                FailurePolicy.RECOMMENDED_JOB_SET);
         job.workload.scheduler.taken.addAll(world.nodes.subList(4, 6));
         job.job.saveSeconds = OptionalDouble.of(0.1);
         job.run(program);
@@ -71,17 +64,19 @@ class FaultsInARowTest {
         idle.runUntil(() -> !first.isHeld(), 2 * UnattendedScenario.HOUR, program::skip);
 
         job.workload.pod(1).node.defects.add(NodeDefect.GPU_RAISES);
-        EXPECTED.judge("second bad node", trainsAfter("a second bad node"));
+        assertThat(trainsAfter("a second bad node")).as(world::timeline).isTrue();
     }
 
     @Test
     void jobLeavesANodeThatStartsNoPod() {
         job.workload.pod(1).node.defects.add(NodeDefect.GPU_LOST);
-        EXPECTED.judge("lost GPU", trainsAfter("a lost GPU"));
+        assertThat(trainsAfter("a lost GPU")).as(world::timeline).isTrue();
     }
 
     @Test
-    void jobSurvivesTwelveFaultsThatPass() {
+    void jobThatHasWorkedSurvivesTwelveFaultsThatPass() {
+        // No later run reaches a checkpoint, which ends a job that has never run for ten minutes.
+        idle.runUntil(() -> false, 660, program::skip);
         int survived = 0;
         for (String kind : "crash evict evict crash evict evict evict kill crash kill kill kill".split(" ", -1)) {
             SimPod pod = job.workload.pod(kind.equals("evict") ? 1 : survived % 2);
@@ -90,12 +85,11 @@ class FaultsInARowTest {
                 case "evict" -> pod.evict();
                 default -> pod.killForMemory();
             }
-            if (!trainsAfter("fault " + (survived + 1) + ", " + kind)) {
-                break;
-            }
+            assertThat(trainsAfter("fault " + (survived + 1) + ", " + kind))
+                    .as(world::timeline)
+                    .isTrue();
             survived++;
         }
-        EXPECTED.judge("twelve faults", survived == 12);
     }
 
     @Test
@@ -111,7 +105,8 @@ class FaultsInARowTest {
                     .as(world::timeline)
                     .isTrue();
         }
-        EXPECTED.judge("five evictions", waits.getLast() < waits.getFirst() + 30 && job.workload.restarts() == 0);
+        assertThat(waits.getLast()).isLessThan(waits.getFirst() + 30);
+        assertThat(job.workload.restarts()).isZero();
     }
 
     /** Runs until a new run trains or the JobSet has failed, for at most ten minutes. Returns whether the job trains. */
@@ -119,6 +114,8 @@ class FaultsInARowTest {
         double from = world.now();
         int starts = program.starts();
         BooleanSupplier trains = () -> program.starts() > starts && program.steadySeconds() >= STEPS;
+        // The fault takes effect first, because the job would otherwise seem to rest.
+        world.run(1);
         idle.runUntil(() -> trains.getAsBoolean() || job.workload.hasFailed(), 600, program::skip);
         System.out.printf(
                 "%s: %s after %.0f s, with %d restarts of the JobSet%n",

@@ -58,6 +58,16 @@ class ReplacementTest extends UnattendedScenario {
         expectForced("m0");
     }
 
+    @Test
+    void nodeWithACommandThatCannotBeKilledIsClosedAndTheNewPodRunsOnAnother() {
+        start();
+        inject(LastingFault.UNKILLABLE, 0);
+
+        expectRecoveryWithin(180);
+        expectAfter(120, "held n0", "evicted m0");
+        assertThat(pod(0).node).as(world::timeline).isNotSameAs(node(0));
+    }
+
     @ParameterizedTest
     @EnumSource
     void jobOfAnyOwnerRecoversFromALostNodeAndThenAFrozenPod(SimOwner owner) {

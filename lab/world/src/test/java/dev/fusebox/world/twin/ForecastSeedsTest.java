@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.world.twin.ForecastSeed.Result;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -45,8 +46,10 @@ class ForecastSeedsTest {
     }
 
     @Test
-    void jobSetWithOneRestartIsPromisedNoMoveFromABadNode() {
-        assertThat(run(340)).extracting(Result::fault, Result::outcome).containsExactly("BadNode", "Unknown");
+    void jobSetWithOneRestartIsPromisedAMoveFromABadNodeAndGetsIt() {
+        assertThat(run(340))
+                .extracting(Result::fault, Result::outcome, Result::breach)
+                .containsExactly("BadNode", "Move", Optional.empty());
     }
 
     private static Result run(int number) {

@@ -23,18 +23,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TwinSeedsTest {
     /** CI runs one seed for each first fault, and all that are marked here. */
     private static final Map<Integer, KnownFault> UNDER_UNATTENDED = Map.of(
-            33, KnownFault.HANG_HAS_NO_SUSPECT,
             5278, KnownFault.NO_RESTART_WITHOUT_OPERATOR,
             12179, KnownFault.LINK_HAS_NO_SUSPECT,
-            17230, KnownFault.UNFIT_NODE_COUNTS_AS_ROOM,
-            90858, KnownFault.NO_RESTART_WITHOUT_OPERATOR,
-            177263, KnownFault.EVICTS_WITHOUT_A_SPARE);
+            90858, KnownFault.NO_RESTART_WITHOUT_OPERATOR);
 
     private static final Map<Integer, KnownFault> UNDER_TRAINING =
             Map.of(27, KnownFault.POD_WAITS_FOR_OPERATOR, 33, KnownFault.HANG_HAS_NO_SUSPECT);
 
-    /** A job without steps whose bug strikes at another time in each run. CI runs it too. */
-    private static final int RUNS_OF_CHANGING_LENGTH = 49671;
+    /**
+     * CI runs these too: a crash on a cordoned node beside a node that the job does not fit, a job without steps whose
+     * bug strikes at another time in each run, and a flaky GPU without a spare node.
+     */
+    private static final List<Integer> RARE_CASES = List.of(17230, 49671, 177263);
 
     static Stream<String> profiles() {
         return Stream.of(System.getProperty("fusebox.world.profile", "unattended,training")
@@ -50,7 +50,8 @@ class TwinSeedsTest {
                 .map(ends -> IntStream.rangeClosed(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1])))
                 .orElseGet(() -> IntStream.concat(
                         IntStream.concat(
-                                IntStream.range(0, TwinFault.values().length), IntStream.of(RUNS_OF_CHANGING_LENGTH)),
+                                IntStream.range(0, TwinFault.values().length),
+                                RARE_CASES.stream().mapToInt(Integer::intValue)),
                         marks.keySet().stream().mapToInt(Integer::intValue)))
                 .distinct()
                 .sorted()
