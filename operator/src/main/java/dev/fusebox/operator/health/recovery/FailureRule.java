@@ -124,7 +124,7 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
      * When the failures point to one pod that Fusebox does not evict, and the workload has retries to spare, the job is
      * handed over, up to twice. Otherwise it would stay on a broken node, which it would have left without Fusebox.
      * That happens at the second failure if the node is closed, so that the new pod lands on another, and the eviction
-     * was refused. It happens at the fifth if Fusebox may evict no pods at all.
+     * was refused. It happens at the fifth, in a job that has worked, if Fusebox may evict no pods at all.
      */
     POD_CANNOT_BE_EVICTED {
         @Override
@@ -140,7 +140,7 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
                                     && !site.pod().excluded()
                                     && !site.node().excluded());
             boolean isNeverEvicted = !failure.suspects().isEmpty()
-                    && failure.stretch().keepsFailing()
+                    && failure.patience().waits()
                     && failure.stretch().evictions() == 0;
             return handOverIf(
                     (wasRefused || isNeverEvicted)

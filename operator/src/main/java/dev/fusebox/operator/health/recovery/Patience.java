@@ -2,6 +2,7 @@ package dev.fusebox.operator.health.recovery;
 
 import dev.fusebox.operator.roster.RemediationPolicy;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -29,7 +30,18 @@ record Patience(Attempts attempts, Stretch stretch, int limitSeconds) {
 
     /** Returns whether the job keeps failing, and its time or its tries are used up. */
     boolean isOver() {
-        return stretch.keepsFailing() && !waits();
+        return (stretch.keepsFailing() && stretch.seconds() >= limitSeconds)
+                || (!attempts.hasWorked() && hasHadItsTries());
+    }
+
+    /** Different errors may be different faults, so they get twice as many tries, unless steps show no progress. */
+    private boolean hasHadItsTries() {
+        List<Attempt> failures = stretch.failures();
+        long alike = failures.stream()
+                .filter(one -> one.hasSameErrorAs(failures.getLast()))
+                .count();
+        return Math.max(alike, attempts.streak()) >= Stretch.FAILURE_LIMIT
+                || failures.size() >= 2 * Stretch.FAILURE_LIMIT;
     }
 
     /** Returns whether that was so before the newest run, so that the job has had its try in new pods. */
@@ -54,6 +66,6 @@ record Patience(Attempts attempts, Stretch stretch, int limitSeconds) {
     String why() {
         return attempts.hasWorked()
                 ? "The program has kept failing for " + stretch.seconds() / 60 + " minutes without progress."
-                : "The program has failed " + Stretch.FAILURE_LIMIT + " times in a row without getting further.";
+                : "The program has failed " + stretch.failures().size() + " times in a row without getting further.";
     }
 }
