@@ -73,6 +73,18 @@ class LastingCausesTest {
     }
 
     @Test
+    void twoNodesThatRaiseTheSameErrorAtOnceAreBothLeft() {
+        start(true);
+        List<SimNode> broken = List.of(job.workload.pod(0).node, job.workload.pod(1).node);
+        broken.forEach(node -> node.defects.add(NodeDefect.GPU_RAISES));
+
+        secondsUntil(program::isSteady, 300);
+
+        assertThat(broken).as(world::timeline).allMatch(SimNode::isHeld);
+        assertThat(evictions()).as(world::timeline).hasSize(2);
+    }
+
+    @Test
     void jobThatHasWorkedRidesOutAStorageOutageOfThreeQuartersOfAnHour() {
         start(true);
         pass(HOUR);

@@ -24,17 +24,16 @@ class TwinSeedsTest {
     /** CI runs one seed for each first fault, and all that are marked here. */
     private static final Map<Integer, KnownFault> UNDER_UNATTENDED = Map.of(
             5278, KnownFault.NO_RESTART_WITHOUT_OPERATOR,
-            12179, KnownFault.LINK_HAS_NO_SUSPECT,
             90858, KnownFault.NO_RESTART_WITHOUT_OPERATOR);
 
     private static final Map<Integer, KnownFault> UNDER_TRAINING =
-            Map.of(27, KnownFault.POD_WAITS_FOR_OPERATOR, 33, KnownFault.HANG_HAS_NO_SUSPECT);
+            Map.of(27, KnownFault.POD_WAITS_FOR_OPERATOR, 33, KnownFault.TRAINING_MOVES_NO_POD);
 
     /**
      * CI runs these too: a crash on a cordoned node beside a node that the job does not fit, a job without steps whose
      * bug strikes at another time in each run, and a flaky GPU without a spare node.
      */
-    private static final List<Integer> RARE_CASES = List.of(17230, 49671, 177263);
+    private static final List<Integer> RARE_CASES = List.of(12179, 17230, 49671, 177263);
 
     static Stream<String> profiles() {
         return Stream.of(System.getProperty("fusebox.world.profile", "unattended,training")

@@ -14,7 +14,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -31,6 +33,9 @@ import java.util.stream.Stream;
 public final class AttemptRecorder {
     /** The most UIDs of the pods' owners that are stored to recognise the job. */
     private static final int MAX_OWNERS = 8;
+
+    /** A start of all pods can meet several broken nodes, but more than this many at once have a common cause. */
+    private static final int MAX_SUSPECTS = 3;
 
     private final CurrentEpoch epoch;
     private final IncidentTracker incidents;
@@ -144,12 +149,12 @@ public final class AttemptRecorder {
             return new Suspects(
                     NodeRecord.What.BROKEN_LINK,
                     LinkEnds.of(incident.evidence).stream()
-                            .flatMap(uid -> soleCause(List.of(uid), now).stream())
+                            .flatMap(uid -> onePodForEachNode(List.of(uid), incident, now).stream())
                             .toList());
         }
         return new Suspects(
                 hung ? NodeRecord.What.HANG : NodeRecord.What.CRASH,
-                soleCause(causes(incident), now).stream().toList());
+                onePodForEachNode(causes(incident), incident, now));
     }
 
     /**
@@ -220,25 +225,26 @@ public final class AttemptRecorder {
     }
 
     /**
-     * Returns the one pod that stands for the given causes, if there is one. When several pods on one node caused the
-     * failure, the first by name stands for that node, so that the node can be recognised as bad. When the whole job
-     * runs on that node, there is no suspect, because nothing shows that another node would do better. When one of the
-     * pods is gone, the suspect that was found while it existed stays.
+     * Returns one pod for each node of the given causes, the first by name. When the causes are on all of the job's
+     * nodes, or on many, there is no suspect, because nothing shows that another node would do better. A single pod is
+     * always one. When one of the pods is gone, the suspects that were found while it existed stay.
      */
-    private Optional<PodFact> soleCause(List<String> causes, Evaluation now) {
+    private List<PodFact> onePodForEachNode(List<String> causes, OpenIncident incident, Evaluation now) {
         List<PodFact> pods = causes.stream()
                 .flatMap(uid -> Stream.ofNullable(now.byUid().get(uid)))
+                .sorted(Comparator.comparing(PodFact::name))
                 .toList();
         if (pods.size() < causes.size()) {
             return suspects.pods().stream()
                     .filter(pod -> causes.contains(pod.uid()))
-                    .findFirst();
+                    .toList();
         }
-        return pods.stream()
-                .min(Comparator.comparing(PodFact::name))
-                .filter(first -> pods.stream().allMatch(pod -> pod.node().equals(first.node())))
-                .filter(first -> pods.size() == 1
-                        || now.byUid().values().stream()
-                                .anyMatch(pod -> !pod.node().equals(first.node())));
+        Map<String, PodFact> byNode = new LinkedHashMap<>();
+        pods.forEach(pod -> byNode.putIfAbsent(pod.node(), pod));
+        boolean othersWork = pods.size() == 1
+                || now.byUid().values().stream()
+                        .anyMatch(pod ->
+                                incident.evidence.members.containsKey(pod.uid()) && !byNode.containsKey(pod.node()));
+        return othersWork && byNode.size() <= MAX_SUSPECTS ? List.copyOf(byNode.values()) : List.of();
     }
 }

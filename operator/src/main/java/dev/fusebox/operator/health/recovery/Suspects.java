@@ -10,12 +10,14 @@ import java.util.Optional;
  * memory or asked for the restart.
  *
  * @param what the failure's name in the records of these nodes
- * @param pods one pod, or up to two for a broken link, of which only one has the fault
+ * @param pods one for each of a few nodes. Of the two at the ends of a broken link, only one has the fault
  */
 public record Suspects(NodeRecord.What what, List<PodFact> pods) {
     public static final Suspects NONE = new Suspects(NodeRecord.What.CRASH, List.of());
 
-    /** Returns the pod that alone has caused the failure. A pod at the end of a broken link may be the sound one. */
+    /**
+     * Returns the first pod that has had an error of its own. A pod at the end of a broken link may be the sound one.
+     */
     public Optional<PodFact> certain() {
         return pods.stream().findFirst().filter(any -> what != NodeRecord.What.BROKEN_LINK);
     }

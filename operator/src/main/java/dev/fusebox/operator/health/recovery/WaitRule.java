@@ -46,7 +46,7 @@ enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
      * the new pods. New pods for all would mend that at once, so the job is handed over after two minutes, in two
      * cases. In the first, the controller would recreate all pods, and this would not be its last restart, which the
      * job needs for its next fault. In the second, one pod has been replaced twice and still does not answer, and the
-     * workload has a retry left for each pod.
+     * workload has a retry left for each pod. When a pod finds no room near its peers, the wait is shorter.
      */
     NEW_PODS_MAY_HELP {
         @Override
@@ -61,7 +61,9 @@ enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
                             lost.ground() == Ground.NO_ANSWER && lost.id().round() > 2);
             boolean hasRetryForEachPod =
                     WorkloadLimits.holdsForAll(pods, rules -> rules.newPod().evictionsLeft() >= pods.size());
-            return after(EARLY_SECONDS, wait)
+            boolean mustMoveTogether =
+                    wait.seen.podsWithoutRoom().anyMatch(pod -> pod.scheduling().followsPeers());
+            return after(mustMoveTogether ? TOGETHER_SECONDS : EARLY_SECONDS, wait)
                     .filter(due -> pods.stream().anyMatch(wait.seen.commands()::hasRun)
                             && (controllerHasSpareRestart || (twoNewPodsWereNotReached && hasRetryForEachPod)));
         }
@@ -99,6 +101,9 @@ enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
 
     /** A single new pod normally joins within this time, so it gets its chance first. */
     private static final long EARLY_SECONDS = 120;
+
+    /** A pod that must be near its peers is created and scheduled within this time, if there is room. */
+    private static final long TOGETHER_SECONDS = 25;
 
     /** NCCL's default timeout, after which the job would have failed without Fusebox. */
     private static final long PROGRAM_TIMEOUT_SECONDS = 600;
