@@ -1,17 +1,22 @@
 package dev.fusebox.operator.health.recovery;
 
+import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.roster.PodFact;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * The pods of a job that their nodes have just refused to admit or to start, as a kubelet does that has lost a GPU.
  * Their controller soon deletes them, so they are remembered here until their nodes can have been closed.
+ *
+ * @param answered the UIDs of those whose node has been closed since. When a person reopens it, they do not close it
+ *     again
  */
-record RefusedPods(List<PodFact> pods) {
-    static final RefusedPods NONE = new RefusedPods(List.of());
+record RefusedPods(List<PodFact> pods, Set<String> answered) {
+    static final RefusedPods NONE = new RefusedPods(List.of(), Set.of());
 
     /** A Job keeps its failed pods, so an older refusal says nothing about the node as it is now. */
     private static final long RECENT_SECONDS = 120;
@@ -20,14 +25,23 @@ record RefusedPods(List<PodFact> pods) {
         Stream<PodFact> gone = pods.stream()
                 .filter(pod -> !seen.pods().byUid().containsKey(pod.uid()))
                 .map(PodFact::asDeleted);
-        return new RefusedPods(Stream.concat(seen.pods().all().stream().filter(seen.spec()::selects), gone)
+        List<PodFact> recent = Stream.concat(seen.pods().all().stream().filter(seen.spec()::selects), gone)
                 .filter(pod -> pod.command().supervised())
                 .filter(pod -> pod.scheduling()
                         .refusedAt()
                         .filter(at -> pod.live() || seen.wall().isBefore(at.plusSeconds(RECENT_SECONDS)))
                         .isPresent())
                 .sorted(Comparator.comparing(PodFact::name))
-                .toList());
+                .toList();
+        return new RefusedPods(
+                recent,
+                PodUids.uids(recent.stream()
+                        .filter(pod -> answered.contains(pod.uid())
+                                || seen.nodes()
+                                        .named(pod.node())
+                                        .filter(node -> node.isClosedTo(pod))
+                                        .isPresent())
+                        .toList()));
     }
 
     /**

@@ -85,9 +85,8 @@ enum StuckJobRule implements Rule<StuckJobRule.Job, List<Replacement>> {
         @Override
         public Optional<List<Replacement>> match(Job job) {
             return Optional.of(job.refused.pods().stream()
-                    .filter(pod -> job.site(pod)
-                            .filter(site -> pod.live() || !site.isClosed())
-                            .isPresent())
+                    .filter(pod -> pod.live() || !job.refused.answered().contains(pod.uid()))
+                    .filter(pod -> job.site(pod).isPresent())
                     .filter(pod -> job.attempts.programAtFaultSince().isEmpty())
                     .map(pod -> close(pod, Ground.REFUSED_POD, List.of(), job))
                     .toList());
