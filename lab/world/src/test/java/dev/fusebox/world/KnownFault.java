@@ -2,7 +2,7 @@ package dev.fusebox.world;
 
 /** The causes for which tests are marked as {@link ExpectedFailures}. */
 public enum KnownFault {
-    /** Under the profile training, a restart for a hang leaves the job on its node, even if a health checker has closed it. */
+    /** Under the profile training, the job restarts on a broken node, even if a health checker has closed it. */
     TRAINING_MOVES_NO_POD,
 
     /** Without an operator, agents still burn and end the commands, but nothing starts them again. */

@@ -84,16 +84,13 @@ class LifelessRestartTest extends UnattendedScenario {
     }
 
     @Test
-    void restartsClimbNothingWhileTheLimitGrowsAndNewPodsKeepIt() {
+    void secondNamedPauseMovesThePodAndNewPodsKeepTheLongerLimit() {
         WatchedRanks ranks = startWatched(SimOwner.RESTARTING_JOB_SET, LIMIT);
         List<SimPod> old = List.copyOf(job.group.pods());
         expectBurnAfter(ranks, LIMIT);
         expectAfter(0);
         expectBurnAfter(ranks, 2 * LIMIT);
-        expectAfter(0);
-        pod(0).evict();
-        expectRecoveryWithin(60);
-        world.run(20);
+        expectAfter(20, "held n0", "evicted m0");
         assertThat(job.group.pods()).doesNotContainAnyElementsOf(old);
 
         expectBurnAfter(ranks, 4 * LIMIT);

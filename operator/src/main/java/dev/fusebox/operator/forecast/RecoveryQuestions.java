@@ -64,7 +64,7 @@ record RecoveryQuestions(PodFact pod) {
                 crash,
                 List.of(pod),
                 Optional.empty(),
-                List.of(new Site(pod, node, false, 2)),
+                List.of(new Site(pod, node, false, false, 2)),
                 List.of(),
                 false,
                 0,

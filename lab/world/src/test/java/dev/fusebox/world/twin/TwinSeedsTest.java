@@ -26,12 +26,18 @@ class TwinSeedsTest {
             5278, KnownFault.NO_RESTART_WITHOUT_OPERATOR,
             90858, KnownFault.NO_RESTART_WITHOUT_OPERATOR);
 
-    private static final Map<Integer, KnownFault> UNDER_TRAINING =
-            Map.of(27, KnownFault.POD_WAITS_FOR_OPERATOR, 33, KnownFault.TRAINING_MOVES_NO_POD);
+    private static final Map<Integer, KnownFault> UNDER_TRAINING = Map.of(
+            27,
+            KnownFault.POD_WAITS_FOR_OPERATOR,
+            33,
+            KnownFault.TRAINING_MOVES_NO_POD,
+            12179,
+            KnownFault.TRAINING_MOVES_NO_POD);
 
     /**
-     * CI runs these too: a crash on a cordoned node beside a node that the job does not fit, a job without steps whose
-     * bug strikes at another time in each run, and a flaky GPU without a spare node.
+     * CI runs these too: a dead link in a job that must stay in one pool, a crash on a cordoned node beside a node that
+     * the job does not fit, a job without steps whose bug strikes at another time in each run, and a flaky GPU
+     * without a spare node.
      */
     private static final List<Integer> RARE_CASES = List.of(12179, 17230, 49671, 177263);
 

@@ -41,8 +41,7 @@ enum MoveRule implements Rule<JobFailure, Remedy> {
         @Override
         public Optional<Remedy> match(JobFailure failure) {
             return move(
-                    failure, Ground.NODE_CONDITION, failure.membersAndSuspects().filter(site -> failure.policy()
-                            .namesFaultOf(site.node())));
+                    failure, Ground.NODE_CONDITION, failure.membersAndSuspects().filter(Site::hasListedCondition));
         }
     },
 

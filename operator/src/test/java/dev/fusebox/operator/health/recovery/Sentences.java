@@ -245,7 +245,7 @@ final class Sentences {
         onNodes("is deleted", nodes.names::remove);
         onNodes("is cordoned", nodes.cordoned::add);
         onNodes("belongs to the control plane", nodes.controlPlane::add);
-        onNodes("has a listed condition", nodes.withCondition::add);
+        onNodes("ha(?:s|ve) a listed condition", nodes.withCondition::add);
         onNodes("is tainted", job::taint);
         onNodes("is reopened", job::reopen);
         onNodes("is tainted by a health checker", nodes.condemned::add);
