@@ -154,8 +154,10 @@ def test_fence_attempts_bad_node_and_kept_group_of_0_5_0_outlast_an_upgrade_and_
     train.crash(other, exit_code=5)
     assert train.fence() == fence | {"epoch": train.epoch}
     # The new leader replaces a pod of the release, after the first minute in which it would release no node either.
-    train.freeze_until_replaced(moved)
-    # A second failure on this node would close it. The job would then find no room, and reopen the bad node too.
+    # A second failure on a node would close it, and so would a frozen pod that outlasts the Job's grown back-off. The
+    # job would then find no room, and reopen the bad node too.
+    node_marks.clear(train.ranks[other].node)
+    train.freeze_until_replaced(other)
     node_marks.clear(train.ranks[other].node)
     train.crash(other, exit_code=7)
     assert train.attempts()[: len(attempts)] == attempts
