@@ -47,6 +47,9 @@ final class UnattendedSeed {
     /** Outlasts Kubernetes' eviction from a silent node, and NCCL's ten minutes. The pods' grace is added. */
     private static final int TIMERS_SECONDS = 660;
 
+    /** A process that cannot be killed holds its node's devices, so without a spare, the job waits for a new node first. */
+    private static final int ROOM_SECONDS = 600;
+
     private static final int STEADY_SECONDS = 3;
     private static final List<LastingFault> LASTING = List.of(LastingFault.values());
     private static final List<Fault> PASSING = Stream.concat(
@@ -220,9 +223,14 @@ final class UnattendedSeed {
         }
         world.run(calmAt);
         double endAt = world.now() + TIMERS_SECONDS + graceSeconds;
+        long spares = world.nodes.stream()
+                .filter(node -> node.takesPods() && node.pods().isEmpty())
+                .count();
+        int roomSeconds =
+                ROOM_SECONDS * (int) Math.max(0, Collections.frequency(lasting, LastingFault.UNKILLABLE) - spares);
         // A long grace may pass for each of three faults.
-        boolean recovered =
-                recovers(world, job, RECOVERY_SECONDS + (graceSeconds > RECOVERY_SECONDS ? 3 * graceSeconds : 0));
+        boolean recovered = recovers(
+                world, job, RECOVERY_SECONDS + roomSeconds + (graceSeconds > RECOVERY_SECONDS ? 3 * graceSeconds : 0));
         double seconds = world.now() - STEADY_SECONDS - begunAt;
         Optional<String> stalled = job.beyondRecovery().filter(why -> !recovered);
         world.run(Math.max(0, endAt - world.now()));
