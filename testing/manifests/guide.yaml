@@ -3,11 +3,12 @@ kind: Job
 metadata: {name: guide}
 spec:
   parallelism: 2
-  backoffLimitPerIndex: 3
+  backoffLimitPerIndex: 25
   maxFailedIndexes: 0
   podFailurePolicy:
     rules:
     - {action: Ignore, onPodConditions: [{type: DisruptionTarget}]}
+    - {action: FailJob, onExitCodes: {operator: In, values: [119]}}
   template:
     metadata: {labels: {fusebox.dev/group: unattended, fusebox.dev/run: torchrun}}
     spec: {restartPolicy: Never, containers: [{name: app, command: [train]}]}
@@ -21,11 +22,12 @@ spec:
     template:
       spec:
         parallelism: 2
-        backoffLimitPerIndex: 3
+        backoffLimitPerIndex: 25
         maxFailedIndexes: 0
         podFailurePolicy:
           rules:
           - {action: Ignore, onPodConditions: [{type: DisruptionTarget}]}
+          - {action: FailJob, onExitCodes: {operator: In, values: [119]}}
         template:
           metadata: {labels: {fusebox.dev/group: unattended, fusebox.dev/run: torchrun}}
           spec: {restartPolicy: Never, containers: [{name: app, command: [train]}]}
@@ -39,11 +41,12 @@ spec:
     template:
       spec:
         parallelism: 2
-        backoffLimitPerIndex: 3
+        backoffLimitPerIndex: 25
         maxFailedIndexes: 0
         podFailurePolicy:
           rules:
           - {action: Ignore, onPodConditions: [{type: DisruptionTarget, status: ""}]}
+          - {action: FailJob, onExitCodes: {operator: In, values: [119]}}
         template:
           metadata: {labels: {fusebox.dev/group: unattended, fusebox.dev/run: torchrun}}
           spec: {restartPolicy: Never, containers: [{name: app, command: [train]}]}
