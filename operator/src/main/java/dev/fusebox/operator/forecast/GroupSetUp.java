@@ -170,20 +170,7 @@ record GroupSetUp(
 
     /** Returns a healthy worker node, which stands in for the node of a pod that is not scheduled yet. */
     private static Optional<NodeFact> anyWorker() {
-        return Optional.of(new NodeFact(
-                "",
-                "",
-                "",
-                ConditionStatus.TRUE,
-                false,
-                false,
-                false,
-                false,
-                false,
-                "",
-                NodeStanding.NONE,
-                Set.of(),
-                NodeFact.Closure.NONE));
+        return Optional.of(NodeFact.healthyWorker("", NodeStanding.NONE));
     }
 
     private static Spare spare(int pods, long onFullestNode) {

@@ -45,20 +45,7 @@ record RecoveryQuestions(PodFact pod) {
                 Attempt.Failure.NONE,
                 Optional.of(Attempt.Suspect.of(pod)));
         NodeStanding afterCrash = NodeStanding.of(NodeRecord.EMPTY.with(Instant.EPOCH, NodeRecord.What.CRASH, ""));
-        NodeFact node = new NodeFact(
-                pod.node(),
-                "",
-                "",
-                ConditionStatus.TRUE,
-                false,
-                false,
-                false,
-                false,
-                false,
-                "",
-                afterCrash,
-                Set.of(),
-                NodeFact.Closure.NONE);
+        NodeFact node = NodeFact.healthyWorker(pod.node(), afterCrash);
         JobFailure failure = new JobFailure(
                 Attempts.EMPTY.with(crash),
                 crash,

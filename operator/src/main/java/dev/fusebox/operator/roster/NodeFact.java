@@ -56,6 +56,24 @@ public record NodeFact(
     /** The node annotation in which releases up to 0.5.0 kept the mark of a bad node after its release. */
     public static final String WAS_BAD = "fusebox.dev/was-bad";
 
+    /** Returns a worker node that is ready and open. A forecast uses it in place of a real one. */
+    public static NodeFact healthyWorker(String name, NodeStanding standing) {
+        return new NodeFact(
+                name,
+                "",
+                "",
+                ConditionStatus.TRUE,
+                false,
+                false,
+                false,
+                false,
+                false,
+                "",
+                standing,
+                Set.of(),
+                Closure.NONE);
+    }
+
     /** Returns whether the scheduler may still put a replacement here. */
     public boolean takesPods() {
         return ready == ConditionStatus.TRUE && !tainted && !unschedulable && closure == Closure.NONE;

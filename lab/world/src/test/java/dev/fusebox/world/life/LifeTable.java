@@ -2,7 +2,9 @@ package dev.fusebox.world.life;
 
 import dev.fusebox.world.life.Fault.Kind;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
+import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -29,13 +31,17 @@ final class LifeTable {
         line("---", rival -> "---:");
         row("calls for a person", account -> String.valueOf(account.calls.size()));
         row("hours lost in all", account -> tenths(account.lostBefore(Integer.MAX_VALUE) / 3_600));
+        row("- apart from slow nodes", account -> tenths(secondsApartFromSlowNodes(account) / 3_600));
+        List<Kind> kinds = Arrays.stream(Kind.values())
+                .filter(kind -> lives.accounts().values().stream()
+                        .anyMatch(account -> account.of(kind).findAny().isPresent()))
+                .toList();
         line("minutes for one fault (faults, calls)", rival -> "");
-        for (Kind kind : Kind.values()) {
-            if (lives.accounts().values().stream()
-                    .anyMatch(account -> account.of(kind).findAny().isPresent())) {
-                row("- " + kind.text(), account -> cost(account, kind));
-            }
-        }
+        kinds.forEach(kind -> row("- " + kind.text(), account -> cost(account, kind)));
+        line("the same in the first, last quarter", rival -> "");
+        kinds.forEach(kind -> row(
+                "- " + kind.text(),
+                account -> costInQuarter(account, kind, 0) + ", " + costInQuarter(account, kind, 3)));
         row("hours of sound nodes closed", account -> tenths(account.closedSeconds / 3_600));
         row("hours of sound nodes avoided", account -> tenths(account.avoidedSeconds / 3_600));
         row(
@@ -53,6 +59,19 @@ final class LifeTable {
     private static String cost(Account account, Kind kind) {
         return tenths(account.meanSeconds(kind) / 60) + " (" + account.of(kind).count() + ", "
                 + account.callsAfter(kind) + ")";
+    }
+
+    private static double secondsApartFromSlowNodes(Account account) {
+        return account.lostBefore(Integer.MAX_VALUE)
+                - account.of(Kind.SLOW_NODE).mapToDouble(Account.Loss::seconds).sum();
+    }
+
+    private String costInQuarter(Account account, Kind kind, int quarter) {
+        OptionalDouble mean = account.of(kind)
+                .filter(loss -> 4L * loss.at() / lives.settings().seconds() == quarter)
+                .mapToDouble(Account.Loss::seconds)
+                .average();
+        return mean.isPresent() ? tenths(mean.getAsDouble() / 60) : "none";
     }
 
     private void row(String title, Function<Account, String> cell) {

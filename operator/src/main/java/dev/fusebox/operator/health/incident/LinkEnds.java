@@ -26,9 +26,13 @@ final class LinkEnds {
     /**
      * Returns the UIDs of at most two pods, one of which has the dead link. When errors name their peers, these are the
      * pods that all such connections have in common. Otherwise they are the pods with the first errors, unless there
-     * are more than two, as when all ranks time out.
+     * are more than two, as when all ranks time out. When a member has been declared failed, it is the peer that the
+     * others have lost, and no link is suspected.
      */
     static List<String> of(EpochEvidence evidence) {
+        if (!evidence.verdicts.isEmpty()) {
+            return List.of();
+        }
         Collection<CommandReport> all = evidence.reports.values();
         long origin = all.iterator().next().beganNanos();
         long earliest = all.stream()

@@ -6,6 +6,7 @@ import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.proto.v1.CommandFailure;
 import dev.fusebox.proto.v1.CommandFailure.Symptom;
 import dev.fusebox.proto.v1.ErrorTraits;
+import dev.fusebox.proto.v1.VerdictKind;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -55,6 +56,15 @@ class LinkEndsTest {
         loses("c", UNNAMED, 0);
 
         assertThat(LinkEnds.of(evidence)).containsExactly("a", "b");
+    }
+
+    @Test
+    void noLinkIsSuspectedWhenAMemberHasBeenDeclaredFailed() {
+        loses("a", UNNAMED, 0);
+        loses("b", UNNAMED, 0);
+        evidence.verdicts.put("c", new PodLoss("c", "c", PodLoss.Kind.DECLARED_FAILED, VerdictKind.UNREACHABLE, "", 0));
+
+        assertThat(LinkEnds.of(evidence)).isEmpty();
     }
 
     @Test
