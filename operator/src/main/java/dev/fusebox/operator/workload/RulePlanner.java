@@ -55,16 +55,19 @@ record RulePlanner(Workload workload, NamespaceView view, WorkloadAdapter adapte
         return byPod;
     }
 
-    /** Returns the longest history among the pods that have no successor yet; empty if no such pod is known. */
+    /** Returns the longest history among the pods that have no successor yet; empty if no pod is lacking. */
     private Optional<IndexFailures> failuresOfLackingPod() {
         Set<Owner> controllers =
                 workload.pods().stream().map(WorkloadPod::controller).collect(Collectors.toSet());
         List<WorkloadPod> selected = view.selectedBy(membership.selector());
-        return selected.stream()
+        if (selected.stream().filter(pod -> !pod.ending()).count() >= membership.size()) {
+            return Optional.empty();
+        }
+        return Optional.of(selected.stream()
                 .filter(pod -> pod.ending() && controllers.contains(pod.controller()))
                 .map(WorkloadPod::earlier)
                 .max(Comparator.comparingInt(IndexFailures::all))
-                .filter(any -> selected.stream().filter(pod -> !pod.ending()).count() < membership.size());
+                .orElse(IndexFailures.NONE));
     }
 
     private RunRules ofPod(WorkloadPod pod, String container, Optional<IndexFailures> ofLacking) {

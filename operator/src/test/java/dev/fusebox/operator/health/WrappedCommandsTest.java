@@ -1,5 +1,6 @@
 package dev.fusebox.operator.health;
 
+import dev.fusebox.operator.health.recovery.Attempt;
 import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static dev.fusebox.proto.v1.SupervisorReport.State.WAITING;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -258,10 +259,26 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
                 .isEqualTo(accuses);
     }
 
-    @ParameterizedTest
-    @CsvSource({"true, 0", "false, 1"})
-    void failureAtAStepIsChargedToNoSupervisor(boolean hasStep, int charged) {
+    @Test
+    void runThatEndsInASuspensionIsRecordedAsWork() {
         labelledTraining();
+        cluster.run(100);
+        cluster.run(3_600_000);
+        cluster.controller.workload(WorkloadState.SUSPENDED);
+        new FailingEpoch(cluster)
+                .after(List.of(
+                        FailingEpoch.deleted(0), FailingEpoch.signals(0, "it was told to end, so all members save")));
+
+        Attempt run = cluster.run(100).attempts().of(1).orElseThrow().attempt();
+        assertThat(run.run().seconds()).isGreaterThanOrEqualTo(3_600);
+        assertThat(run.isFailure()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 1, 0", "false, 1, 1", "false, 700, 0"})
+    void failureOfAJobThatHasStepsOrHasWorkedIsChargedToNoSupervisor(boolean hasStep, int seconds, int charged) {
+        labelledTraining();
+        cluster.run(1_000 * seconds);
         CommandError.Builder error = CommandError.newBuilder().setExitCode(1);
         fail(1, CommandFailure.newBuilder().setSymptom(Symptom.RAISED).setError(hasStep ? error.setStep(7) : error));
         supervisors(WAITING, 0, 1, 2);

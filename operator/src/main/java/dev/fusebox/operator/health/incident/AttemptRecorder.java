@@ -77,6 +77,7 @@ public final class AttemptRecorder {
         }
         return incidents
                 .ofThisRun()
+                .or(incidents::ofSuspension)
                 .filter(incident ->
                         incident.countedError.isPresent() || selected.stream().anyMatch(this::isSupervised))
                 .map(incident -> record(attempts, incident, now))
@@ -107,7 +108,7 @@ public final class AttemptRecorder {
                             .toList());
             return attempts;
         }
-        Optional<ProgramFailure> failure = ProgramFailure.of(incident);
+        Optional<ProgramFailure> failure = ProgramFailure.of(incident).filter(any -> !incident.withdrawn);
         suspects = suspectsOf(incident, failure, now);
         Optional<CommandError> error = incident.countedError.map(FirstError::getError);
         Attempt.Run run = new Attempt.Run(
@@ -116,15 +117,18 @@ public final class AttemptRecorder {
                 error.filter(CommandError::hasStep).map(CommandError::getStep).or(incident.explanation::lastStep),
                 incident.evidence.newStage);
         Attempts earlier = known.isPresent() ? attempts : beforeNewAttempt(attempts, now);
+        Attempt.Failure ending = incident.withdrawn
+                ? Attempt.Failure.NONE
+                : new Attempt.Failure(
+                        fingerprint(incident, failure),
+                        error.map(CommandError::getExitCode).orElse(0),
+                        incident.countedError.map(FirstErrors::carried));
         return earlier.with(new Attempt(
                 incident.epoch,
                 incident.at.truncatedTo(ChronoUnit.SECONDS),
                 failure.isPresent() ? Attempt.End.FAILED : Attempt.End.INTERRUPTED,
                 run,
-                new Attempt.Failure(
-                        fingerprint(incident, failure),
-                        error.map(CommandError::getExitCode).orElse(0),
-                        incident.countedError.map(FirstErrors::carried)),
+                ending,
                 suspects.certain().map(Attempt.Suspect::of)));
     }
 

@@ -411,6 +411,11 @@ public final class IncidentTracker {
         return newest.filter(incident -> !runIsOver && !incident.withdrawn);
     }
 
+    /** Returns the newest incident if the job was suspended in it. The job may resume, so its run still counts. */
+    Optional<OpenIncident> ofSuspension() {
+        return newest.filter(incident -> !runIsOver && incident.isWithdrawnForSuspension());
+    }
+
     private Optional<OpenIncident> of(long number) {
         return newest.filter(incident -> incident.epoch == number);
     }

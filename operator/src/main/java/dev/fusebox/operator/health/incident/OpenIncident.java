@@ -210,6 +210,10 @@ final class OpenIncident {
         };
     }
 
+    boolean isWithdrawnForSuspension() {
+        return withdrawn && workload == WorkloadState.SUSPENDED;
+    }
+
     /** Returns the cause as a sentence for users. */
     String text() {
         CauseText text = new CauseText(evidence);

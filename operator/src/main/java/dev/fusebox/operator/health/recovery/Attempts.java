@@ -85,7 +85,7 @@ public record Attempts(List<String> owners, List<Entry> entries, Tries tries) {
     }
 
     /** Returns whether the job has once run for so long that its program has got going. */
-    boolean hasWorked() {
+    public boolean hasWorked() {
         return lastWork().isPresent();
     }
 

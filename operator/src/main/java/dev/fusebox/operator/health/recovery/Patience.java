@@ -1,5 +1,6 @@
 package dev.fusebox.operator.health.recovery;
 
+import java.util.stream.IntStream;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import java.time.Instant;
 import java.util.List;
@@ -44,10 +45,21 @@ record Patience(Attempts attempts, Stretch stretch, int limitSeconds) {
                 || failures.size() >= 2 * Stretch.FAILURE_LIMIT;
     }
 
-    /** Returns whether that was so before the newest run, so that the job has had its try in new pods. */
+    /**
+     * Returns whether that was already so at an earlier hand-over or killed container, so that the job has had its try
+     * in new pods.
+     */
     boolean wasOver() {
-        Attempts earlier = attempts.before(stretch.runs().getLast().attempt());
-        return isOver() && new Patience(earlier, Stretch.of(earlier), limitSeconds).isOver();
+        List<Attempts.Entry> runs = stretch.runs();
+        return isOver()
+                && IntStream.range(1, runs.size())
+                        .filter(index -> leftJobToController(runs.get(index - 1)))
+                        .mapToObj(index -> attempts.before(runs.get(index).attempt()))
+                        .anyMatch(earlier -> new Patience(earlier, Stretch.of(earlier), limitSeconds).isOver());
+    }
+
+    private static boolean leftJobToController(Attempts.Entry run) {
+        return run.ledTo(Rung.HAND_OVER) || run.attempt().failure().fingerprint() == Attempt.Failure.KILLED_CONTAINER;
     }
 
     /**

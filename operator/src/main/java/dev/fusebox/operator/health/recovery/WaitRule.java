@@ -18,8 +18,8 @@ import java.util.Optional;
 enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
     /**
      * When a Job's back-off would keep a missing pod away for over a minute, and the controller has restarts to spare,
-     * the job is handed over at once. Otherwise each eviction would cost twice as much as the last, while new Jobs
-     * begin without a back-off.
+     * the job is handed over at once, and only once. Otherwise each eviction would cost twice as much as the last,
+     * while new Jobs begin without a back-off.
      */
     CONTROLLER_DELAYS {
         @Override
@@ -28,7 +28,7 @@ enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
             return pods.stream()
                     .filter(wait.seen.commands()::hasRun)
                     .map(pod -> pod.command().rules())
-                    .filter(rules -> wait.seconds > 0 && pods.size() < rules.size())
+                    .filter(rules -> wait.seconds > 0 && wait.handOvers == 0 && pods.size() < rules.size())
                     .map(RunRules::newPod)
                     .filter(next ->
                             next.hasSpareRestart() && next.delaySeconds() - wait.seconds > LONGEST_DELAY_SECONDS)

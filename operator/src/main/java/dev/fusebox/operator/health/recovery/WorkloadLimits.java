@@ -24,6 +24,22 @@ public final class WorkloadLimits {
         return !pod.live() || rules.newPod().evictionsLeft() >= (rules.recreatesAllPods() ? 1 : evictions);
     }
 
+    /**
+     * Returns whether a hand-over would bring new pods, and leave the workload alive. Unless the controller recreates
+     * all pods, each exit spends a retry, and a container that has restarted shows that exits bring no new pod.
+     *
+     * @param oneExits whether a single pod is known as the cause, and so exits alone
+     */
+    static boolean affordsNewPods(List<PodFact> pods, boolean oneExits) {
+        boolean restartsInPlace = pods.stream().anyMatch(pod -> pod.containers().restarts() > 0);
+        int exits = oneExits ? 1 : pods.size();
+        return holdsForAll(
+                pods,
+                rules -> rules.recreatesAllPods()
+                        ? rules.newPod().failuresLeft() > 0
+                        : !restartsInPlace && rules.newPod().failuresLeft() >= exits);
+    }
+
     /** Returns whether the workload ends when its commands exit with {@link HandOver#GIVEN_UP_CODE}. */
     static boolean canBeGivenUp(List<PodFact> pods) {
         return holdsForAll(pods, rules -> rules.fatalCodes().contains(HandOver.GIVEN_UP_CODE));

@@ -143,7 +143,7 @@ public final class RecoveryTracker {
      */
     public void epochBegins(long previous, Evaluation now) {
         Observation seen = observe(now, List.of());
-        epoch.members().announce(incidents.firstError(previous), incidents.blame(!lastRunHadSteps(seen.commands())));
+        epoch.members().announce(incidents.firstError(previous), incidents.blame(!operatorAloneCounts(seen.commands())));
         recorder.epochBegins(now.nowNanos());
         limits.epochBegins();
         state = state.afterEpochBegan(seen);
@@ -152,15 +152,12 @@ public final class RecoveryTracker {
     /**
      * Returns whether the new epoch's supervisors are told that no pod was at fault. A supervisor older than 0.6.0
      * counts each failure of its pod against its limit on restarts, and cannot tell that the job got further. So the
-     * operator alone counts the failures when the last epoch has reported training steps, the user has set no limit,
-     * and the operator can end the job itself by telling all supervisors to exit.
+     * operator alone counts the failures when the job has worked or its last epoch has reported training steps, the
+     * user has set no limit, and the operator can end the job itself by telling all supervisors to exit.
      */
-    private boolean lastRunHadSteps(Commands commands) {
-        return state.attempts()
-                        .runs()
-                        .limit(1)
-                        .anyMatch(last -> last.attempt().run().step().isPresent())
-                && commands.canBeHandedOver()
+    private boolean operatorAloneCounts(Commands commands) {
+        boolean hadSteps = state.attempts().runs().limit(1).anyMatch(last -> last.attempt().run().step().isPresent());
+        return (hadSteps || state.attempts().hasWorked()) && commands.canBeHandedOver()
                 && commands.userLimit() == 0;
     }
 

@@ -61,6 +61,15 @@ class JobBackoffTest {
         assertThat(rules("train-0").delaySeconds()).isEqualTo(10);
     }
 
+    @Test
+    void survivorsOwnHistoryDoesNotDelayAPodThatHasFailedForTheFirstTime() {
+        start("backoffLimitPerIndex: 25");
+        countFailuresOfSecondPod(0, 3);
+        ml.run(10);
+        ml.editPods("train-0", "status: {phase: Failed}");
+        assertThat(rules("train-1").delaySeconds()).isEqualTo(10);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         active: 2                          | 10 | 6
