@@ -65,6 +65,10 @@ public record NodeRecord(String boot, List<Entry> entries) {
         public String namespace() {
             return group.substring(0, Math.max(0, group.indexOf('/')));
         }
+
+        private boolean isRemembered(Instant now) {
+            return now.isBefore(at.plus(what == What.LEFT ? LEFT_MEMORY : FAILURE_MEMORY));
+        }
     }
 
     /** Returns the record with that event of the present boot. An event that it has already changes nothing. */
@@ -104,15 +108,13 @@ public record NodeRecord(String boot, List<Entry> entries) {
 
     /** Returns the record as it counts now. It expires as a whole, once each of its entries is too old. */
     public NodeRecord current(Instant now) {
-        boolean lasts = entries.stream()
-                .anyMatch(entry -> now.isBefore(entry.at.plus(entry.what == What.LEFT ? LEFT_MEMORY : FAILURE_MEMORY)));
-        return lasts ? this : cleared();
+        return entries.stream().anyMatch(entry -> entry.isRemembered(now)) ? this : cleared();
     }
 
     /** Returns how many entries speak against the node that are older than a failure at that time. */
     public long failuresBefore(Instant at) {
-        return current(at)
-                .ofThisBoot()
+        return ofThisBoot()
+.filter(entry -> entry.isRemembered(at))
                 .filter(entry -> entry.what.speaksAgainstNode() && entry.at.getEpochSecond() < at.getEpochSecond())
                 .count();
     }

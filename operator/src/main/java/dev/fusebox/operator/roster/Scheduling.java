@@ -1,5 +1,6 @@
 package dev.fusebox.operator.roster;
 
+import java.util.List;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -10,10 +11,12 @@ import java.util.Set;
  * @param tolerations the NoSchedule taints that it tolerates, each as {@code key=value}, as {@code key} for any value,
  *     or as an empty text for all taints
  * @param followsPeers whether it must be placed near other pods of its job, as in one rack or node pool
+ * @param claims the names of its PersistentVolumeClaims, which outlive it. That of an ephemeral volume does not
+ * @param createdAt empty if it is unknown
  * @param refusedAt when its kubelet refused to admit it, or failed to start a container; empty if neither happened
  */
-public record Scheduling(Set<String> tolerations, boolean followsPeers, Optional<Instant> refusedAt) {
-    public static final Scheduling PLAIN = new Scheduling(Set.of(), false, Optional.empty());
+public record Scheduling(Set<String> tolerations, boolean followsPeers, List<String> claims, Optional<Instant> createdAt, Optional<Instant> refusedAt) {
+    public static final Scheduling PLAIN = new Scheduling(Set.of(), false, List.of(), Optional.empty(), Optional.empty());
 
     /** Takes a taint as {@code key=value}. */
     boolean tolerates(String taint) {

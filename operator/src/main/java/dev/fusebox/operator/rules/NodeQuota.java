@@ -8,6 +8,7 @@ import java.util.List;
 /**
  * How many nodes of one pool Fusebox may close to new pods as bad, and how many it may make the scheduler's last
  * choice. A job can make any node look bad, so one namespace gets neither the whole pool nor the whole quota.
+ * A node that is alone of its kind may be closed, because an autoscaler adds another only for a pod without room.
  *
  * @param poolSize the number of worker nodes with the same instance type and the same kinds of devices
  */
@@ -26,7 +27,7 @@ public record NodeQuota(int poolSize) {
 
     /** Returns whether the namespace gets one more node. {@code holders} has the namespace of each that is taken. */
     public boolean allows(String namespace, List<String> holders) {
-        int own = Math.min(poolSize - 1, Math.max(LEAST_FOR_NAMESPACE, poolSize / SHARE));
+        int own = Math.min(Math.max(1, poolSize - 1), Math.max(LEAST_FOR_NAMESPACE, poolSize / SHARE));
         return Collections.frequency(holders, namespace) < own && holders.size() < own + Math.max(1, poolSize / SHARE);
     }
 }

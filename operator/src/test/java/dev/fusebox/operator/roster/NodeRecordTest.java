@@ -110,6 +110,14 @@ class NodeRecordTest {
     }
 
     @Test
+    void moveBeforeARepairDoesNotProlongALaterFailure() {
+        NodeRecord record = rebooted(recordOf(What.LEFT)).with(minute(60), What.CRASH, "ml/train");
+
+        assertThat(record.failuresBefore(minute(24 * 60))).isOne();
+        assertThat(record.failuresBefore(minute(25 * 60))).isZero();
+    }
+
+    @Test
     void bootEndsEveryCountButThatOfRecoveries() {
         NodeRecord record = rebooted(recordOf(What.UNREADY, What.CRASH, What.LEFT, What.NO_ROOM));
 

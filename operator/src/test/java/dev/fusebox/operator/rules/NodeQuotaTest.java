@@ -23,7 +23,7 @@ class NodeQuotaTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 0, 0", "2, 1, 2", "8, 2, 3", "140, 7, 14", "1000, 50, 100"})
+    @CsvSource({"1, 1, 2", "2, 1, 2", "8, 2, 3", "140, 7, 14", "1000, 50, 100"})
     void quotaGrowsWithThePool(int poolSize, int forOne, int forAll) {
         assertThat(takenBy(poolSize, "a")).hasSize(forOne);
         assertThat(takenBy(poolSize, "a", "b", "c", "d")).hasSize(forAll);

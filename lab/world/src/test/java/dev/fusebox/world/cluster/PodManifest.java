@@ -1,5 +1,6 @@
 package dev.fusebox.world.cluster;
 
+import java.time.temporal.ChronoUnit;
 import java.util.OptionalInt;
 
 /**
@@ -44,7 +45,7 @@ record PodManifest(SimGroup group, int host, OptionalInt index) {
         String unschedulable = ",'conditions':[{'type':'PodScheduled','status':'False','reason':'Unschedulable'}]";
         return """
                 {'metadata':{'name':'%9$s','uid':'%1$s','namespace':'%2$s','labels':{'app':'%2$s'%6$s},
-                  'finalizers':[%8$s],'ownerReferences':
+                  'creationTimestamp':'%12$s','finalizers':[%8$s],'ownerReferences':
                   [{'apiVersion':'%11$s','kind':'%7$s','name':'%2$s','uid':'owner-%2$s','controller':true}]},
                  'spec':{'nodeName':'%3$s',%5$s,
                   'initContainers':[{'name':'fusebox-agent','restartPolicy':'Always','restartPolicyRules':[%4$s]}]},
@@ -60,7 +61,8 @@ record PodManifest(SimGroup group, int host, OptionalInt index) {
                         group.owner.finalizers(),
                         name(),
                         node.isEmpty() ? unschedulable : "",
-                        group.owner.apiVersion());
+                        group.owner.apiVersion(),
+                        group.world.wall().truncatedTo(ChronoUnit.SECONDS));
     }
 
     /** Stores the claim and the volume that tie the pod's index to that node, if its workload has such volumes. */

@@ -39,7 +39,7 @@ public final class SimGroup {
     /** Provides the pods instead of this class, if they have indexes. */
     Optional<IndexedWorkload> workload = Optional.empty();
 
-    private final World world;
+    final World world;
     private boolean evictionsRefused;
     private boolean deleted;
     private final Runnable stopController;

@@ -38,17 +38,19 @@ final class NodeNotes {
                                 pod.node(), RefusedPods.refusedAt(pod), NodeRecord.What.REFUSED_POD)));
     }
 
-    /** Returns a note for each node that was left before this long run of the job began. */
+    /**
+     * Returns a note for each node that was left before a pod of this long run came to it. A pod that was there before
+     * proves nothing, because it has other devices than the one that failed.
+     */
     static Stream<Actions.NodeNote> ofLongRun(Observation seen) {
-        Instant before = seen.wall().minusSeconds(Attempts.LONG_RUN_SECONDS);
         return seen.livePods().stream()
                 .filter(pod -> seen.epoch().members().contains(pod.uid()))
-                .flatMap(pod -> seen.nodes().named(pod.node()).stream())
-                .filter(node -> node.record()
-                        .leftAndUnproved()
-                        .filter(left -> left.at().isBefore(before))
+                .filter(pod -> seen.nodes()
+                        .named(pod.node())
+                        .flatMap(node -> node.record().leftAndUnproved())
+                        .flatMap(left -> pod.scheduling().createdAt().filter(left.at()::isBefore))
                         .isPresent())
-                .map(node -> new Actions.NodeNote(
-                        node.name(), seen.wall().truncatedTo(ChronoUnit.MINUTES), NodeRecord.What.WORKED));
+                .map(pod -> new Actions.NodeNote(
+                        pod.node(), seen.wall().truncatedTo(ChronoUnit.MINUTES), NodeRecord.What.WORKED));
     }
 }

@@ -25,8 +25,12 @@ final class SchedulingReader {
     /** The reasons with which containerd and CRI-O end a container that they could not start. */
     private static final Set<String> NOT_STARTED = Set.of("StartError", "ContainerCannotRun");
 
-    /** Only the runtime's message shows that the pod's memory limit is too low, or that its image lacks the command. */
-    private static final Set<String> OWN_FAULTS = Set.of("OOM", "exec: \"");
+    /**
+     * Only the runtime's message shows that the pod's template is at fault: its memory limit is too low, its command,
+     * working directory or subPath is wrong, or its image needs a newer driver.
+     */
+    private static final Set<String> OWN_FAULTS =
+            Set.of("OOM", "exec: \"", "chdir to cwd", "not a directory", "unsatisfied condition: cuda");
 
     private SchedulingReader() {}
 
@@ -44,6 +48,11 @@ final class SchedulingReader {
                         .map(SchedulingReader::text)
                         .collect(Collectors.toUnmodifiableSet()),
                 followsPeers,
+                pod.getSpec().getVolumes().stream()
+                        .flatMap(volume -> Stream.ofNullable(volume.getPersistentVolumeClaim()))
+                        .flatMap(claim -> Stream.ofNullable(claim.getClaimName()))
+                        .toList(),
+                Optional.ofNullable(pod.getMetadata().getCreationTimestamp()).flatMap(ContainersReader::instant),
                 Optional.ofNullable(pod.getStatus()).flatMap(SchedulingReader::refusedAt));
     }
 

@@ -294,7 +294,7 @@ public final class KubernetesApi {
 
     /** Reads whether a volume of the pod can be used only on its present node. */
     public Read<Boolean> isPinnedByVolume(PodFact pod) {
-        return PinnedVolumes.pinsToNode(requests, pod.namespace(), pod.name(), pod.node());
+        return PinnedVolumes.pinsToNode(requests, pod);
     }
 
     /** Reads the id of the action that made the node's remediation object; empty if another tool made it. */

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.kubernetes.requests;
 
+import dev.fusebox.operator.roster.PodFact;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.operator.kubernetes.requests.ApiRequests.Reply;
 import java.net.HttpURLConnection;
@@ -19,24 +20,17 @@ public final class PinnedVolumes {
     private PinnedVolumes() {}
 
     /**
-     * Returns whether a claim of the pod is bound to a PersistentVolume that only that node can use. It takes one
-     * request for the pod and up to two for each claim. An absent object pins nothing, and a failed request gives
-     * {@link Read.Unknown}.
+     * Returns whether a claim of the pod is bound to a PersistentVolume that only that node can use. It takes up to two
+     * requests for each claim, and none for the pod, which its controller may have deleted. An absent object pins
+     * nothing, and a failed request gives {@link Read.Unknown}.
      */
-    public static Read<Boolean> pinsToNode(ApiRequests requests, String namespace, String podName, String nodeName) {
-        String inNamespace = "/api/v1/namespaces/" + namespace;
-        return read(requests, inNamespace + "/pods/" + podName, pod -> {
-            for (JsonNode volume : pod.at("/spec/volumes")) {
-                String claim = volume.at("/persistentVolumeClaim/claimName").asText();
-                Read<Boolean> pinned = claim.isEmpty()
-                        ? NOT_PINNED
-                        : claimPins(requests, inNamespace + "/persistentvolumeclaims/" + claim, nodeName);
-                if (!pinned.equals(NOT_PINNED)) {
-                    return pinned;
-                }
-            }
-            return NOT_PINNED;
-        });
+    public static Read<Boolean> pinsToNode(ApiRequests requests, PodFact pod) {
+        String claims = "/api/v1/namespaces/" + pod.namespace() + "/persistentvolumeclaims/";
+        return pod.scheduling().claims().stream()
+                .map(claim -> claimPins(requests, claims + claim, pod.node()))
+                .filter(pinned -> !pinned.equals(NOT_PINNED))
+                .findFirst()
+                .orElse(NOT_PINNED);
     }
 
     private static Read<Boolean> claimPins(ApiRequests requests, String path, String nodeName) {

@@ -84,6 +84,7 @@ final class StoryJob {
 
     StoryPod create(String name, String node) {
         pods.put(name, new StoryPod(name, node));
+        pod(name).createdAt = Optional.of(wall());
         return pod(name);
     }
 

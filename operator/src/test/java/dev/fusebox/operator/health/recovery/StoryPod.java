@@ -32,6 +32,7 @@ final class StoryPod {
     boolean agentCrashes;
     boolean failed;
     Set<String> tolerations = Set.of();
+    Optional<Instant> createdAt = Optional.empty();
     Optional<Instant> refusedAt = Optional.empty();
     int restarts;
     OptionalLong probeSeconds = OptionalLong.empty();
@@ -84,7 +85,7 @@ final class StoryPod {
                 .excluded(excluded)
                 .running(running)
                 .finished(succeeded || failed)
-                .scheduling(new Scheduling(tolerations, workload.followsPeers, refusedAt))
+                .scheduling(new Scheduling(tolerations, workload.followsPeers, List.of(), createdAt, refusedAt))
                 .ending(deletion.isPresent())
                 .containers(new PodFact.Containers(
                         false, comingBack, restarts, failed ? "Failed" : "", true, unhealthyDevice))

@@ -68,9 +68,12 @@ class SchedulingReaderTest {
     @ValueSource(
             strings = {
                 "exec: \"python\": executable file not found in $PATH",
-                "exec: \"/app/run\": stat /app/run: no such file or directory"
+                "exec: \"/app/run\": stat /app/run: no such file or directory",
+                "chdir to cwd (\"/data\") set in config.json failed: permission denied",
+                "error mounting \"/volume-subpaths/config/app/0\" to rootfs at \"/etc/app\": not a directory",
+                "nvidia-container-cli: requirement error: unsatisfied condition: cuda>=12.8"
             })
-    void imageWithoutTheCommandIsNoRefusal(String error) {
+    void wrongImageOrTemplateIsNoRefusal(String error) {
         String message = "OCI runtime create failed: runc create failed: unable to start container process: " + error;
 
         assertThat(containerRefusedAt("state: " + ended("StartError", message))).isEmpty();

@@ -1,8 +1,13 @@
 package dev.fusebox.operator.kubernetes.requests;
 
+import dev.fusebox.operator.kubernetes.readers.PodReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.kubernetes.ApiServerModel;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,14 +23,16 @@ class PinnedVolumesTest {
     private static final Read<Boolean> NOT_PINNED = new Read.Found<>(false);
 
     private final ApiServerModel server = new ApiServerModel();
+    private List<Volume> volumes = List.of();
 
     private void create(String collection, String name, Map<String, ?> spec) {
         server.post(collection, Map.of("metadata", Map.of("name", name), "spec", spec));
     }
 
     private void podWithClaims(String... claims) {
-        var volumes = Arrays.stream(claims).map(name -> Map.of("persistentVolumeClaim", Map.of("claimName", name)));
-        create(IN_ML + "/pods", "train-0", Map.of("volumes", volumes.toList()));
+        volumes = Arrays.stream(claims)
+                .map(name -> new VolumeBuilder().withNewPersistentVolumeClaim(name, false).build())
+                .toList();
     }
 
     /** Terms are separated by "or", and their requirements by "and". A requirement is: key operator value... */
@@ -48,8 +55,13 @@ class PinnedVolumesTest {
         return Map.of(text.startsWith("metadata.") ? "matchFields" : "matchExpressions", requirements.toList());
     }
 
-    private static Read<Boolean> pins(ApiRequests requests) {
-        return PinnedVolumes.pinsToNode(requests, "ml", "train-0", "n1");
+    /** The pod is not stored, as after its controller has deleted it. */
+    private Read<Boolean> pins(ApiRequests requests) {
+        Pod pod = new PodBuilder()
+                .withNewMetadata().withNamespace("ml").withName("train-0").withUid("u").endMetadata()
+                .withNewSpec().withNodeName("n1").withVolumes(volumes).endSpec()
+                .build();
+        return PinnedVolumes.pinsToNode(requests, PodReader.fact(pod));
     }
 
     @ParameterizedTest
@@ -75,8 +87,8 @@ class PinnedVolumesTest {
     }
 
     @Test
-    void podWithOnlyAnEphemeralVolumeIsNotPinnedAndTakesOneRequest() {
-        create(IN_ML + "/pods", "train-0", Map.of("volumes", List.of(Map.of("name", "tmp", "ephemeral", Map.of()))));
+    void podWithOnlyAnEphemeralVolumeIsNotPinnedAndTakesNoRequest() {
+        volumes = List.of(new VolumeBuilder().withName("tmp").withNewEphemeral().endEphemeral().build());
         boundClaim("train-0-tmp", "kubernetes.io/hostname In n1");
         List<String> paths = new ArrayList<>();
 
@@ -86,13 +98,11 @@ class PinnedVolumesTest {
         });
 
         assertThat(pinned).isEqualTo(NOT_PINNED);
-        assertThat(paths).hasSize(1);
+        assertThat(paths).isEmpty();
     }
 
     @Test
-    void absentPodAndAbsentOrUnboundClaimsPinNothing() {
-        assertThat(pins(server)).isEqualTo(NOT_PINNED);
-
+    void absentOrUnboundClaimsPinNothing() {
         podWithClaims("absent", "unbound");
         create(IN_ML + "/persistentvolumeclaims", "unbound", Map.of());
 
@@ -100,7 +110,7 @@ class PinnedVolumesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/pods/", "/persistentvolumeclaims/", "/persistentvolumes/"})
+    @ValueSource(strings = {"/persistentvolumeclaims/", "/persistentvolumes/"})
     void failedRequestLeavesTheAnswerUnknown(String failing) {
         podWithClaims("data");
         boundClaim("data", "");
