@@ -11,12 +11,12 @@ import java.util.stream.Stream;
 
 /**
  * Decides whether a pod leaves its node before the job restarts. Each constant is one rule (row) of the
- * {@link RecoveryTable}, and the first that matches wins. Evidence from outside the job comes first, and holds whatever
- * has ended the job's attempt to run. When it concerns several pods, they leave one after the other.
+ * {@link RecoveryTable}, and the first that matches wins. Evidence from outside the job comes first, and applies no
+ * matter what has ended the job's attempt to run. When it concerns several pods, they leave one after the other.
  *
  * <p>A pod <em>moves</em> by an eviction from a node that is closed to new pods. Fusebox taints the node for that,
- * unless another tool has closed it. A row is skipped if its remedy is {@linkplain JobFailure#barred barred}, or if the
- * pod {@linkplain Site#canLeave cannot leave}.
+ * unless another tool has closed it. A row is skipped if its remedy is {@linkplain JobFailure#barred barred}, if the
+ * pod {@linkplain Site#canLeave cannot leave}, or if a pod has lately left that node and found no other.
  */
 enum MoveRule implements Rule<JobFailure, Remedy> {
     /**
@@ -62,8 +62,8 @@ enum MoveRule implements Rule<JobFailure, Remedy> {
 
     /**
      * When the failure points to a node whose record already has one, of this job or of another, the pod moves.
-     * Otherwise each job would find out anew that the node is broken. Of the two ends of a broken link, the node with
-     * more failures is left first, and then that of the pod which has run less often with the others.
+     * Otherwise each job would find out anew that the node is broken. When a connection between two pods has failed,
+     * both are suspects. The one whose node has more failures moves, or in a tie the one that has run less often.
      */
     SECOND_FAILURE_ON_NODE {
         @Override
@@ -134,8 +134,8 @@ enum MoveRule implements Rule<JobFailure, Remedy> {
     }
 
     /**
-     * Returns whether this attempt and an earlier one since the last progress have failed, or hung for a named pod, and
-     * this one has led to no eviction yet.
+     * Returns whether this attempt and an earlier one since the last progress have failed, or hung while the others
+     * waited for one pod, and this one has led to no eviction yet.
      */
     static boolean failsAgain(JobFailure failure) {
         Predicate<Attempt> failed =

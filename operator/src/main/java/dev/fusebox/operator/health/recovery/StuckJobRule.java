@@ -11,6 +11,9 @@ import java.util.Optional;
 /**
  * Orders stronger remedies for a job that a restart or a new pod on the same node does not get going again. Each
  * constant is one rule (row) of the {@link RecoveryTable}, and all that match apply.
+ *
+ * <p>A node is <em>closed</em> by a taint that keeps new pods away. Its <em>record</em> is an annotation with the
+ * failures that all jobs have had there.
  */
 enum StuckJobRule implements Rule<StuckJobRule.Job, List<Replacement>> {
     /**
@@ -40,7 +43,7 @@ enum StuckJobRule implements Rule<StuckJobRule.Job, List<Replacement>> {
     /**
      * When a pod is lost on a live node whose record already has a failure, the node is closed, so that the next pod
      * lands on another. Otherwise each new pod would land on a node whose pod network is broken. The lost pod is
-     * replaced even if the node may not be closed.
+     * replaced even if Fusebox is not allowed to close the node.
      */
     LOST_POD_ON_BAD_NODE {
         @Override
@@ -79,7 +82,7 @@ enum StuckJobRule implements Rule<StuckJobRule.Job, List<Replacement>> {
     /**
      * When a node does not admit a pod, or does not start its container, the node is closed at once, and the pod is
      * evicted if it is still there. Otherwise each successor would fail there too, and use up a retry of the workload.
-     * When that has happened on three nodes, the pod's template is the cause.
+     * When that has happened on so many nodes that the pod's template must be the cause, no further node is closed.
      */
     REFUSED_POD {
         @Override
@@ -112,7 +115,7 @@ enum StuckJobRule implements Rule<StuckJobRule.Job, List<Replacement>> {
             List<Replacement> lost,
             RefusedPods refused,
             Optional<LifelessWatch.Renewal> renewal) {
-        /** Returns the pod on its node, if it can leave that. */
+        /** Returns the pod with its node, unless the pod is tied to that node or its eviction ends the workload. */
         Optional<Site> site(PodFact pod) {
             return Site.of(pod, seen, state).filter(Site::canLeave);
         }
