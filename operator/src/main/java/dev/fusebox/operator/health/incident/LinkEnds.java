@@ -26,11 +26,11 @@ final class LinkEnds {
     /**
      * Returns the UIDs of at most two pods, one of which has the dead link. When errors name their peers, these are the
      * pods that all such connections have in common. Otherwise they are the pods with the first errors, unless there
-     * are more than two, as when all ranks time out. When a member has been declared failed, it is the peer that the
-     * others have lost, and no link is suspected.
+     * are more than two, as when all ranks time out. When a member is silent or has been declared failed, it is the
+     * peer that the others have lost, and no link is suspected.
      */
     static List<String> of(EpochEvidence evidence) {
-        if (!evidence.verdicts.isEmpty()) {
+        if (!evidence.verdicts.isEmpty() || !evidence.members.keySet().stream().allMatch(evidence::hasReported)) {
             return List.of();
         }
         Collection<CommandReport> all = evidence.reports.values();

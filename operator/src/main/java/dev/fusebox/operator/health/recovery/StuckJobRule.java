@@ -83,13 +83,14 @@ enum StuckJobRule implements Rule<StuckJobRule.Job, List<Replacement>> {
      * When a node does not admit a pod, or does not start its container, the node is closed at once, and the pod is
      * evicted if it is still there. Otherwise each successor would fail there too, and use up a retry of the workload.
      * When that has happened on so many nodes that the pod's template must be the cause, no further node is closed.
+     * When a job has never worked, and has already waited in full for another node, it is left to fail.
      */
     REFUSED_POD {
         @Override
         public Optional<List<Replacement>> match(Job job) {
             return Optional.of(job.refused.pods().stream()
                     .filter(pod -> pod.live() || !job.refused.answered().contains(pod.uid()))
-                    .filter(pod -> job.site(pod).isPresent())
+                    .filter(pod -> job.site(pod).filter(site -> job.attempts.hasWorked() || !site.backsOff()).isPresent())
                     .filter(pod -> job.attempts.programAtFaultSince().isEmpty())
                     .map(pod -> close(pod, Ground.REFUSED_POD, List.of(), job))
                     .toList());

@@ -1,11 +1,14 @@
 package dev.fusebox.operator.health.incident;
 
+import java.util.Optional;
+import dev.fusebox.operator.health.input.ReceivedBurn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.proto.v1.CommandFailure;
 import dev.fusebox.proto.v1.CommandFailure.Symptom;
 import dev.fusebox.proto.v1.ErrorTraits;
+import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.VerdictKind;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +25,7 @@ class LinkEndsTest {
 
     private void member(String uid, String address) {
         evidence.add(new TestingPod(uid).address(address).fact(), true);
+        evidence.add(uid, new ReceivedBurn(GroupReport.getDefaultInstance(), Optional.empty(), false), true);
     }
 
     private void fails(String uid, Symptom symptom, String peerAddress, long atMillis) {
@@ -63,6 +67,15 @@ class LinkEndsTest {
         loses("a", UNNAMED, 0);
         loses("b", UNNAMED, 0);
         evidence.verdicts.put("c", new PodLoss("c", "c", PodLoss.Kind.DECLARED_FAILED, VerdictKind.UNREACHABLE, "", 0));
+
+        assertThat(LinkEnds.of(evidence)).isEmpty();
+    }
+
+    @Test
+    void noLinkIsSuspectedWhileAMemberIsSilent() {
+        loses("a", UNNAMED, 0);
+        loses("b", UNNAMED, 0);
+        evidence.burns.remove("c");
 
         assertThat(LinkEnds.of(evidence)).isEmpty();
     }
