@@ -8,7 +8,6 @@ import dev.fusebox.operator.health.recovery.Remedy;
 import dev.fusebox.operator.health.recovery.Rung;
 import dev.fusebox.operator.health.recovery.Site;
 import dev.fusebox.operator.health.recovery.WorkloadLimits;
-import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.NodeRecord;
 import dev.fusebox.operator.roster.NodeStanding;

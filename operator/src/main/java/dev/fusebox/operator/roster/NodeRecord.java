@@ -114,7 +114,7 @@ public record NodeRecord(String boot, List<Entry> entries) {
     /** Returns how many entries speak against the node that are older than a failure at that time. */
     public long failuresBefore(Instant at) {
         return ofThisBoot()
-.filter(entry -> entry.isRemembered(at))
+                .filter(entry -> entry.isRemembered(at))
                 .filter(entry -> entry.what.speaksAgainstNode() && entry.at.getEpochSecond() < at.getEpochSecond())
                 .count();
     }

@@ -1,7 +1,7 @@
 package dev.fusebox.operator.roster;
 
-import java.util.List;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -15,8 +15,14 @@ import java.util.Set;
  * @param createdAt empty if it is unknown
  * @param refusedAt when its kubelet refused to admit it, or failed to start a container; empty if neither happened
  */
-public record Scheduling(Set<String> tolerations, boolean followsPeers, List<String> claims, Optional<Instant> createdAt, Optional<Instant> refusedAt) {
-    public static final Scheduling PLAIN = new Scheduling(Set.of(), false, List.of(), Optional.empty(), Optional.empty());
+public record Scheduling(
+        Set<String> tolerations,
+        boolean followsPeers,
+        List<String> claims,
+        Optional<Instant> createdAt,
+        Optional<Instant> refusedAt) {
+    public static final Scheduling PLAIN =
+            new Scheduling(Set.of(), false, List.of(), Optional.empty(), Optional.empty());
 
     /** Takes a taint as {@code key=value}. */
     boolean tolerates(String taint) {

@@ -1,12 +1,12 @@
 package dev.fusebox.operator.health;
 
-import dev.fusebox.operator.health.recovery.Attempt;
 import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static dev.fusebox.proto.v1.SupervisorReport.State.WAITING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.operator.health.input.NodeState;
+import dev.fusebox.operator.health.recovery.Attempt;
 import dev.fusebox.operator.health.recovery.Attempts;
 import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.NewPodRules;

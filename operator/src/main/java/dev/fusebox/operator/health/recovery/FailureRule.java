@@ -148,7 +148,8 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
                             && failure.userLimit() == 0
                             && failure.stretch().timesTried(Rung.HAND_OVER) < TRIES_IN_NEW_PODS
                             && !failure.stretch().pointsToProgram()
-                            && WorkloadLimits.affordsNewPods(failure.pods(), failure.attempt().suspect().isPresent()),
+                            && WorkloadLimits.affordsNewPods(
+                                    failure.pods(), failure.attempt().suspect().isPresent()),
                     HandOver.Manner.CAUSE_MAY_EXIT_ALONE,
                     "The job keeps failing in a pod that Fusebox may not evict, and a new pod may help.");
         }

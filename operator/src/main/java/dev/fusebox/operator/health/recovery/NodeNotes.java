@@ -1,7 +1,6 @@
 package dev.fusebox.operator.health.recovery;
 
 import dev.fusebox.operator.roster.NodeRecord;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Stream;

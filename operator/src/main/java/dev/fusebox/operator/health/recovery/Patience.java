@@ -1,10 +1,10 @@
 package dev.fusebox.operator.health.recovery;
 
-import java.util.stream.IntStream;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /**
  * Says for how long Fusebox restarts a job that keeps failing without progress. An outage of storage and a bug look

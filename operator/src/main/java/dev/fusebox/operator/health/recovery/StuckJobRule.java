@@ -90,7 +90,9 @@ enum StuckJobRule implements Rule<StuckJobRule.Job, List<Replacement>> {
         public Optional<List<Replacement>> match(Job job) {
             return Optional.of(job.refused.pods().stream()
                     .filter(pod -> pod.live() || !job.refused.answered().contains(pod.uid()))
-                    .filter(pod -> job.site(pod).filter(site -> job.attempts.hasWorked() || !site.backsOff()).isPresent())
+                    .filter(pod -> job.site(pod)
+                            .filter(site -> job.attempts.hasWorked() || !site.backsOff())
+                            .isPresent())
                     .filter(pod -> job.attempts.programAtFaultSince().isEmpty())
                     .map(pod -> close(pod, Ground.REFUSED_POD, List.of(), job))
                     .toList());

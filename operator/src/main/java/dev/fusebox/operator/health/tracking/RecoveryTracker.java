@@ -143,7 +143,8 @@ public final class RecoveryTracker {
      */
     public void epochBegins(long previous, Evaluation now) {
         Observation seen = observe(now, List.of());
-        epoch.members().announce(incidents.firstError(previous), incidents.blame(!operatorAloneCounts(seen.commands())));
+        epoch.members()
+                .announce(incidents.firstError(previous), incidents.blame(!operatorAloneCounts(seen.commands())));
         recorder.epochBegins(now.nowNanos());
         limits.epochBegins();
         state = state.afterEpochBegan(seen);
@@ -156,9 +157,11 @@ public final class RecoveryTracker {
      * user has set no limit, and the operator can end the job itself by telling all supervisors to exit.
      */
     private boolean operatorAloneCounts(Commands commands) {
-        boolean hadSteps = state.attempts().runs().limit(1).anyMatch(last -> last.attempt().run().step().isPresent());
-        return (hadSteps || state.attempts().hasWorked()) && commands.canBeHandedOver()
-                && commands.userLimit() == 0;
+        boolean hadSteps = state.attempts()
+                .runs()
+                .limit(1)
+                .anyMatch(last -> last.attempt().run().step().isPresent());
+        return (hadSteps || state.attempts().hasWorked()) && commands.canBeHandedOver() && commands.userLimit() == 0;
     }
 
     /**

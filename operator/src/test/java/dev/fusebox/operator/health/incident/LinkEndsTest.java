@@ -1,9 +1,8 @@
 package dev.fusebox.operator.health.incident;
 
-import java.util.Optional;
-import dev.fusebox.operator.health.input.ReceivedBurn;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.health.input.ReceivedBurn;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.proto.v1.CommandFailure;
 import dev.fusebox.proto.v1.CommandFailure.Symptom;
@@ -11,6 +10,7 @@ import dev.fusebox.proto.v1.ErrorTraits;
 import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.VerdictKind;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 

@@ -1,9 +1,9 @@
 package dev.fusebox.operator.kubernetes.requests;
 
-import dev.fusebox.operator.kubernetes.readers.PodReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.kubernetes.ApiServerModel;
+import dev.fusebox.operator.kubernetes.readers.PodReader;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -31,7 +31,9 @@ class PinnedVolumesTest {
 
     private void podWithClaims(String... claims) {
         volumes = Arrays.stream(claims)
-                .map(name -> new VolumeBuilder().withNewPersistentVolumeClaim(name, false).build())
+                .map(name -> new VolumeBuilder()
+                        .withNewPersistentVolumeClaim(name, false)
+                        .build())
                 .toList();
     }
 
@@ -58,8 +60,15 @@ class PinnedVolumesTest {
     /** The pod is not stored, as after its controller has deleted it. */
     private Read<Boolean> pins(ApiRequests requests) {
         Pod pod = new PodBuilder()
-                .withNewMetadata().withNamespace("ml").withName("train-0").withUid("u").endMetadata()
-                .withNewSpec().withNodeName("n1").withVolumes(volumes).endSpec()
+                .withNewMetadata()
+                .withNamespace("ml")
+                .withName("train-0")
+                .withUid("u")
+                .endMetadata()
+                .withNewSpec()
+                .withNodeName("n1")
+                .withVolumes(volumes)
+                .endSpec()
                 .build();
         return PinnedVolumes.pinsToNode(requests, PodReader.fact(pod));
     }
@@ -88,7 +97,11 @@ class PinnedVolumesTest {
 
     @Test
     void podWithOnlyAnEphemeralVolumeIsNotPinnedAndTakesNoRequest() {
-        volumes = List.of(new VolumeBuilder().withName("tmp").withNewEphemeral().endEphemeral().build());
+        volumes = List.of(new VolumeBuilder()
+                .withName("tmp")
+                .withNewEphemeral()
+                .endEphemeral()
+                .build());
         boundClaim("train-0-tmp", "kubernetes.io/hostname In n1");
         List<String> paths = new ArrayList<>();
 
