@@ -1,6 +1,7 @@
-# Checks on your GPUs whether Fusebox names a hung rank, and restarts a hung job. Two pods with one GPU each train a
+# Checks on your GPUs whether Fusebox names a hung rank, and restarts a hung job. Two pods with two GPUs each train a
 # small model behind torchrun with the c10d rendezvous. They hang in three ways for a moment, and then for good.
-# That takes about four minutes. The Job prints a table, and fails if a name or the restart is missing.
+# That takes about four minutes. The Job prints a table. It fails if a name or the restart is missing, or if a rank
+# has a CUDA context on another rank's GPU.
 # On GPUs it then captures a CUDA graph with a send, which must run undisturbed.
 # It has run only on CPUs with gloo, and not with the image below. Put your own image there: it needs only PyTorch.
 #   kubectl apply -f deploy/samples/hang-check.yaml
@@ -42,7 +43,7 @@ spec:
         args: [python3, -u, /program/check.py]
         resources:
           # Without this line, the check runs on CPUs with gloo. Add what your jobs request for InfiniBand.
-          limits: {nvidia.com/gpu: 1}
+          limits: {nvidia.com/gpu: 2}
         volumeMounts:
         - {name: program, mountPath: /program}
         - {name: results, mountPath: /results}
@@ -66,16 +67,33 @@ data:
     import torch.distributed as dist
 
     HANGS = [
-        ("sleeps", 1, lambda: time.sleep(0.5)),
+        ("sleeps", 2, lambda: time.sleep(0.5)),
         ("holds the GIL", 0, lambda: ctypes.PyDLL(None).sleep(120)),
         ("is stopped", 1, lambda: os.kill(os.getpid(), signal.SIGSTOP)),
-        ("hangs for good", 1, lambda: time.sleep(3600)),
+        ("hangs for good", 3, lambda: time.sleep(3600)),
     ]
-    device, backend = ("cuda:0", "nccl") if torch.cuda.is_available() else ("cpu", "gloo")
+    local_rank = int(os.environ["LOCAL_RANK"])
+    device, backend = (f"cuda:{local_rank}", "nccl") if torch.cuda.is_available() else ("cpu", "gloo")
+    if backend == "nccl":
+        torch.cuda.set_device(device)
     dist.init_process_group(backend)
-    print(f"PyTorch {torch.__version__} with {backend}")
-    pids = [None] * dist.get_world_size()
-    dist.all_gather_object(pids, os.getpid())
+
+    def say(*words):
+        if local_rank == 0:
+            print(*words)
+
+    def gather(value):
+        values = [None] * dist.get_world_size()
+        dist.all_gather_object(values, value)
+        return values
+
+    def stray_contexts():
+        others = [gpu for gpu in range(torch.cuda.device_count()) if gpu != local_rank]
+        own = [f"rank {dist.get_rank()} on GPU {gpu}" for gpu in others if torch._C._cuda_hasPrimaryContext(gpu)]
+        return sum(gather(own), []) if others else None
+
+    say(f"PyTorch {torch.__version__} with {backend}")
+    pids = gather(os.getpid())
     model = torch.nn.parallel.DistributedDataParallel(torch.nn.Linear(64, 1).to(device))
     optimizer = torch.optim.SGD(model.parameters(), lr=0.01)
     released = []
@@ -93,7 +111,10 @@ data:
     train()
     for how, rank, hang in [] if "--restarted" in sys.argv else HANGS:
         released.clear()
-        print("next:", json.dumps([how, rank, pids[rank], rank == dist.get_rank()]))
+        if how == "hangs for good":
+            # By now, the probe of each rank has read an open operation.
+            say("contexts:", json.dumps(stray_contexts()))
+        say("next:", json.dumps([how, rank, pids[rank], rank // 2 == dist.get_rank() // 2]))
         while rank == dist.get_rank() and not released:
             hang()
         train()
@@ -101,7 +122,8 @@ data:
     # The probe must not disturb the capture of a graph. The pause within it is long enough for a reading.
     if backend == "nccl":
         message, graph = torch.ones(8, device=device), torch.cuda.CUDAGraph()
-        exchange = (lambda: dist.send(message, 1)) if dist.get_rank() == 0 else (lambda: dist.recv(message, 0))
+        peer = (dist.get_rank() + 2) % 4
+        exchange = (lambda: dist.send(message, peer)) if peer >= 2 else (lambda: dist.recv(message, peer))
         exchange()
         torch.cuda.synchronize()
         with torch.cuda.graph(graph):
@@ -110,7 +132,7 @@ data:
         graph.replay()
         torch.cuda.synchronize()
         del graph
-        print("a captured graph has run")
+        say("a captured graph has run")
     dist.destroy_process_group()
   check.py: |
     # Starts train.py, asks this pod's agent who is named in each hang, and then ends that hang.
@@ -133,8 +155,9 @@ data:
         rank, hosts = int(os.environ["FUSEBOX_RANK"]), os.environ["FUSEBOX_MEMBERS"].split(",")
         leader = f"[{hosts[0]}]" if ":" in hosts[0] else hosts[0]
         options = ["--rdzv-backend=c10d", f"--rdzv-endpoint={leader}:29400", f"--rdzv-conf=is_host={rank == 0}"]
+        options += ["--nproc-per-node=2", f"--local-addr={hosts[rank]}"]
         script = pathlib.Path(__file__).with_name("train.py")
-        command = [sys.executable, "-m", "torch.distributed.run", *options, f"--local-addr={hosts[rank]}", script]
+        command = [sys.executable, "-m", "torch.distributed.run", *options, script]
         return subprocess.Popen([*command, *arguments], stdout=subprocess.PIPE, text=True)
 
     rows = json.loads(RESULTS.read_text()) if RESULTS.exists() else []
@@ -144,6 +167,11 @@ data:
         note(rows.pop()[0], "a restart", f"{waited:.1f} s", "right" if waited > LIMIT - 10 else "WRONG")
     training = torchrun("--restarted") if rows else torchrun()
     for line in training.stdout:
+        if line.startswith("contexts:"):
+            strays = json.loads(line[9:])
+            seen, result = ("no second GPU", "skipped") if strays is None else ("none", "right")
+            note("stray CUDA contexts", "; ".join(strays) if strays else seen, "", "WRONG" if strays else result)
+            continue
         if not line.startswith("next:"):
             print(line, end="")
             continue
@@ -165,7 +193,7 @@ data:
         if is_here:
             os.kill(pid, signal.SIGCONT)
 
-    for row in [("HANG", "SEEN", "AFTER", "RESULT"), *rows]:
+    for row in [("CHECK", "SEEN", "AFTER", "RESULT"), *rows]:
         print("%-22s %-22s %-8s %s" % tuple(row))
     time.sleep(3)  # for the other pod's table, because a failure here ends that pod
-    sys.exit(training.wait() or [row[-1] for row in rows] != ["right"] * 4)
+    sys.exit(training.wait() or [row[-1] in ("right", "skipped") for row in rows] != [True] * 5)

@@ -1,4 +1,4 @@
-"""The check for a person with two GPUs, here on CPUs with gloo."""
+"""The check for a person with four GPUs, here on CPUs with gloo."""
 
 import pytest
 from driver.host_pods import use_host_python
@@ -17,4 +17,5 @@ def test_hang_check_prints_three_right_names_and_a_restart_in_each_pod_and_compl
     for row in rows:
         report(f"{row.pod}: {row.text}")
     assert [row.text.split()[-1] for row in rows] == ["right"] * 8
+    assert sum(line.text.endswith(" skipped") for line in job.logs.lines()) == 2, "CPUs have no CUDA contexts"
     assert "SuccessCriteriaMet" in [condition["type"] for condition in conditions]

@@ -22,6 +22,29 @@ class Group:
         return 4
 
 
+class Cuda:
+    """Stands for torch.cuda and torch._C in the probe's thread. A selection or a query creates a context."""
+
+    def __init__(self):
+        self.contexts, self.device, self.selections, self.initialized = {2}, 0, 0, True
+
+    def is_initialized(self):
+        return self.initialized
+
+    def device_count(self):
+        return 4
+
+    def _cuda_hasPrimaryContext(self, device):
+        return device in self.contexts
+
+    def set_device(self, device):
+        self.device, self.selections, self.initialized = device, self.selections + 1, True
+        self.contexts.add(device)
+
+    def query_events(self):
+        self.contexts.add(self.device)
+
+
 class Process:
     """Stands for PyTorch and for the main thread, which stays at its instruction unless a test moves it."""
 
@@ -36,9 +59,15 @@ class Process:
             """_dump_fr_trace_json(includeCollectives: bool, onlyActive: bool, backend: str = 'gloo')"""
             return self._dump(entries) if backend == recorder else "{}"
 
+        def legacy(entries, only_active):
+            if entries:
+                self.cuda.query_events()
+            return self._dump(entries)
+
+        self.cuda = sys.modules["torch.cuda"]
         native._dump_fr_trace_json = generic
         if recorder == "legacy":
-            native._dump_nccl_trace_json = lambda entries, _: self._dump(entries)
+            native._dump_nccl_trace_json = legacy
         names = {group: name for name, group in self.groups.items()}
         world = SimpleNamespace(pg_names=names, default_pg=self.groups["0"], pg_backend_config={0: f"cuda:{backend}"})
         c10d = SimpleNamespace(_world=world, get_rank=lambda: 2, get_world_size=lambda: 4)
@@ -78,6 +107,8 @@ class Process:
 def native(monkeypatch):
     monkeypatch.setenv("TORCH_FR_BUFFER_SIZE", "2000")
     monkeypatch.setitem(sys.modules, "torch._C._distributed_c10d", SimpleNamespace())
+    monkeypatch.setitem(sys.modules, "torch.cuda", Cuda())
+    monkeypatch.setitem(sys.modules, "torch._C", sys.modules["torch.cuda"])
     return sys.modules["torch._C._distributed_c10d"]
 
 
@@ -187,6 +218,44 @@ def test_entries_of_the_older_backend_are_not_read_after_the_capture_of_a_graph(
         readings,
         not readings,
     )
+
+
+@pytest.mark.parametrize("contexts", [{0}, {2}, {1, 3}])
+def test_readings_of_the_older_backend_create_no_cuda_context_and_select_a_device_once(native, contexts):
+    process = Process(native, "nccl", "legacy")
+    process.cuda.contexts = set(contexts)
+    for seconds in (5, 60):
+        process.call("all_reduce", retired=False)
+        assert process.after(seconds)["state"] == "waiting"
+    assert (process.readings, process.cuda.contexts, process.cuda.selections) == (2, contexts, 1)
+
+
+def test_entries_of_the_older_backend_are_read_only_once_the_program_has_a_cuda_context(native):
+    process = Process(native, "nccl", "legacy")
+    process.cuda.contexts = set()
+    assert (process.after(5)["state"], process.cuda.contexts) == ("working", set())
+    process.cuda.contexts = {3}
+    process.call("all_reduce", retired=False)
+    assert (process.after(60)["state"], process.cuda.contexts) == ("waiting", {3})
+
+
+def test_probe_does_not_initialise_cuda_and_never_calls_such_a_rank_working(native):
+    process = Process(native, "nccl", "legacy")
+    process.cuda.initialized = False
+    process.call("barrier", retired=False)
+    assert (process.after(5)["state"], process.cuda.initialized, process.cuda.contexts) == ("moving", False, {2})
+
+
+@pytest.mark.parametrize(
+    ("backend", "recorder", "captures"), [("gloo", "gloo", False), ("nccl", "nccl2", False), ("nccl", "legacy", True)]
+)
+def test_probe_selects_no_device_if_it_queries_no_cuda_events(native, backend, recorder, captures):
+    process = Process(native, backend, recorder)
+    if captures:
+        process.captures.begin()
+    process.call("all_reduce", retired=False)
+    process.after(5)
+    assert process.cuda.selections == 0
 
 
 def test_costly_reading_is_not_repeated_in_a_familiar_pause_but_is_in_a_longer_one(process):

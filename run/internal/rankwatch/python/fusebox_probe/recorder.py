@@ -34,6 +34,22 @@ def switch_on() -> None:
         os.putenv(_SIZE_VARIABLES[is_older], str(_DEFAULT_ENTRIES))
 
 
+def _select_device() -> bool:
+    """Gives this thread a GPU on which the process already has a CUDA context, and returns whether there is one.
+
+    A new thread has GPU 0, where a call of CUDA can create a context that takes 500 MiB from another rank. Selecting
+    a GPU creates a context too, so neither LOCAL_RANK nor the main thread's device is safe to select.
+    """
+    cuda = sys.modules.get("torch.cuda")
+    # Otherwise set_device would initialise CUDA, and run the program's deferred calls, in this thread.
+    if cuda is None or not cuda.is_initialized():
+        return False
+    device = next(filter(sys.modules["torch._C"]._cuda_hasPrimaryContext, range(cuda.device_count())), None)
+    if device is not None:
+        cuda.set_device(device)
+    return device is not None
+
+
 class Captures:
     """A reading of the older NCCL backend's entries queries CUDA events, which can crash the capture of a graph."""
 
@@ -49,7 +65,7 @@ class Captures:
 
 
 class Recorder:
-    """The recorders of all backends in use. It keeps no reference to a process group."""
+    """The recorders of all backends in use. It keeps no reference to a process group. Only one thread may use it."""
 
     def __init__(self, c10d: Any, made_at_nanos: int, captures: Captures | None = None) -> None:
         """Entries from before `made_at_nanos` belong to an earlier default group, whose names are used again."""
@@ -66,7 +82,7 @@ class Recorder:
         # The processor time of the last call of `statuses`, and of `entries`.
         self.status_seconds = self.entry_seconds = 0.0
         self._captures = captures or Captures()
-        self._has_all_backends = False
+        self._has_all_backends = self._has_device = False
         self._configurations: set[str] = set()
         self._dumps: dict[str, Callable[[bool], bytes]] = {}
         self._uncounted: set[str] = set()
@@ -146,8 +162,15 @@ class Recorder:
             return Entry(backend, fields) if "profiling_name" in fields else fields
 
         with self._captures.reading:
-            text = b"{}" if backend == "nccl" and self._captures.have_begun else self._dumps[backend](True)
+            text = b"{}" if backend == "nccl" and not self._prepare_for_events() else self._dumps[backend](True)
         return json.loads(text, object_hook=condense).get("entries") or []
+
+    def _prepare_for_events(self) -> bool:
+        """Returns whether this thread may query CUDA events, which only the older NCCL backend's entries need."""
+        if self._captures.have_begun:
+            return False
+        self._has_device = self._has_device or _select_device()
+        return self._has_device
 
     def _find_dumps(self) -> None:
         # A configuration is like "cpu:gloo,cuda:nccl".
