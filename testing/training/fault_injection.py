@@ -81,14 +81,20 @@ def inject(job, fault, epoch):
             raise ValueError(f"'{fault.kind}' is no kind of fault")
 
 
-@contextlib.contextmanager
-def agent_stopped(job, pod):
+def agent_container(job, pod):
+    """Returns the ID of the container in which the pod's agent runs."""
+
     def find_agent():
         # The status can still name the container from before a restart.
         container = job.driver.pod(pod)["status"]["initContainerStatuses"][0].get("containerID", "").partition("//")[2]
-        return container and processes_in(container)
+        return container and processes_in(container, "java") and container
 
-    pids = job.until(f"the agent's process in {pod}", find_agent)
+    return job.until(f"the agent's process in {pod}", find_agent)
+
+
+@contextlib.contextmanager
+def agent_stopped(job, pod):
+    pids = processes_in(agent_container(job, pod))
     send(signal.SIGSTOP, pids)
     try:
         yield

@@ -1,17 +1,19 @@
 """Makes faults that a job with patient settings must not notice, and checks after each that it has not."""
 
+import signal
 import statistics
 import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
 from cluster_job import ClusterJob
-from fault_injection import agent_stopped
+from driver.host import processes_in, send
+from fault_injection import agent_container, agent_stopped
 from fault_plan import PODS
 
 # What a process of the job logs when it is started, ended or interrupted.
 DISTURBANCES = ("started", "signal", "interrupted", "ended")
-# The kubelet waits 0, 10, 20 and 40 s before a container's restarts. The next wait outlasts the unresponsive timeout.
+# An agent's container ends if the agent is killed five times in a row soon after its start.
 MAX_ROUNDS = 4 * PODS
 
 Hiccup = Callable[[ClusterJob, str], None]
@@ -29,9 +31,10 @@ def kill_agent(job: ClusterJob, pod: str) -> None:
     def returns() -> int:
         return job.output(pod).count("fusebox-run: the agent is back")
 
-    before = returns()
-    job.driver.fault("kill", pod, "--container", "fusebox-agent")
+    before, container = returns(), agent_container(job, pod)
+    send(signal.SIGKILL, processes_in(container, "java"))
     job.until(f"the agent of {pod} to be back", lambda: returns() > before)
+    assert processes_in(container, "java"), f"the agent of {pod} has come back in a new container"
 
 
 def stop_agent(job: ClusterJob, pod: str) -> None:
@@ -76,7 +79,7 @@ class Hiccups:
 
     def run(self, kinds: Sequence[str], rounds: int) -> None:
         """Each kind takes the pods in turn, which keeps the kubelet's back-off short."""
-        assert 1 <= rounds <= MAX_ROUNDS, f"--hiccups must be 1 to {MAX_ROUNDS}, because of the kubelet's back-off"
+        assert 1 <= rounds <= MAX_ROUNDS, f"--hiccups must be 1 to {MAX_ROUNDS}, or an agent's container may end"
         for number in range(rounds):
             for offset, kind in enumerate(kinds):
                 pod, began = self._job.pods[(number + offset) % PODS], time.monotonic()

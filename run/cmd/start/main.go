@@ -1,6 +1,6 @@
 // Command start is the entry point of the images. It starts Java without the environment variables
 // that cluster policies set for applications: a second garbage collector or a -javaagent would keep
-// the agent, and so its whole pod, from starting.
+// the agent, and so its whole pod, from starting. In an image that has the program respawn, Java runs as its child.
 package main
 
 import (
@@ -12,7 +12,14 @@ import (
 	"syscall"
 )
 
-const java = "/java/bin/java"
+const (
+	java = "/java/bin/java"
+	// Only the agent's image has respawn.
+	respawn = "/fusebox/bin/respawn"
+)
+
+// smallRuntime keeps the memory of respawn from growing with the node's processors, or with transparent huge pages.
+var smallRuntime = []string{"GOMAXPROCS=1", "GODEBUG=disablethp=1"}
 
 var ignored = []string{"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS", "LD_PRELOAD", "LD_LIBRARY_PATH"}
 
@@ -59,9 +66,20 @@ func javaEnvironment(environment []string) []string {
 	return append([]string{"_JAVA_OPTIONS=" + strings.Join(options, " ")}, kept...)
 }
 
+// successor returns the command that replaces this program, and its environment.
+func successor(arguments, environment []string, hasRespawn bool) (command, variables []string) {
+	command, variables = append([]string{java, "@/fusebox/java.args"}, arguments...), javaEnvironment(environment)
+	if hasRespawn {
+		// Of two variables with one name, Go reads the first.
+		return append([]string{respawn}, command...), slices.Concat(smallRuntime, variables)
+	}
+	return command, variables
+}
+
 func main() {
-	arguments := append([]string{java, "@/fusebox/java.args"}, os.Args[1:]...)
-	err := syscall.Exec(java, arguments, javaEnvironment(os.Environ()))
-	fmt.Fprintf(os.Stderr, "start: cannot run %s: %v\n", java, err)
+	_, err := os.Stat(respawn)
+	command, variables := successor(os.Args[1:], os.Environ(), err == nil)
+	err = syscall.Exec(command[0], command, variables)
+	fmt.Fprintf(os.Stderr, "start: cannot run %s: %v\n", command[0], err)
 	os.Exit(1)
 }

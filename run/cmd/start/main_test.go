@@ -36,3 +36,15 @@ func TestFuseboxJavaOptionsOverrideTheHeapDerivedFromTheMemoryLimit(t *testing.T
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestJavaRunsBelowRespawnOnlyInAnImageThatHasIt(t *testing.T) {
+	for hasRespawn, want := range map[bool][]string{
+		false: {java, "@/fusebox/java.args", "--insecure", "GOMAXPROCS=64"},
+		true:  {respawn, java, "@/fusebox/java.args", "--insecure", "GOMAXPROCS=1", "GODEBUG=disablethp=1", "GOMAXPROCS=64"},
+	} {
+		command, variables := successor([]string{"--insecure"}, []string{"LD_PRELOAD=/apm.so", "GOMAXPROCS=64"}, hasRespawn)
+		if got := slices.Concat(command, variables); !slices.Equal(got, want) {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

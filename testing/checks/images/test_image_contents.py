@@ -86,6 +86,11 @@ def test_agent_image_contains_fusebox_run_and_lists_the_library_of_go(images):
     assert has_component(images["agent"], "pkg:golang/stdlib@1.")
 
 
+def test_only_the_agents_image_has_the_parent_that_starts_java_again(images):
+    assert [name for name in NAMES if "fusebox/bin/respawn" in images[name].files] == ["agent"]
+    assert images["agent"].is_executable("fusebox/bin/respawn")
+
+
 def test_operator_image_fixes_the_number_of_processors_that_java_sees(images):
     assert "-XX:ActiveProcessorCount=" in (images["operator"].root / "fusebox/java.args").read_text()
 

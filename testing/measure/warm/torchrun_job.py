@@ -101,7 +101,7 @@ class TorchrunJob:
 
 
 def _command_processes(pod_id: str) -> list[int]:
-    return [pid for pid in processes_in(pod_id) if not proc(pid, "comm").startswith(("java", "sensor"))]
+    return [pid for pid in processes_in(pod_id) if not proc(pid, "comm").startswith(("java", "sensor", "respawn"))]
 
 
 def _processor_seconds(pod_id: str) -> float:

@@ -17,7 +17,8 @@ public final class Main {
 
     /**
      * Runs the agent. Exits with 2 on a usage error, 1 if the agent cannot start, 0 on a termination signal, and
-     * {@link RestartController#EXIT_CODE} to have the pod's containers restarted.
+     * {@link RestartController#EXIT_CODE} to have the pod's containers restarted. In the image, {@code run/cmd/respawn}
+     * starts the agent again after any other code.
      */
     public static void main(String[] arguments) {
         AgentOptions options;

@@ -224,6 +224,31 @@ class ReplacementRestraintTest extends UnattendedScenario {
     }
 
     @Test
+    void agentsThatDieThreeTimesComeBackInTheirContainersAndDisturbNothing() {
+        start();
+        for (int round = 0; round < 3; round++) {
+            List.of(pod(0), pod(1), pod(2)).forEach(pod -> pod.killAgent(2));
+            expectUndisturbedFor(15);
+        }
+
+        assertThat(world.api.model.stored(pod(0).path).at("/status/initContainerStatuses/0/restartCount"))
+                .hasToString("0");
+    }
+
+    @Test
+    void jobRecoversWhenAnAgentComesBackInAPodThatTerminates() {
+        start();
+        job.job.saveSeconds = OptionalDouble.of(8);
+        pod(0).evict();
+        await(pod(0)::isTerminating, 5);
+        world.run(1);
+        pod(0).killAgent(2);
+
+        expectRecoveryWithin(90);
+        expectForced();
+    }
+
+    @Test
     void fiveMinutesWithoutAnOperatorDisturbNothing() {
         start();
         leader().lose(330);

@@ -26,6 +26,9 @@ public final class SimPod {
     private static final String NOT_ADMITTED = "{'phase':'Failed','reason':'UnexpectedAdmissionError'}";
     private static final String SUCCEEDED = ENDED.formatted("'Succeeded'", 0);
 
+    /** The agent's parent brings it back within this time, which covers its longest back-off and the agent's start. */
+    private static final int RESPAWN_SECONDS = 10;
+
     public final SimGroup group;
     public final SimNode node;
     public final String name;
@@ -78,6 +81,8 @@ public final class SimPod {
     private boolean peersBlocked;
     private boolean frozen;
     private boolean agentStopped;
+    private boolean agentContainerRuns;
+    private int agentContainerStarts;
     private boolean terminating;
     private String reportedStatus = "";
 
@@ -280,12 +285,18 @@ public final class SimPod {
         agent.ifPresent(running -> running.process.setFrozen(frozen || agentStopped));
     }
 
-    /** Kills the agent alone. Its kubelet starts it again after that time, unless the pod terminates. */
+    /**
+     * Kills the agent alone, which is back after that time. For up to {@value #RESPAWN_SECONDS} s, its container runs
+     * on, and its parent starts it, also while the pod's command saves. A longer time stands for the end of the
+     * container, which the kubelet starts again unless the pod terminates.
+     */
     public void killAgent(double seconds) {
         if (agent.isPresent()) {
             endAgent(true);
+            agentContainerRuns = seconds <= RESPAWN_SECONDS;
             world.after(seconds, () -> {
-                if (started && agent.isEmpty() && !terminating) {
+                boolean parentRuns = agentContainerRuns && group.job.isPresent() && application.runs();
+                if (started && agent.isEmpty() && (!terminating || parentRuns)) {
                     startAgent();
                     updateAgentFrozen();
                     setUnhealthy(unhealthy);
@@ -296,6 +307,8 @@ public final class SimPod {
 
     private void startAgent() {
         agentStarts++;
+        agentContainerStarts += agentContainerRuns ? 0 : 1;
+        agentContainerRuns = true;
         agent = Optional.of(new SimAgent(world, new SimPodOfAgent(world, this)));
     }
 
@@ -304,6 +317,7 @@ public final class SimPod {
         world.hosts.stop(host, hostStaysUp);
         agent = Optional.empty();
         agentStopped = false;
+        agentContainerRuns = false;
     }
 
     public void setPeersBlocked(boolean now) {
@@ -413,11 +427,11 @@ public final class SimPod {
     }
 
     private String agentStatus() {
-        String state = agent.isPresent()
+        String state = agentContainerRuns
                 ? "'started':true,'ready':true,'state':{'running':{}}"
                 : "'state':{'waiting':{'reason':'CrashLoopBackOff'}},'lastState':{'terminated':{'exitCode':1}}";
-        return ",'initContainerStatuses':[{'name':'fusebox-agent','restartCount':" + Math.max(0, agentStarts - 1) + ","
-                + state + "}]";
+        return ",'initContainerStatuses':[{'name':'fusebox-agent','restartCount':"
+                + Math.max(0, agentContainerStarts - 1) + "," + state + "}]";
     }
 
     /** Returns the folder for the agent's record of restarts, if it can restart in place. */

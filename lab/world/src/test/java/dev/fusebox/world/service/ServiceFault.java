@@ -33,6 +33,9 @@ record ServiceFault(int second, Kind kind, int member, int amount) {
         HANG_IN_INIT,
         /** The cluster autoscaler marks the node as a candidate for removal. */
         SOFT_TAINT,
+        /** The agent dies, and comes back inside its container. */
+        CRASH_AGENT,
+        /** The agent's whole container is killed. */
         KILL_AGENT,
         LOSE_LEADER
     }
@@ -61,6 +64,7 @@ record ServiceFault(int second, Kind kind, int member, int amount) {
                 });
             case SOFT_TAINT ->
                 target.ifPresent(pod -> pod.node.addTaint("DeletionCandidateOfClusterAutoscaler", "PreferNoSchedule"));
+            case CRASH_AGENT -> target.ifPresent(ServicePod::crashAgent);
             case KILL_AGENT -> target.ifPresent(ServicePod::killAgent);
             case LOSE_LEADER -> service.world.operators.leader().ifPresent(leader -> leader.lose(amount));
         }

@@ -49,9 +49,10 @@ record Story(int seed, ServiceSpec spec, List<ServiceFault> faults) {
             faults.add(fault);
             if (random.nextInt(6) == 0) {
                 int later = second + random.nextInt(1, pick(random, 40, 200));
+                Kind death = later % 2 == 0 ? Kind.KILL_AGENT : Kind.CRASH_AGENT;
                 faults.add(
                         random.nextBoolean()
-                                ? new ServiceFault(later, Kind.KILL_AGENT, fault.member() + random.nextInt(4) / 3, 0)
+                                ? new ServiceFault(later, death, fault.member() + random.nextInt(4) / 3, 0)
                                 : new ServiceFault(later, Kind.LOSE_LEADER, 0, 30));
             }
             second += random.nextInt(1, pick(random, 20, 90, 90, 400));

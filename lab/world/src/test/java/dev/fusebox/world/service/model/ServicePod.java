@@ -87,13 +87,15 @@ public final class ServicePod {
 
     /** Returns for how long the agent has run; negative if it does not run. */
     public double agentSeconds() {
-        return sidecar.map(its -> its.container)
-                .filter(Container::runs)
-                .map(Container::runSeconds)
-                .orElse(-1.0);
+        return sidecar.map(Sidecar::agentSeconds).orElse(-1.0);
     }
 
-    /** Kills the agent alone, as the OOM killer does. */
+    /** Ends the agent, which comes back inside its container. */
+    public void crashAgent() {
+        sidecar.ifPresent(Sidecar::crash);
+    }
+
+    /** Kills the agent's container, as the OOM killer does under cgroup v2. */
     public void killAgent() {
         sidecar.filter(its -> its.container.runs()).ifPresent(its -> its.end(137, "OOMKilled", true));
         object.report();

@@ -27,6 +27,7 @@ final class Sidecar implements AgentPod {
     private final Path folder;
     private Optional<SimAgent> agent = Optional.empty();
     private PersistedState state = PersistedState.NONE;
+    private double agentStartedAt;
 
     Sidecar(Service service, ServicePod pod) {
         this.service = service;
@@ -44,8 +45,28 @@ final class Sidecar implements AgentPod {
         if (container.runs()) {
             container.started = true;
             container.ready = true;
+            if (agent.isEmpty()) {
+                startAgent();
+            }
         } else if (container.tryStart()) {
-            agent = Optional.of(new SimAgent(service.world, this));
+            startAgent();
+        }
+    }
+
+    private void startAgent() {
+        agent = Optional.of(new SimAgent(service.world, this));
+        agentStartedAt = service.now();
+    }
+
+    /** Returns for how long the agent has run; negative if it does not run. */
+    double agentSeconds() {
+        return agent.isPresent() ? service.now() - agentStartedAt : -1;
+    }
+
+    /** Ends the agent, but not its container. Its parent starts it again in the next second. */
+    void crash() {
+        if (agent.isPresent()) {
+            stopProcess(true);
         }
     }
 
@@ -54,7 +75,7 @@ final class Sidecar implements AgentPod {
     }
 
     void terminate() {
-        agent.ifPresent(running -> running.terminate(0.2));
+        agent.ifPresentOrElse(running -> running.terminate(0.2), this::onExit);
     }
 
     void end(int exitCode, String reason, boolean hostStaysUp) {

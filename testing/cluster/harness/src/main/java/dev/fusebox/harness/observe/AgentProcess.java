@@ -53,8 +53,11 @@ record AgentProcess(Path folder, String namespace, String pod) {
         return threads;
     }
 
-    /** Recognises an agent by two variables that the chart sets only for agents. */
+    /** Recognises an agent by two variables that the chart sets only for agents. Its parent has them too. */
     private static Optional<AgentProcess> in(Path process) {
+        if (read(process.resolve("comm")).strip().equals("respawn")) {
+            return Optional.empty();
+        }
         List<String> environment = List.of(read(process.resolve("environ")).split("\0"));
         return value(environment, NAMESPACE)
                 .flatMap(namespace -> value(environment, POD).map(pod -> new AgentProcess(process, namespace, pod)));

@@ -42,6 +42,20 @@ class AgentLoadTest {
     }
 
     @Test
+    void idleParentOfAnAgentDoesNotLowerTheMeanUsage() throws IOException {
+        agent(6, "trainers");
+        Files.writeString(processes.resolve("6/comm"), "respawn\n");
+        agent(7, "trainers");
+        for (int second = 0; second < 2; second++) {
+            thread(6, "respawn", 0, 0);
+            thread(7, "fusebox-loop-1-", 10 * second, 0);
+            load.sample(TimeUnit.SECONDS.toNanos(second));
+        }
+
+        assertThat(load.cores()).isCloseTo(0.01, within(1e-9));
+    }
+
+    @Test
     void cpuWaitIsScaledToOneSecondWhenASampleIsLate() throws IOException {
         agent(7, "trainers");
         thread(7, "any", 0, 0);
