@@ -44,6 +44,13 @@ spec:
             - name: train
               image: python:3.13-slim
               command: [python, /program/train.py]
+              # With its own ranks, the job also starts while Fusebox's operator is down.
+              env:
+              - name: RANK
+                valueFrom: {fieldRef: {fieldPath: "metadata.annotations['batch.kubernetes.io/job-completion-index']"}}
+              - {name: WORLD_SIZE, value: "3"}
+              - {name: MASTER_ADDR, value: train-workers-0-0.train}
+              - {name: MASTER_PORT, value: "29500"}
               resources:
                 requests: {cpu: 20m, memory: 32Mi}
               volumeMounts:

@@ -20,6 +20,8 @@ type Reading struct {
 	ProfileDecides bool
 	// Server says whether a command that the label wraps is meant never to finish.
 	Server bool
+	// StatesRanks says whether a command that the label wraps finds its rank without Fusebox, given these variables.
+	StatesRanks func(environment func(string) string) bool
 	// Ignored has the lines that fusebox-run would log about the annotation's invalid options.
 	Ignored []string
 }
@@ -47,11 +49,14 @@ func Read(words []string, byLabel bool, annotation string) (Reading, error) {
 	if byLabel {
 		o = options.ByLabel(o, hidden, environment, func(line string) { ignored = append(ignored, showSlashes.Replace(line)) })
 	}
+	conventions := o.Conventions
+	conventions.WrappedLine = showSlashes.Replace(conventions.WrappedLine)
 	return Reading{
 		Restarts:       o.Restarts > 0,
 		FailsWithRank:  o.FailWithRank == options.AnyRank,
 		ProfileDecides: o.FailWithRank == options.DirectRank,
 		Server:         o.Server,
+		StatesRanks:    conventions.AreStated,
 		Ignored:        ignored,
 	}, nil
 }

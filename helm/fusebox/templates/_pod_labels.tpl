@@ -30,6 +30,12 @@ name: FUSEBOX_RUN_OPTIONS
 valueFrom: {fieldRef: {fieldPath: "metadata.annotations['fusebox.dev/run-options']"}}
 {{- end }}
 
+{{/* The variable that tells fusebox-run the pod's profile. Only a built-in one lets it start without the operator. */}}
+{{- define "fusebox.runProfile" -}}
+name: FUSEBOX_RUN_PROFILE
+valueFrom: {fieldRef: {fieldPath: "metadata.labels['fusebox.dev/group']"}}
+{{- end }}
+
 {{/* A CEL expression that is true if the command line of the container c names fusebox-run. */}}
 {{- define "fusebox.runsSupervisor" -}}
 (c.?command.orValue([]) + c.?args.orValue([])).exists(word, word.matches(r'(^|[\s/\x22\x27])fusebox-run($|[\s\x22\x27])'))
@@ -113,6 +119,9 @@ Without that count, each eviction costs the first back-off. The count that the J
     (variables.application.?env.orValue([]).exists(e, e.name == 'FUSEBOX_RUN_OPTIONS') && variables.hasAgent ? [] :
       [JSONPatch{op: "add", path: "/spec/containers/" + string(variables.applicationIndex) + "/env/-",
         value: {{ include "fusebox.cel" (fromYaml (include "fusebox.runOptions" .)) }}}]) +
+    (variables.application.?env.orValue([]).exists(e, e.name == 'FUSEBOX_RUN_PROFILE') && variables.hasAgent ? [] :
+      [JSONPatch{op: "add", path: "/spec/containers/" + string(variables.applicationIndex) + "/env/-",
+        value: {{ include "fusebox.cel" (fromYaml (include "fusebox.runProfile" .)) }}}]) +
     ('fusebox.dev/not-wrapped' in variables.annotations ? [JSONPatch{op: "remove", path: "/metadata/annotations/fusebox.dev~1not-wrapped"}] : [])
   : [JSONPatch{op: "add", path: "/metadata/annotations/fusebox.dev~1not-wrapped", value: variables.notWrappedReason}]) +
 {{- if include "fusebox.agentHasReadiness" . }}

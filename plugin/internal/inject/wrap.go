@@ -14,6 +14,7 @@ import (
 const (
 	runProgram      = "/var/run/fusebox/bin/fusebox-run"
 	runOptions      = "FUSEBOX_RUN_OPTIONS"
+	runProfile      = "FUSEBOX_RUN_PROFILE"
 	maxGraceSeconds = 86400
 )
 
@@ -69,7 +70,10 @@ func (p *pod) wrap() {
 	p.container(application.Name)["command"] = words
 	// The variable also tells fusebox-run that a label has wrapped the command.
 	options := object{"fieldRef": object{"fieldPath": "metadata.annotations['fusebox.dev/run-options']"}}
-	addByName(p.container(application.Name), "env", []any{object{"name": runOptions, "valueFrom": options}})
+	profile := object{"fieldRef": object{"fieldPath": "metadata.labels['fusebox.dev/group']"}}
+	addByName(p.container(application.Name), "env", []any{
+		object{"name": runOptions, "valueFrom": options}, object{"name": runProfile, "valueFrom": profile},
+	})
 	if len(p.Spec.Containers) == 1 && !hasProbeOrHook(application) {
 		p.replaceStartupProbe(agentOf(p.spec()), "wrappedPostStart")
 	}

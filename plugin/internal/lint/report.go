@@ -43,6 +43,8 @@ type Template struct {
 	OptedOut bool `json:"optedOut,omitempty"`
 	// Wrapped is the container that runs under fusebox-run.
 	Wrapped string `json:"wrapped,omitempty"`
+	// WaitsForOperator says why the wrapped command does not start while the operator is down.
+	WaitsForOperator string `json:"waitsForOperator,omitempty"`
 }
 
 // Files checks objects together: the Namespaces, profiles, groups and workloads among them count for the others.
@@ -86,7 +88,7 @@ func (r *Report) add(file string, l *linter) {
 		template := Template{Role: pod.Role, Path: pod.Path, Agent: pod.HasAgent, Profile: pod.Profile}
 		template.OptedOut = !pod.HasAgent && pod.Labels[injectLabel] == "false"
 		if pod.Supervised != nil {
-			template.Wrapped = pod.Supervised.Name
+			template.Wrapped, template.WaitsForOperator = pod.Supervised.Name, l.whyWaitsForOperator(&pod)
 		}
 		if !pod.Unreadable.Exists() {
 			checked.Templates = append(checked.Templates, template)

@@ -58,6 +58,7 @@ func run() int {
 	if _, byLabel := os.LookupEnv(options.LabelVariable); byLabel {
 		o = options.ByLabel(o, os.Args[1:], os.Getenv, log)
 		os.Unsetenv(options.LabelVariable)
+		os.Unsetenv(options.ProfileVariable)
 	}
 	file, err := process.Find(o.Command[0], os.Getenv("PATH"))
 	if err != nil && o.CommandFollowsMembers {
@@ -155,7 +156,7 @@ func groupAt(endpoint string, o options.Options) (*rendezvous.Group, error) {
 		ByLabel: o.ByLabel, FailureLimit: o.FailureLimit, OwnWait: o.OwnWait,
 		Options: agent.Options{
 			WatchRanks: o.WatchRanks, SaveWithinMilliseconds: o.SaveWithin.Milliseconds(), Restarts: o.Restarts > 0,
-			Ignored: agent.JoinIgnored(o.Ignored),
+			Ignored: agent.JoinIgnored(o.Ignored), FenceBoundMilliseconds: o.FenceBound.Milliseconds(),
 		},
 	}, err
 }

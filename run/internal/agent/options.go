@@ -10,6 +10,8 @@ type Options struct {
 	WatchRanks             bool  `json:"watchRanks"`
 	SaveWithinMilliseconds int64 `json:"saveWithinMilliseconds"`
 	Restarts               bool  `json:"restarts"`
+	// FenceBoundMilliseconds lets the agent advise a command to step aside while no operator has heard its pod.
+	FenceBoundMilliseconds int64 `json:"fenceBoundMilliseconds,omitempty"`
 	// Ignored is a result of JoinIgnored.
 	Ignored string `json:"ignoredOptions,omitempty"`
 }

@@ -10,11 +10,20 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 )
 
 // LabelVariable holds the annotation fusebox.dev/run-options. It is set, if only to nothing, exactly where the label
 // fusebox.dev/run has wrapped the command.
 const LabelVariable = "FUSEBOX_RUN_OPTIONS"
+
+// ProfileVariable holds the pod's label fusebox.dev/group.
+const ProfileVariable = "FUSEBOX_RUN_PROFILE"
+
+// longestTimeout is the longest detection timeout of any built-in profile.
+const longestTimeout = time.Minute
+
+var builtInProfiles = []string{"training", "unattended", "serving"}
 
 var (
 	word   = regexp.MustCompile(`(?:"[^"]*"|'[^']*'|\S)+`)
@@ -54,6 +63,10 @@ func ByLabel(label Options, words []string, environment func(string) string, log
 	o.Conventions.WrappedLine = strings.Join(o.Command, " ")
 	o.OwnWait = hasOption(valid, "wait") || o.SaveWithin > 0
 	o.setLimit(hasOption(valid, "restarts"), environment, log)
+	if slices.Contains(builtInProfiles, environment(ProfileVariable)) && o.Conventions.AreStated(environment) {
+		// The label's grace is the pod's grace period, for which a predecessor may save whatever the annotation says.
+		o.FenceBound = max(label.Grace, o.LongestGrace()) + longestTimeout
+	}
 	return o
 }
 

@@ -85,3 +85,40 @@ func TestRestartsAreADefaultUnlessTheAnnotationOrTorchrunHasALimit(t *testing.T)
 		}
 	}
 }
+
+func TestFenceIsBoundedOnlyUnderABuiltInProfileForACommandWithRanksOfItsOwn(t *testing.T) {
+	const stated = "RANK=1 MASTER_ADDR=train-0"
+	for _, c := range []struct {
+		profile, variables, line string
+		want                     time.Duration
+	}{
+		{"unattended", stated, "--torchrun -- train", 90 * time.Second},
+		{"training", "PET_RDZV_ENDPOINT=train-0", "--torchrun -- torchrun train.py", 90 * time.Second},
+		{"training", "", "--torchrun -- torchrun --node-rank=1 train.py", 90 * time.Second},
+		{"training", "", "--torchrun -- sh -c RANK=$INDEX ./train", 90 * time.Second},
+		{"serving", "", "-- serve", 90 * time.Second},
+		{"training", stated + " " + LabelVariable + "=--grace=1s", "--torchrun -- train", 90 * time.Second},
+		{"training", stated + " " + LabelVariable + "=--save-within=5m", "--torchrun -- train", 6 * time.Minute},
+		{"mine", stated, "--torchrun -- train", 0},
+		{"", stated, "--torchrun -- train", 0},
+		{"training", "", "--torchrun -- train", 0},
+		{"training", "RANK=1", "--torchrun -- train", 0},
+		{"training", "", "--torchrun -- sh -c NODE_RANK=$RANK ./train", 0},
+		{"training", stated, "-- sh -c work $FUSEBOX_RANK", 0},
+	} {
+		variables := map[string]string{ProfileVariable: c.profile}
+		for _, variable := range strings.Fields(c.variables) {
+			name, value, _ := strings.Cut(variable, "=")
+			variables[name] = value
+		}
+		environment := func(name string) string { return variables[name] }
+		words := strings.Fields("--grace=30s " + c.line)
+		label, err := Parse(words, environment, io.Discard)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := ByLabel(label, words, environment, func(string) {}).FenceBound; got != c.want {
+			t.Errorf("%+v: got %v", c, got)
+		}
+	}
+}

@@ -62,7 +62,7 @@ type Options struct {
 	// CommandFollowsMembers is whether the command directly follows the hosts, and so may be a host of an unquoted
 	// list.
 	CommandFollowsMembers bool
-	// ByLabel is whether the label fusebox.dev/run has written the command line. The next five fields need it.
+	// ByLabel is whether the label fusebox.dev/run has written the command line. The next six fields need it.
 	ByLabel bool
 	// Server is whether the pod's containers never finish.
 	Server bool
@@ -74,6 +74,9 @@ type Options struct {
 	OwnWait bool
 	// Ignored has each option of the annotation that was left out, with the reason.
 	Ignored []string
+	// FenceBound is the longest fence time that the pod's group can have. It is 0 if the profile is not built in, or the
+	// command needs its rank from Fusebox. With 0, the command does not start without an operator.
+	FenceBound time.Duration
 }
 
 const (

@@ -201,9 +201,11 @@ def test_wrapped_container_gets_the_annotations_options_beside_its_own_variables
         "containers: [{name: app, command: [work], env: [{name: A}]}]",
         "annotations: {fusebox.dev/run-options: --warm}",
     )
-    own, options = pod["spec"]["containers"][0]["env"]
+    own, options, profile = pod["spec"]["containers"][0]["env"]
     assert (own["name"], options["name"]) == ("A", "FUSEBOX_RUN_OPTIONS")
     assert "fusebox.dev/run-options" in options["valueFrom"]["fieldRef"]["fieldPath"]
+    assert profile["name"] == "FUSEBOX_RUN_PROFILE"
+    assert "fusebox.dev/group" in profile["valueFrom"]["fieldRef"]["fieldPath"]
     assert "--warm" not in commands(pod)[0]
 
 

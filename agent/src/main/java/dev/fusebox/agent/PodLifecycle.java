@@ -162,7 +162,8 @@ public final class PodLifecycle
         peers = Optional.of(links);
         operator = link;
         restarts.start();
-        if (isAside()) {
+        link.ifPresent(any -> loop.accept(new Input.OperatorReached(false)));
+        if (asideMark().isSet()) {
             readiness.passAlways();
         }
         // The previous session may have ended between saving a burn and planning its restart.
@@ -253,13 +254,17 @@ public final class PodLifecycle
     }
 
     @Override
-    public boolean isAside() {
-        return host.asideMark().isSet();
+    public AsideMark asideMark() {
+        return host.asideMark();
     }
 
     @Override
-    public void stepAside(String process) {
-        host.asideMark().set();
+    public void supervisedAgain() {
+        readiness.followGroups();
+    }
+
+    @Override
+    public void steppedAside(String process) {
         application.release(new Caller(process, true));
         readiness.passAlways();
     }
@@ -270,7 +275,27 @@ public final class PodLifecycle
     }
 
     @Override
+    public void attaching() {
+        supervision.contact().attaching();
+    }
+
+    @Override
+    public void accepted() {
+        if (!supervision.contact().isAccepted()) {
+            supervision.contact().accepted();
+            loop.accept(new Input.OperatorReached(true));
+        }
+    }
+
+    @Override
+    public void refused() {
+        supervision.contact().refused();
+    }
+
+    @Override
     public void detached() {
+        supervision.contact().detached();
+        loop.accept(new Input.OperatorReached(false));
         readiness.detached();
     }
 

@@ -41,6 +41,15 @@ public interface OperatorCommandListener {
     /** Takes what a group asks of the readiness probe. */
     default void readinessRule(ReadinessRule rule) {}
 
+    /** Handles a stream that has opened, before the hello is sent on it. */
+    default void attaching() {}
+
+    /** Handles each message of the operator that is no refusal. */
+    default void accepted() {}
+
+    /** Handles a refusal of the stream. */
+    default void refused() {}
+
     /** Handles the end of a stream to the operator. */
     default void detached() {}
 

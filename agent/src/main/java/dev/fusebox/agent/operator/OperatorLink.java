@@ -223,6 +223,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
 
     @Override
     public void attached(OperatorStream stream) {
+        pod.attaching();
         reconnect.attached();
         progress.reset();
         lastAnswers.reset();
@@ -274,6 +275,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         }
         if (!message.hasRefusal() && refused.isEmpty()) {
             attachment.accepted();
+            pod.accepted();
         }
         switch (command.get()) {
             case OperatorCodec.RosterPushed pushed -> apply(pushed.roster(), pushed.rules(), message.getRoster());
@@ -304,6 +306,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             case OperatorCodec.ExitAnswered answer -> pod.exitAnswered(answer.number(), answer.planned());
             case OperatorCodec.Refused refusal -> {
                 refused = Optional.of(refusal);
+                pod.refused();
                 stream.cancel("refused");
             }
         }

@@ -64,6 +64,11 @@ public final class Readiness {
         passesAlways = true;
     }
 
+    /** Takes {@link #passAlways} back. */
+    public void followGroups() {
+        passesAlways = false;
+    }
+
     /** Applies a rule from the operator. */
     public void apply(ReadinessRule rule) {
         fullSizes.remove(rule.getGroup());

@@ -6,33 +6,81 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.logging.Logger;
 
-/** Remembers for the pod's life that its command has stepped aside, because no supervisor is left to repeat that. */
+/**
+ * Remembers across restarts of the agent whether the pod's command has stepped aside, because no supervisor is left to
+ * repeat that, and whether it may still do so by itself. Each fact is an empty file.
+ */
 public final class AsideMark {
     private static final Logger LOG = Logger.getLogger(AsideMark.class.getName());
+    private static final String WAITS = "its group waits for a fusebox-run that has stepped aside";
 
-    private final Optional<Path> file;
-    private boolean set;
+    private final Flag forLife;
+    private final Flag untilRestart;
+    private final Flag known;
 
-    /** Uses the empty file {@code stepped-aside} in the folder. Without a folder, the mark ends with the process. */
+    /** Uses files in the folder. Without a folder, the marks end with the process. */
     public AsideMark(Optional<Path> folder) {
-        file = folder.map(path -> path.resolve("stepped-aside"));
-        set = file.filter(Files::exists).isPresent();
+        forLife = new Flag(folder, "stepped-aside", WAITS);
+        untilRestart = new Flag(folder, "stepped-aside-until-restart", WAITS);
+        known = new Flag(folder, "known-to-operator", "its command may start beside its replacement");
     }
 
     public boolean isSet() {
-        return set;
+        return forLife.isSet || untilRestart.isSet;
     }
 
+    /** Marks the command as aside for the pod's life. */
     public void set() {
-        set = true;
-        file.ifPresent(path -> {
-            try {
-                Files.write(path, new byte[0]);
-            } catch (IOException failure) {
-                LOG.warning(
-                        "cannot write " + path + " (" + failure
-                                + "): if this agent restarts, its group waits for a fusebox-run that has stepped aside; check --state-dir");
+        forLife.set(true);
+    }
+
+    /** Returns whether the command is aside only until its container restarts. */
+    boolean lastsUntilRestart() {
+        return untilRestart.isSet && !forLife.isSet;
+    }
+
+    void setUntilRestart(boolean aside) {
+        untilRestart.set(aside);
+    }
+
+    /** Returns whether an operator may have heard this pod, and so relies on its supervisor to wait for an epoch. */
+    boolean isKnownToOperator() {
+        return known.isSet;
+    }
+
+    void setKnownToOperator(boolean now) {
+        known.set(now);
+    }
+
+    private static final class Flag {
+        private final Optional<Path> file;
+        private final String harm;
+        private boolean isSet;
+
+        Flag(Optional<Path> folder, String name, String harm) {
+            this.file = folder.map(path -> path.resolve(name));
+            this.harm = harm;
+            this.isSet = file.filter(Files::exists).isPresent();
+        }
+
+        void set(boolean now) {
+            if (isSet != now) {
+                isSet = now;
+                file.ifPresent(this::store);
             }
-        });
+        }
+
+        private void store(Path path) {
+            try {
+                if (isSet) {
+                    Files.write(path, new byte[0]);
+                } else {
+                    Files.deleteIfExists(path);
+                }
+            } catch (IOException failure) {
+                LOG.warning("cannot write " + path + " (" + failure + "): if this agent restarts, " + harm
+                        + "; check --state-dir");
+            }
+        }
     }
 }

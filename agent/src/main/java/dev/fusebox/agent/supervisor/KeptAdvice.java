@@ -1,15 +1,28 @@
 package dev.fusebox.agent.supervisor;
 
 import dev.fusebox.proto.v1.RunAdvice;
+import dev.fusebox.proto.v1.SupervisorOptions;
 import dev.fusebox.proto.v1.SupervisorReport;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
-/** The operator's latest advice, which ends a wait that no operator is left to end. Time is an argument. */
+/**
+ * The operator's latest advice, which ends a wait that no operator is left to end. A command that has run exits, so
+ * that its controller acts. A command in a pod that no operator has ever heard steps aside. Every other command keeps
+ * waiting, because the operator may have replaced its pod. docs/develop/fence.md has the argument. Time is an argument.
+ */
 final class KeptAdvice {
+    /** The operator removes a pod that it does not hear only if that pod's command ends within this time. */
+    private static final long LEAST_WAIT_NANOS = TimeUnit.MINUTES.toNanos(2);
 
     private RunAdvice latest = RunAdvice.getDefaultInstance();
     private long ranInEpoch;
     private long unheardSinceNanos;
+
+    /** When a supervisor first waited whose command can run without Fusebox. */
+    private OptionalLong waitsSinceNanos = OptionalLong.empty();
+
+    private long waitNanos;
 
     void advise(RunAdvice advice) {
         latest = advice;
@@ -22,6 +35,29 @@ final class KeptAdvice {
             ranInEpoch = epoch;
             unheardSinceNanos = nowNanos;
         }
+        int fenceMillis = state.options()
+                .map(SupervisorOptions::getFenceBoundMilliseconds)
+                .orElse(0);
+        if (fenceMillis == 0 || state.state() != SupervisorReport.State.WAITING) {
+            waitsSinceNanos = OptionalLong.empty();
+        } else {
+            waitsSinceNanos = OptionalLong.of(waitsSinceNanos.orElse(nowNanos));
+            waitNanos = Math.max(LEAST_WAIT_NANOS, TimeUnit.MILLISECONDS.toNanos(fenceMillis));
+        }
+    }
+
+    /** Returns the advice for a pod that no operator has ever heard. */
+    RunAdvice withoutOperatorAt(long nowNanos) {
+        if (waitsSinceNanos.isEmpty() || nowNanos - waitsSinceNanos.getAsLong() < waitNanos) {
+            return at(nowNanos);
+        }
+        return RunAdvice.newBuilder()
+                .setAction(RunAdvice.Action.STEP_ASIDE)
+                .setUntilRestart(true)
+                .setReason("This pod has not reached the operator in " + TimeUnit.NANOSECONDS.toSeconds(waitNanos)
+                        + " s, so the job runs unprotected. Check the operator, and this pod's network."
+                        + " Once the operator is back, the job's next failure restores the protection.")
+                .build();
     }
 
     RunAdvice at(long nowNanos) {

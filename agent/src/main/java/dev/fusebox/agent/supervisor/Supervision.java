@@ -48,6 +48,10 @@ public final class Supervision implements NoticeListener {
     private final SequencedMap<String, Group> groups = new LinkedHashMap<>();
     private boolean earlierRelease;
     private final KeptAdvice advice = new KeptAdvice();
+    private final OperatorContact contact;
+
+    /** The supervisor that has stepped aside during this agent's life; empty for none. */
+    private String asideProcess = "";
 
     /** What the rest of the agent provides. */
     public interface Environment {
@@ -75,10 +79,13 @@ public final class Supervision implements NoticeListener {
         /** Returns whether the latest report of {@code --watch-ranks} names a process. */
         boolean hasWatchedRank();
 
-        /** Returns whether the pod's command has ever stepped aside. */
-        boolean isAside();
+        AsideMark asideMark();
 
-        void stepAside(String process);
+        /** Called when that supervisor replaces itself with its command. */
+        void steppedAside(String process);
+
+        /** Called when a command that had stepped aside has a supervisor again. */
+        void supervisedAgain();
 
         /** Called when {@link #reports} may have changed. */
         void supervisorsChanged();
@@ -105,6 +112,11 @@ public final class Supervision implements NoticeListener {
         this.supervisors = new Supervisors(
                 (nanos, action) -> environment.scheduler().after(nanos, action), this::supervisorsChanged);
         this.hardLeases = new HardLeases(environment, supervisors);
+        this.contact = new OperatorContact(environment::asideMark);
+    }
+
+    public OperatorContact contact() {
+        return contact;
     }
 
     public HardLeases hardLeases() {
@@ -162,7 +174,9 @@ public final class Supervision implements NoticeListener {
 
     private Stream<SupervisorState> needingAllRanks(GroupEpoch epoch) {
         return supervisors.all().stream()
-                .filter(one -> one.isOf(epoch.group()) && one.onJoin() == OnJoin.BURN && !environment.isAside());
+                .filter(one -> one.isOf(epoch.group())
+                        && one.onJoin() == OnJoin.BURN
+                        && !environment.asideMark().isSet());
     }
 
     /** Records the longest {@code --grace} of a group's members, which came with its roster. */
@@ -183,13 +197,16 @@ public final class Supervision implements NoticeListener {
 
     /** Returns the advice for a command that a label wraps. */
     public RunAdvice advice() {
-        if (environment.isAside()) {
+        if (environment.asideMark().isSet()) {
             return RunAdvice.newBuilder()
                     .setAction(RunAdvice.Action.STEP_ASIDE)
+                    .setUntilRestart(environment.asideMark().lastsUntilRestart())
                     .setReason("It did so at an earlier start of this container.")
                     .build();
         }
-        RunAdvice kept = advice.at(environment.nowNanos());
+        RunAdvice kept = environment.asideMark().isKnownToOperator()
+                ? advice.at(environment.nowNanos())
+                : advice.withoutOperatorAt(environment.nowNanos());
         return kept.getOperatorCounts() && !operatorSeesFailures()
                 ? kept.toBuilder().clearOperatorCounts().build()
                 : kept;
@@ -207,10 +224,17 @@ public final class Supervision implements NoticeListener {
 
     /** Records that the supervisor replaces itself with its command. Returns false if that is not advised any more. */
     public boolean stepAside(String process) {
-        if (advice().getAction() != RunAdvice.Action.STEP_ASIDE) {
+        RunAdvice current = advice();
+        if (current.getAction() != RunAdvice.Action.STEP_ASIDE) {
             return false;
         }
-        environment.stepAside(process);
+        if (current.getUntilRestart()) {
+            environment.asideMark().setUntilRestart(true);
+        } else {
+            environment.asideMark().set();
+        }
+        asideProcess = process;
+        environment.steppedAside(process);
         environment.supervisorsChanged();
         return true;
     }
@@ -218,12 +242,32 @@ public final class Supervision implements NoticeListener {
     /** Records what a supervisor says about itself. */
     public void report(String process, SupervisorState state) {
         earlierRelease = false;
+        if (environment.asideMark().lastsUntilRestart() && contact.isAccepted() && !process.equals(asideProcess)) {
+            superviseAgain();
+        }
         boolean starts = supervisors.isWaiting(process) && state.state() == SupervisorReport.State.RUNNING;
         supervisors.reported(process, state);
         advice.reported(state, environment.isAttached(), environment.nowNanos());
         if (starts && groupOf(state).epochOpenToFounders != state.epoch()) {
             epochOf(state).filter(now -> now.epoch() == state.epoch()).ifPresent(this::burnIfFounder);
         }
+    }
+
+    /**
+     * A new supervisor shows that the container has restarted, and so that the command has ended. The advice to step aside
+     * is dropped, or the supervisor would follow it again. An epoch in which the pod was only watched ends, because the
+     * supervisor would start its command in it without the barrier.
+     */
+    private void superviseAgain() {
+        environment.asideMark().setUntilRestart(false);
+        advice.advise(RunAdvice.getDefaultInstance());
+        environment
+                .epochs()
+                .forEach(status -> environment.accept(new Input.Signalled(
+                        status.roster().groupEpoch().group(),
+                        Trigger.MEMBERS_CHANGED,
+                        "a command that had stepped aside has ended")));
+        environment.supervisedAgain();
     }
 
     /** Returns the source of all answers to a request that has just arrived. */
@@ -272,8 +316,11 @@ public final class Supervision implements NoticeListener {
     /** Returns the supervisors' states, for the operator. */
     public SupervisorReports reports() {
         SupervisorReports.Builder reports = SupervisorReports.newBuilder().setEarlierRelease(earlierRelease);
-        if (environment.isAside()) {
-            return reports.setEarlierRelease(true).setSteppedAside(true).build();
+        if (environment.asideMark().isSet()) {
+            return reports.setEarlierRelease(true)
+                    .setSteppedAside(true)
+                    .setAsideUntilRestart(environment.asideMark().lastsUntilRestart())
+                    .build();
         }
         for (SupervisorState one : supervisors.all()) {
             long timeout = epochOf(one).map(Supervision::timeoutMilliseconds).orElse(0L);

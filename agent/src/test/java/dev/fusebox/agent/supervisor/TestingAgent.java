@@ -82,14 +82,15 @@ public final class TestingAgent implements Supervision.Environment {
     }
 
     @Override
-    public boolean isAside() {
-        return aside.isSet();
+    public AsideMark asideMark() {
+        return aside;
     }
 
     @Override
-    public void stepAside(String process) {
-        aside.set();
-    }
+    public void steppedAside(String process) {}
+
+    @Override
+    public void supervisedAgain() {}
 
     @Override
     public boolean hasWatchedRank() {

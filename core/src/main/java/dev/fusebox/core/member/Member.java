@@ -264,6 +264,7 @@ public final class Member {
             case Input.EpochEnded ended -> epochEnded(ended, nowNanos);
             case Input.FactReported fact -> factReported(fact, nowNanos);
             case Input.ApplicationSampled sampled -> hangs.onSample(sampled.sample());
+            case Input.OperatorReached operator -> hangs.onOperatorReached(operator.reached());
             case Input.HangDiagnosed diagnosed -> hangs.onDiagnosis(diagnosed.diagnosis());
             case Input.ContactWanted wanted ->
                 groups.find(wanted.groupEpoch()).ifPresent(g -> g.witnesses().ask(wanted.heldMilliseconds(), atNanos));

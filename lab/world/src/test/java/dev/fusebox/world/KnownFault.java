@@ -5,9 +5,9 @@ public enum KnownFault {
     /** Under the profile training, the job restarts on a broken node, even if a health checker has closed it. */
     TRAINING_MOVES_NO_POD,
 
-    /** Without an operator, agents still burn and end the commands, but nothing starts them again. */
-    NO_RESTART_WITHOUT_OPERATOR,
-    /** A new pod that cannot reach the operator waits for it, and so its controller never replaces it. */
+    /** Without an operator, a crash costs four minutes: the old pods wait for two, and so do the new ones. */
+    LATE_RESTART_WITHOUT_OPERATOR,
+    /** A pod that is cut off exits and spends a retry, and each successor on its node first waits for the operator. */
     POD_WAITS_FOR_OPERATOR,
     /** The job stays on a slow node until its repair. */
     SLOW_NODE

@@ -46,6 +46,9 @@ final class Suggestions {
         if (command.rules().watchedOnly()) {
             return "";
         }
+        if (command.asideUntilRestart()) {
+            return "Delete all pods at once, or wait: the job's next failure restores the protection.";
+        }
         if (command.aside()) {
             return "Remove the cause that the event SteppedAside names, and delete all pods.";
         }

@@ -3,7 +3,6 @@ package dev.fusebox.operator.hub;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.health.model.AgentPush;
-import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.proto.v1.AgentHello;
@@ -11,12 +10,10 @@ import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.RunAdvice;
 import dev.fusebox.proto.v1.SupervisorReports;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -33,8 +30,8 @@ final class RunAdvisor {
     private final Set<String> wrapped = new LinkedHashSet<>();
     private final Map<String, RunAdvice> sent = new HashMap<>();
 
-    /** An agent may report before the watch shows its pod. */
-    private final Set<String> aside = new HashSet<>();
+    /** By UID, whether a command is aside only until a restart. An agent may report before the watch shows its pod. */
+    private final Map<String, Boolean> aside = new HashMap<>();
 
     private volatile Map<String, Integer> waitingByNamespace = Map.of();
 
@@ -58,23 +55,27 @@ final class RunAdvisor {
     }
 
     void reported(String uid, SupervisorReports reports) {
-        if (reports.getSteppedAside() && aside.add(uid)) {
-            markIfAside(uid);
+        if (reports.getSteppedAside()) {
+            if (aside.putIfAbsent(uid, reports.getAsideUntilRestart()) == null) {
+                markIfAside(uid);
+            }
+        } else if (reports.getReportsCount() > 0 && aside.remove(uid, true) && facts.supervisedAgain(uid)) {
+            // The agent has dropped its advice.
+            sent.remove(uid);
+            wrapped.add(uid);
+            groups.commandChanged(uid);
         }
     }
 
     private void markIfAside(String uid) {
-        if (aside.contains(uid) && wrapped.remove(uid)) {
-            change(uid, CommandFact::steppedAside);
+        Boolean untilRestart = aside.get(uid);
+        if (untilRestart != null && wrapped.remove(uid) && facts.steppedAside(uid, untilRestart)) {
+            groups.commandChanged(uid);
         }
     }
 
     void rulesRead(String uid, RunRules rules) {
-        change(uid, command -> command.with(rules));
-    }
-
-    private void change(String uid, UnaryOperator<CommandFact> change) {
-        if (facts.command(uid, change)) {
+        if (facts.command(uid, command -> command.with(rules))) {
             groups.commandChanged(uid);
         }
     }

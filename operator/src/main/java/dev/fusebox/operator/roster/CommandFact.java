@@ -14,6 +14,8 @@ import java.util.Optional;
  * @param deletion present once the pod's deletion has begun
  * @param wrapped present if a label has wrapped the command, and it has not stepped aside
  * @param aside whether {@code fusebox-run} has replaced itself with the command, as its agent reports
+ * @param asideUntilRestart whether it has done so because a pod lacked the operator, and so only until its container
+ *     restarts
  * @param options those of {@code fusebox-run}, as far as the pod's spec shows them
  */
 public record CommandFact(
@@ -25,6 +27,7 @@ public record CommandFact(
         Optional<WrappedCommand> wrapped,
         RunRules rules,
         boolean aside,
+        boolean asideUntilRestart,
         RunOptions options) {
     /** A running container without {@code fusebox-run}. */
     public static final CommandFact PLAIN = new CommandFact(false, true, false, Optional.empty());
@@ -52,15 +55,49 @@ public record CommandFact(
             Optional<WrappedCommand> wrapped,
             RunRules rules,
             boolean aside) {
-        this(supervised, running, terminated, gracePeriodSeconds, deletion, wrapped, rules, aside, RunOptions.NONE);
+        this(
+                supervised,
+                running,
+                terminated,
+                gracePeriodSeconds,
+                deletion,
+                wrapped,
+                rules,
+                aside,
+                false,
+                RunOptions.NONE);
     }
 
     public CommandFact with(RunRules newer) {
         return new CommandFact(
-                supervised, running, terminated, gracePeriodSeconds, deletion, wrapped, newer, aside, options);
+                supervised,
+                running,
+                terminated,
+                gracePeriodSeconds,
+                deletion,
+                wrapped,
+                newer,
+                aside,
+                asideUntilRestart,
+                options);
     }
 
+    /** Returns the fact for a command that has stepped aside for its pod's life. */
     public CommandFact steppedAside() {
-        return new CommandFact(false, running, terminated, gracePeriodSeconds, deletion, Optional.empty(), rules, true);
+        return steppedAside(false);
+    }
+
+    public CommandFact steppedAside(boolean untilRestart) {
+        return new CommandFact(
+                false,
+                running,
+                terminated,
+                gracePeriodSeconds,
+                deletion,
+                Optional.empty(),
+                rules,
+                true,
+                untilRestart,
+                RunOptions.NONE);
     }
 }

@@ -11,15 +11,17 @@ import java.util.OptionalLong;
  * @param restarts false if the user has switched restarts off
  * @param probeSeconds how long after the container's start its own probes can have passed; empty if it is ready
  * @param readinessProbe that of its container
+ * @param startsAlone whether it may step aside by itself, as long as no operator has heard its pod
  */
 public record WrappedCommand(
         String container,
         boolean needsRanks,
         boolean restarts,
         OptionalLong probeSeconds,
-        Optional<ServerProbe> readinessProbe) {
+        Optional<ServerProbe> readinessProbe,
+        boolean startsAlone) {
     /** Creates the fact for a container without probes. */
     public WrappedCommand(String container, boolean needsRanks, boolean restarts) {
-        this(container, needsRanks, restarts, OptionalLong.empty(), Optional.empty());
+        this(container, needsRanks, restarts, OptionalLong.empty(), Optional.empty(), false);
     }
 }

@@ -48,6 +48,8 @@ public enum Reason {
     NODE_PACING("Fusebox already holds as many running nodes as it may; repair one of them to go on"),
     OPERATOR_MAY_BE_CUT_OFF(
             "the operator hears too few agents or nodes, so the pod stays; check the network between them"),
+    MAY_RUN_UNPROTECTED(
+            "the pod has never reached the operator and may run unprotected, so it stays; check its network"),
     SHARED_CAUSE("most pods cannot reach each other, so new ones would not help; check the network policies"),
     WOULD_END_WORKLOAD(
             "an eviction would end the workload, so the pod stays; let its failure policy ignore disruptions"),

@@ -3,13 +3,16 @@ package dev.fusebox.operator.status;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.model.Protection.BlockedRepair;
+import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.PodDiagnosis;
 import dev.fusebox.operator.roster.PodDiagnosis.Kind;
+import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.Unattended;
 import dev.fusebox.operator.roster.WorkloadGap;
 import dev.fusebox.operator.rules.Reason;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -126,13 +129,22 @@ final class SetUpProblems {
     }
 
     private static Optional<Problem> steppedAside(GroupState state) {
+        List<CommandFact> aside = state.selected().stream()
+                .map(PodFact::command)
+                .filter(CommandFact::aside)
+                .toList();
+        if (!aside.isEmpty() && aside.stream().allMatch(CommandFact::asideUntilRestart)) {
+            return Optional.of(Problem.error(
+                    ProblemReason.STEPPED_ASIDE,
+                    "The job runs unprotected, because its commands have started while a pod lacked the operator. Fusebox only watches them.",
+                    "The job's next failure restores the protection. To restore it now, delete all its pods at once."));
+        }
         return Optional.of(
                         Problem.error(
                                 ProblemReason.STEPPED_ASIDE,
                                 "Commands with the label fusebox.dev/run have stepped aside, so Fusebox only watches them.",
                                 "Remove the cause that their logs and the event SteppedAside name, and delete all these pods at once."))
-                .filter(any ->
-                        state.selected().stream().anyMatch(pod -> pod.command().aside()));
+                .filter(any -> !aside.isEmpty());
     }
 
     private static Optional<Problem> ignoredOptions(Protection protection) {

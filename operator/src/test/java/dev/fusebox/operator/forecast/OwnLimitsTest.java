@@ -25,8 +25,8 @@ class OwnLimitsTest {
         RunRules rules = new RunRules(
                 Optional.empty(), 3, WorkloadState.RUNNING, false, false, false, false, Set.of(), false, newPod);
         Optional<WrappedCommand> wrapped = Optional.of(new WrappedCommand("train", true, true));
-        job.lastPod(pod -> pod.command(
-                new CommandFact(true, true, false, 30, Optional.empty(), wrapped, rules, false, TestingJob.TORCHRUN)));
+        job.lastPod(pod -> pod.command(new CommandFact(
+                true, true, false, 30, Optional.empty(), wrapped, rules, false, false, TestingJob.TORCHRUN)));
         return job.protection().forecasts().get(fault.ordinal());
     }
 

@@ -117,7 +117,7 @@ final class TestingJob {
     static CommandFact wrapped(RunOptions options) {
         WrappedCommand command = new WrappedCommand(options.container(), true, options.restarts());
         return new CommandFact(
-                true, true, false, 30, Optional.empty(), Optional.of(command), RunRules.NONE, false, options);
+                true, true, false, 30, Optional.empty(), Optional.of(command), RunRules.NONE, false, false, options);
     }
 
     static NodeFact node(String name, boolean controlPlane, boolean excluded) {

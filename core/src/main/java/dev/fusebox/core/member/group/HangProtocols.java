@@ -1,5 +1,6 @@
 package dev.fusebox.core.member.group;
 
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.hang.Activity;
 import dev.fusebox.core.hang.Diagnosis;
 import dev.fusebox.core.hang.Progress;
@@ -24,6 +25,8 @@ public final class HangProtocols {
     private final LoopClock clock;
     private final EffectCollector out;
     private final Map<String, Entry> byGroup = new TreeMap<>();
+
+    private boolean lacksOperator;
 
     private record Entry(GroupProtocol group, HangProtocol protocol) {}
 
@@ -51,6 +54,11 @@ public final class HangProtocols {
         for (GroupProtocol group : groups.all()) {
             of(group).onSample(sample, clockNanos());
         }
+    }
+
+    /** Records whether the agent has an operator. */
+    public void onOperatorReached(boolean reached) {
+        lacksOperator = !reached;
     }
 
     /** Passes a diagnosis of this member's application to all groups. */
@@ -97,19 +105,24 @@ public final class HangProtocols {
         if (previous != null && previous.group().equals(group)) {
             return previous.protocol();
         }
-        HangProtocol protocol = new HangProtocol(
-                self,
-                group.fuse(),
-                group.members(),
-                peers,
-                out,
-                cause -> groups.burn(group.groupEpoch(), cause, clock.nowNanos()));
+        HangProtocol protocol =
+                new HangProtocol(self, group.fuse(), group.members(), peers, out, cause -> burn(group, cause));
         if (previous != null) {
             previous.protocol().end(clockNanos());
             protocol.continueFrom(previous.protocol());
         }
         byGroup.put(group.groupEpoch().group(), new Entry(group, protocol));
         return protocol;
+    }
+
+    /**
+     * Without an operator, a lifeless pause is only reported, because the pause may be healthy, and no epoch would follow
+     * the burn. If the pause lasts until the operator is back, the next evaluation burns.
+     */
+    private void burn(GroupProtocol group, BurnCause cause) {
+        if (!lacksOperator || cause.lifeless().isEmpty()) {
+            groups.burn(group.groupEpoch(), cause, clock.nowNanos());
+        }
     }
 
     private long clockNanos() {

@@ -2,6 +2,7 @@ package dev.fusebox.world.cluster;
 
 import dev.fusebox.agent.PodAgentInfo;
 import dev.fusebox.agent.check.CheckAttempt;
+import dev.fusebox.agent.supervisor.AsideMark;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.member.PersistedState;
 import dev.fusebox.core.roster.MemberId;
@@ -29,6 +30,11 @@ public interface AgentPod {
 
     /** Returns the agent's state folder. */
     Optional<Path> files();
+
+    /** Returns the marks that an earlier agent of this pod has left. */
+    default AsideMark asideMark() {
+        return new AsideMark(files());
+    }
 
     boolean restartsInPlace();
 

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Judges the commands of a job by what really happened, never by what agents or operator report. A command runs from
@@ -38,6 +39,7 @@ public final class JobReferee {
     private long latestEpoch;
     private final NavigableMap<Long, Ranks> ranksByEpoch = new TreeMap<>();
     private final Set<SimCommand> excused = new HashSet<>();
+    private final List<CommandAlone> aside = new ArrayList<>();
 
     JobReferee(World world, SimJob job) {
         this.world = world;
@@ -97,6 +99,7 @@ public final class JobReferee {
                 violation("not awaited: " + command + " starts, but no supervisor of " + founder + " waited for it");
             }
         }
+        checkPredecessors(command.pod, runningAside());
         for (SimCommand other : job.commands) {
             if (other.ranks.epoch() != ranks.epoch()) {
                 checkOverlap("two epochs", command, other, false);
@@ -104,6 +107,25 @@ public final class JobReferee {
                 checkOverlap("one rank twice", command, other, false);
             }
         }
+    }
+
+    void onStartAside(CommandAlone command) {
+        checkPredecessors(
+                command.pod(),
+                Stream.concat(runningAside(), job.commands.stream().map(other -> other.pod)));
+        aside.add(command);
+    }
+
+    private Stream<SimPod> runningAside() {
+        aside.removeIf(CommandAlone::hasExited);
+        return aside.stream().map(CommandAlone::pod);
+    }
+
+    /** Without an epoch, a pod's index is its rank. An overlap with a pod that Kubernetes alone has removed is Kubernetes' own. */
+    private void checkPredecessors(SimPod pod, Stream<SimPod> running) {
+        running.filter(old ->
+                        old != pod && old.removedByOperator && old.index() == pod.index() && !isFrozenOrWaking(old))
+                .forEach(old -> violation("one rank twice without an epoch: " + pod + " starts beside " + old));
     }
 
     /** A command saves on SIGTERM, and must not write over the checkpoints of a later epoch. */

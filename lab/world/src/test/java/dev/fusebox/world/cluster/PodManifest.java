@@ -27,7 +27,7 @@ record PodManifest(SimGroup group, int host, OptionalInt index) {
         String containers = group.job
                 .map(job -> "'containers':[{'name':'app','command':['/fusebox/bin/fusebox-run',"
                         + (job.labelled ? "'--torchrun'," : "") + "'--','train']"
-                        + (job.labelled ? ",'env':[{'name':'FUSEBOX_RUN_OPTIONS'}]" : "") + "}],"
+                        + (job.labelled ? ",'env':[" + variables(job) + "]" : "") + "}],"
                         + (index.isPresent() && group.owner.finishes()
                                 ? "'restartPolicy':'" + (group.restartsContainers() ? "OnFailure" : "Never") + "',"
                                 : "")
@@ -56,13 +56,23 @@ record PodManifest(SimGroup group, int host, OptionalInt index) {
                         node,
                         group.restartsInPlace ? "{'action':'RestartAllContainers'}" : "",
                         containers,
-                        group.owner.labels + (index.isPresent() ? indexLabel(index.getAsInt()) : ""),
+                        group.owner.labels
+                                + group.job
+                                        .flatMap(job -> job.statesRanksUnder)
+                                        .map(",'fusebox.dev/group':'%s'"::formatted)
+                                        .orElse("")
+                                + (index.isPresent() ? indexLabel(index.getAsInt()) : ""),
                         group.owner.kind,
                         group.owner.finalizers(),
                         name(),
                         node.isEmpty() ? unschedulable : "",
                         group.owner.apiVersion(),
                         group.world.wall().truncatedTo(ChronoUnit.SECONDS));
+    }
+
+    private static String variables(SimJob job) {
+        return "{'name':'FUSEBOX_RUN_OPTIONS'}"
+                + (job.statesRanksUnder.isPresent() ? ",{'name':'FUSEBOX_RUN_PROFILE'},{'name':'RANK'}" : "");
     }
 
     /** Stores the claim and the volume that tie the pod's index to that node, if its workload has such volumes. */

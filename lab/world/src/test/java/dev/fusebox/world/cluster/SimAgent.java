@@ -12,7 +12,6 @@ import dev.fusebox.agent.operator.OperatorLink;
 import dev.fusebox.agent.readiness.ReadinessFile;
 import dev.fusebox.agent.restart.BootTime;
 import dev.fusebox.agent.restart.RestartStore;
-import dev.fusebox.agent.supervisor.AsideMark;
 import dev.fusebox.agent.wire.PeerCodec;
 import dev.fusebox.agent.wire.ProbeCodec;
 import dev.fusebox.core.hang.RankSample;
@@ -88,7 +87,7 @@ public final class SimAgent implements Hosts.Agent, PeerLinks {
                         random,
                         restarts,
                         new ReadinessFile(pod.files()),
-                        new AsideMark(pod.files()),
+                        pod.asideMark(),
                         new PassFile(pod.files()),
                         pod.checks(process),
                         () -> 1,

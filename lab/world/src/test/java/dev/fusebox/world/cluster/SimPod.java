@@ -3,6 +3,7 @@ package dev.fusebox.world.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import dev.fusebox.agent.supervisor.AsideMark;
 import dev.fusebox.core.member.PersistedState;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.Blame;
@@ -70,6 +71,7 @@ public final class SimPod {
     PersistedState state = PersistedState.NONE;
 
     private final World world;
+    final AsideMark asideMark = new AsideMark(Optional.empty());
     private Optional<Path> files = Optional.empty();
     private Optional<SimAgent> agent = Optional.empty();
     private final Application application;

@@ -2,6 +2,7 @@ package dev.fusebox.world.cluster;
 
 import dev.fusebox.agent.PodAgentInfo;
 import dev.fusebox.agent.check.CheckAttempt;
+import dev.fusebox.agent.supervisor.AsideMark;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.member.PersistedState;
 import dev.fusebox.core.roster.MemberId;
@@ -37,6 +38,11 @@ record SimPodOfAgent(World world, SimPod pod) implements AgentPod {
     @Override
     public Optional<Path> files() {
         return pod.files();
+    }
+
+    @Override
+    public AsideMark asideMark() {
+        return pod.asideMark;
     }
 
     @Override

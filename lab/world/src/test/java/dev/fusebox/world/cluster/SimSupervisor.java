@@ -24,6 +24,9 @@ final class SimSupervisor {
     private static final double STEADY_SECONDS = 600;
     private static final double PRESTOP_SECONDS = 1;
 
+    /** As in {@code options/label.go}. */
+    private static final int LONGEST_TIMEOUT_SECONDS = 60;
+
     final World world;
     final SimPod pod;
     final SimJob job;
@@ -150,6 +153,7 @@ final class SimSupervisor {
         client.close();
         job.referee.setWaiting(pod, false);
         alone = Optional.of(new CommandAlone(this));
+        job.referee.onStartAside(alone.get());
         job.onStartAlone.accept(alone.get());
     }
 
@@ -310,6 +314,10 @@ final class SimSupervisor {
                 Optional.of(SupervisorOptions.newBuilder()
                                 .setWatchRanks(job.labelled)
                                 .setRestarts(job.restarts > 0)
+                                .setFenceBoundMilliseconds(
+                                        job.statesRanksUnder.isPresent()
+                                                ? 1_000 * (job.settings.longestGraceSeconds() + LONGEST_TIMEOUT_SECONDS)
+                                                : 0)
                                 .setSaveWithinMilliseconds(1_000 * job.settings.saveWithinSeconds())
                                 .build())
                         .filter(any -> pod.release == Release.CURRENT));

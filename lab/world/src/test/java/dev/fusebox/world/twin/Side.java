@@ -67,7 +67,10 @@ final class Side implements AutoCloseable {
         program.failsWithPeers = plot.code().failsWithPeers();
         job = profile.map(name -> {
             world.run(Limits.WARM_UP_SECONDS - 10);
-            return new UnattendedJob(world, plot.shape(), name, plot.manifest().policy);
+            UnattendedJob ours = new UnattendedJob(world, plot.shape(), name, plot.manifest().policy);
+            // The same manifest runs without Fusebox, so it states its ranks.
+            ours.job.statesRanksUnder = Optional.of(name);
+            return ours;
         });
         workload = job.map(ours -> ours.workload).orElseGet(() -> new BareJob(
                         world,

@@ -22,9 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class TwinSeedsTest {
     /** CI runs one seed for each first fault, and all that are marked here. */
-    private static final Map<Integer, KnownFault> UNDER_UNATTENDED = Map.of(
-            5278, KnownFault.NO_RESTART_WITHOUT_OPERATOR,
-            90858, KnownFault.NO_RESTART_WITHOUT_OPERATOR);
+    private static final Map<Integer, KnownFault> UNDER_UNATTENDED =
+            Map.of(90858, KnownFault.LATE_RESTART_WITHOUT_OPERATOR);
 
     private static final Map<Integer, KnownFault> UNDER_TRAINING = Map.of(
             27,
@@ -36,10 +35,10 @@ class TwinSeedsTest {
 
     /**
      * CI runs these too: a dead link in a job that must stay in one pool, a crash on a cordoned node beside a node that
-     * the job does not fit, a job without steps whose bug strikes at another time in each run, and a flaky GPU
-     * without a spare node.
+     * the job does not fit, a job without steps whose bug strikes at another time in each run, a flaky GPU
+     * without a spare node, and a silent pause during an outage of the operator.
      */
-    private static final List<Integer> RARE_CASES = List.of(12179, 17230, 49671, 177263);
+    private static final List<Integer> RARE_CASES = List.of(12179, 17230, 49671, 177263, 5278);
 
     static Stream<String> profiles() {
         return Stream.of(System.getProperty("fusebox.world.profile", "unattended,training")

@@ -14,6 +14,7 @@ import dev.fusebox.operator.health.model.StoredFence;
 import dev.fusebox.operator.health.suspicion.Suspicion;
 import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.WrappedCommand;
 import dev.fusebox.proto.v1.ContactRequest;
 import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.Fate;
@@ -123,6 +124,22 @@ public final class CommandDeadlines implements Fence {
     }
 
     @Override
+    public boolean mayStartAlone(PodFact pod) {
+        // A kubelet that has begun a pod can finish its start after it was cut off.
+        boolean begun = pod.running()
+                || pod.command().running()
+                || pod.containers().start().since().isPresent();
+        return begun && isNeverHeard(pod);
+    }
+
+    /** Returns whether the pod's command can start without an operator, and no leader is known to have heard the pod. */
+    private boolean isNeverHeard(PodFact pod) {
+        return pod.command().wrapped().filter(WrappedCommand::startsAlone).isPresent()
+                && evidence.hasNeverConnected(pod)
+                && !succession.wasHeard(pod.uid());
+    }
+
+    @Override
     public boolean hasWitness(String uid) {
         Command command = commands.get(uid);
         return command == null || (command.fenceStartNanos.isEmpty() ? witnesses.anyIsPresent() : isWitnessed(command));
@@ -138,6 +155,9 @@ public final class CommandDeadlines implements Fence {
 
     @Override
     public long onDeadNodeUntilNanos(PodFact pod, Silence silence) {
+        if (mayStartAlone(pod)) {
+            return FOR_EVER;
+        }
         long periodNanos = Command.graceNanos(
                 pod.command().deletion().map(CommandFact.Deletion::graceSeconds).orElse(0L));
         long saveEndNanos = silence.toldNanos().map(told -> told + periodNanos).orElse(PAST);
@@ -162,6 +182,11 @@ public final class CommandDeadlines implements Fence {
         List<Command> open = commands.values().stream()
                 .filter(command -> command.fenceStartNanos.isEmpty() || nowNanos < mayRunUntilNanos(command.uid()))
                 .toList();
+        // The next leader takes each stored pod for one that was heard, and an incomplete list would end its wait
+        // early.
+        if (open.stream().anyMatch(command -> !command.podIsGone && isNeverHeard(command.pod))) {
+            return Optional.empty();
+        }
         // Pods whose supervisors only wait are stored too, because the next epoch may begin without a status write. The
         // record has one hard lease for all pods, so it gets none (0) when their commands hold different ones.
         return succession.toStore(

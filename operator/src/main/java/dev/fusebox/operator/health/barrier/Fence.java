@@ -20,6 +20,12 @@ public interface Fence {
     boolean mayHaveStarted(String uid);
 
     /**
+     * Returns whether the pod's command may have stepped aside by itself, or may yet do so, because no leader is known to
+     * have heard the pod. Such a command holds no lease, so only its kubelet can end it.
+     */
+    boolean mayStartAlone(PodFact pod);
+
+    /**
      * Returns whether the pod's command is certain to end by itself once the job stops, or goes on without the pod.
      * That takes a witness: a member that is in contact with the operator, and whose silence would make the pod end its
      * command. Without one, the pods may be cut off from the operator together, and still be working.

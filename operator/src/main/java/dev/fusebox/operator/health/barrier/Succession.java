@@ -30,6 +30,9 @@ final class Succession {
     /** The hashes of the stored pods that this leader has never seen. */
     private final Set<String> unseen;
 
+    /** The hashes of the stored pods, of whichever epoch. An earlier leader has heard each of them. */
+    private final Set<String> heard;
+
     /**
      * When the wait for unknown pods began: from then on, no such pod gets its permission to run its command renewed.
      * Empty in an epoch that this leader began.
@@ -45,7 +48,8 @@ final class Succession {
     Succession(Optional<StoredFence> stored, long startNanos) {
         this.sinceNanos = Optional.of(startNanos);
         this.stored = stored;
-        this.unseen = new HashSet<>(stored.map(StoredFence::pods).orElse(Set.of()));
+        this.heard = stored.map(StoredFence::pods).orElse(Set.of());
+        this.unseen = new HashSet<>(heard);
     }
 
     void update(FenceInput input) {
@@ -145,6 +149,11 @@ final class Succession {
                         TimeUnit.NANOSECONDS.toSeconds(Command.graceNanos(grace)),
                         held))
                 .filter(fence -> epoch > 0 && all.size() <= StoredFence.MAX_PODS);
+    }
+
+    /** Returns whether an earlier leader is known to have heard the pod. */
+    boolean wasHeard(String uid) {
+        return heard.contains(hash(uid));
     }
 
     private boolean isStored(String uid) {

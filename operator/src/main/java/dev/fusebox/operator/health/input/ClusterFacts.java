@@ -32,10 +32,16 @@ public final class ClusterFacts {
     /** By node, the text that tells the user that the node's clock is wrong. */
     private final Map<String, String> wrongClocks = new HashMap<>();
 
+    /** The pods whose commands have stepped aside, as the watch has last delivered them. */
+    private final Map<String, PodFact> asideAsRead = new HashMap<>();
+
     private final NodeLeaseTracker leases = new NodeLeaseTracker();
 
     /** Adds or updates a pod. Returns whether anything changed. */
     public boolean pod(PodFact pod) {
+        if (!pod.command().aside()) {
+            asideAsRead.replace(pod.uid(), pod);
+        }
         PodFact updated = withNodeFacts(
                 pod(pod.uid()).map(known -> keepLearnt(known, pod)).orElse(pod));
         PodFact before = pods.put(pod.uid(), updated);
@@ -54,7 +60,26 @@ public final class ClusterFacts {
      */
     private static PodFact keepLearnt(PodFact known, PodFact read) {
         CommandFact command = read.command().with(known.command().rules());
-        return read.with(known.command().aside() ? command.steppedAside() : command);
+        return read.with(
+                known.command().aside() ? command.steppedAside(known.command().asideUntilRestart()) : command);
+    }
+
+    /** Records that the pod's command has stepped aside. Returns whether anything changed. */
+    public boolean steppedAside(String uid, boolean untilRestart) {
+        pod(uid).ifPresent(pod -> asideAsRead.putIfAbsent(uid, pod));
+        return command(uid, command -> command.steppedAside(untilRestart));
+    }
+
+    /** Records that a command which had stepped aside has a supervisor again. Returns whether anything changed. */
+    public boolean supervisedAgain(String uid) {
+        PodFact read = asideAsRead.remove(uid);
+        PodFact known = pods.get(uid);
+        if (read == null || known == null) {
+            return false;
+        }
+        pods.put(
+                uid, withNodeFacts(read.with(read.command().with(known.command().rules()))));
+        return true;
     }
 
     /** Changes what is known of a pod's command. Returns whether anything changed. */
@@ -84,6 +109,7 @@ public final class ClusterFacts {
     /** Removes a deleted pod and returns its last state. */
     public Optional<PodFact> podGone(String uid) {
         Optional<PodFact> was = Optional.ofNullable(pods.remove(uid));
+        asideAsRead.remove(uid);
         was.ifPresent(pod -> {
             byNamespace.remove(pod.namespace(), uid);
             byNode.remove(pod.node(), uid);

@@ -2,11 +2,13 @@ package dev.fusebox.operator.health.recovery;
 
 import dev.fusebox.operator.health.barrier.Fence;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.WrappedCommand;
 import dev.fusebox.operator.rules.Lease;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Removal.Ground;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +26,9 @@ final class LostPodGuards {
      */
     private static final long CUT_OFF_SECONDS = 600;
 
+    /** A new pod that does not reach the operator waits at least this long before it starts its command by itself. */
+    private static final long SUCCESSOR_WAIT_NANOS = TimeUnit.MINUTES.toNanos(2);
+
     private LostPodGuards() {}
 
     /**
@@ -35,8 +40,39 @@ final class LostPodGuards {
         Optional<Reason> ofEvidence = mayStillWork(it, ground)
                 ? Optional.of(Reason.OPERATOR_MAY_BE_CUT_OFF)
                 : missingEvidence(it, ground).filter(reason -> it.evictedFor().isEmpty());
-        Optional<Reason> ofSave = Optional.of(Reason.WITHIN_FENCE_TIME).filter(reason -> mayStillSave(it, ground));
-        return Stream.concat(ofEvidence.stream(), ofSave.stream()).toList();
+        Optional<Reason> ofSave = Optional.of(Reason.WITHIN_FENCE_TIME)
+                .filter(reason -> mayStillSave(it, ground) || outlastsWaitOfSuccessor(it, ground));
+        Optional<Reason> ofAside = Optional.of(Reason.MAY_RUN_UNPROTECTED).filter(reason -> mayRunUnprotected(it));
+        return Stream.of(ofAside, ofEvidence, ofSave).flatMap(Optional::stream).toList();
+    }
+
+    /**
+     * Returns whether the pod stays because its command may run without a supervisor. No lease ends such a command, so the
+     * pod is never deleted by force, and is evicted only if its kubelet can end it. It is also evicted only while another
+     * command waits for it, because otherwise the job may be working unprotected.
+     */
+    private static boolean mayRunUnprotected(LostPodRule.Candidate it) {
+        Observation seen = it.job().seen();
+        return seen.barrier().fence().mayStartAlone(it.pod())
+                && (it.pod().ending()
+                        || it.nodeLease() != Lease.FRESH
+                        || seen.livePods().stream().noneMatch(seen.commands()::waits));
+    }
+
+    /**
+     * Returns whether the pod's successor could start by itself while this pod's command still runs, which takes a
+     * detection timeout above that of any built-in profile. Without a known end, {@link #mayStillWork} decides.
+     */
+    private static boolean outlastsWaitOfSuccessor(LostPodRule.Candidate it, Ground ground) {
+        Observation seen = it.job().seen();
+        PodFact pod = it.pod();
+        long untilNanos = seen.barrier().fence().mayRunUntilNanos(pod.uid());
+        return pod.command().wrapped().filter(WrappedCommand::startsAlone).isPresent()
+                && ground != Ground.UNKILLABLE
+                && !seen.agents().isHeard(pod)
+                && !it.job().isPoweredOff(pod)
+                && untilNanos != Long.MAX_VALUE
+                && untilNanos > seen.nowNanos() + SUCCESSOR_WAIT_NANOS;
     }
 
     /**

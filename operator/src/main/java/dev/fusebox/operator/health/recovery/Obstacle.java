@@ -14,8 +14,12 @@ import java.util.Optional;
  *     Fusebox can give them their ranks, which are their numbers within the job
  * @param why whole sentences, with what the user can do
  * @param seconds how long the obstacle must last, so that a passing state decides nothing
+ * @param untilRestart whether commands step aside only until their containers restart
  */
-record Obstacle(Rule<?, ?> rule, RunAdvice.Action action, String why, long seconds) {
+record Obstacle(Rule<?, ?> rule, RunAdvice.Action action, String why, long seconds, boolean untilRestart) {
+    Obstacle(Rule<?, ?> rule, RunAdvice.Action action, String why, long seconds) {
+        this(rule, action, why, seconds, false);
+    }
 
     /**
      * Returns the message that tells the pod's waiting command what to do. Its exit code is, if possible, one after
@@ -25,6 +29,7 @@ record Obstacle(Rule<?, ?> rule, RunAdvice.Action action, String why, long secon
         return RunAdvice.newBuilder()
                 .setAction(action)
                 .setReason(why)
+                .setUntilRestart(untilRestart)
                 .setExitCode(Exits.neutralCode(pod))
                 .build();
     }

@@ -9,6 +9,7 @@ import dev.fusebox.proto.v1.RunAdvice;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -39,6 +40,33 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
         }
     },
 
+    /**
+     * When members have stepped aside because a pod lacked the operator, the others follow until their containers restart.
+     * But once the whole job has run like that, a waiting command shows that the job has failed. It then first waits for
+     * the other commands to fail too, so that all start together with their protection. Otherwise each new pod would
+     * follow the last old one, and the job would stay unprotected for ever.
+     */
+    MEMBER_RUNS_UNPROTECTED {
+        @Override
+        public Optional<Obstacle> match(Start start) {
+            List<PodFact> aside = start.seen.livePods().stream()
+                    .filter(pod -> pod.command().aside())
+                    .toList();
+            if (aside.isEmpty() || !aside.stream().allMatch(pod -> pod.command().asideUntilRestart())) {
+                return Optional.empty();
+            }
+            RunAdvice.Action action = start.asideIfPossible();
+            boolean othersWillFail = !start.ranUnprotected.isEmpty()
+                    && start.workload().filter(RunRules::failsAlone).isEmpty();
+            long seconds = action == RunAdvice.Action.WAIT ? SETTLE_SECONDS : 0;
+            return Optional.of(new Obstacle(
+                    this,
+                    action,
+                    "Other commands of this job run unprotected, because a pod has lacked the operator. The job's next failure restores the protection.",
+                    othersWillFail ? PEERS_FAIL_SECONDS : seconds,
+                    true));
+        }
+    },
     /**
      * When the command of one member has stepped aside, the others follow at once if they can. Otherwise its program
      * would wait for theirs, while they wait for it to join an epoch.
@@ -162,7 +190,54 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
                                     "The pod " + pod.name()
                                             + " has no agent, so the group cannot form. The condition MembersInjected says why."));
         }
+    },
+    /**
+     * When the group is too small because a pod on a live node has never reached the operator, and so steps aside by
+     * itself, the others follow. Otherwise its program would wait for theirs. If Fusebox can replace that pod, it first
+     * gets the time to do so, which keeps the job protected.
+     */
+    MEMBER_WITHOUT_OPERATOR {
+        @Override
+        public Optional<Obstacle> match(Start start) {
+            Observation seen = start.seen;
+            Predicate<PodFact> unheard = pod -> pod.command().running()
+                    && seen.barrier().fence().mayStartAlone(pod)
+                    && !seen.nodes().lease(pod.node()).isStale();
+            return start.wrapped.stream()
+                    .filter(unheard)
+                    .findFirst()
+                    .filter(pod -> start.isGathering()
+                            && !start.hasEnough(unheard.negate())
+                            && start.wrapped.stream().anyMatch(seen.commands()::waits))
+                    .map(pod -> new Obstacle(
+                            this,
+                            start.asideIfPossible(),
+                            "The pod " + pod.name()
+                                    + " does not reach the operator, so the job runs unprotected. Check that pod's network.",
+                            waitSeconds(pod, seen),
+                            true));
+        }
+
+        /** The others start no sooner than that pod, or their programs might give up on it. */
+        private static long waitSeconds(PodFact pod, Observation seen) {
+            boolean replaceable = seen.mayReplacePods() && !pod.excluded() && WorkloadLimits.survivesEvictions(pod, 1);
+            return Math.max(
+                    replaceable ? REPLACEMENT_SECONDS : ALONE_SECONDS,
+                    pod.command().gracePeriodSeconds() + LONGEST_TIMEOUT_SECONDS);
+        }
     };
+
+    /** A command whose pod does not reach the operator steps aside after this time at the earliest. */
+    private static final long ALONE_SECONDS = 120;
+
+    /** It also waits for its grace period and this time, the longest detection timeout of a built-in profile. */
+    private static final long LONGEST_TIMEOUT_SECONDS = 60;
+
+    /** {@link LostPodRule} has evicted a pod within this time if its agent never connects. */
+    private static final long REPLACEMENT_SECONDS = 330;
+
+    /** A rank fails within this time after it has lost a peer: NCCL's default timeout, and a minute to end. */
+    private static final long PEERS_FAIL_SECONDS = 660;
 
     /** Controllers create and delete the pods of a workload within this time, so an obstacle that lasts it is real. */
     private static final long SETTLE_SECONDS = 10;
@@ -171,8 +246,9 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
      * The input of these rules: a group in which no command of an earlier epoch can still run.
      *
      * @param wrapped the live pods with a wrapped command; not empty
+     * @param ranUnprotected see {@link ObstacleWatch#ranUnprotected}
      */
-    record Start(Observation seen, List<PodFact> wrapped) {
+    record Start(Observation seen, List<PodFact> wrapped, Set<String> ranUnprotected) {
         /** Returns what the workload's spec says; empty until the operator has read it. */
         Optional<RunRules> workload() {
             return wrapped.stream()

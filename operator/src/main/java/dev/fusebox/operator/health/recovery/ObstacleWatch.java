@@ -1,9 +1,12 @@
 package dev.fusebox.operator.health.recovery;
 
+import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.roster.PodFact;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Times the wait of a job whose commands cannot start. The label {@code fusebox.dev/run} makes them wait for an epoch,
@@ -15,11 +18,16 @@ import java.util.function.Function;
  * @param unchanged runs while that obstacle stays the same
  * @param inEffect the same obstacle, once it has lasted for its time
  * @param withoutEpoch runs while the pods occupy nodes and no epoch runs, so that the status can warn of a long wait
+ * @param ranUnprotected the UIDs of the pods whose commands still run from a time at which all had stepped aside
  */
 record ObstacleWatch(
-        Optional<Obstacle> found, Stopwatch unchanged, Optional<Obstacle> inEffect, Stopwatch withoutEpoch) {
+        Optional<Obstacle> found,
+        Stopwatch unchanged,
+        Optional<Obstacle> inEffect,
+        Stopwatch withoutEpoch,
+        Set<String> ranUnprotected) {
     static final ObstacleWatch IDLE =
-            new ObstacleWatch(Optional.empty(), Stopwatch.STOPPED, Optional.empty(), Stopwatch.STOPPED);
+            new ObstacleWatch(Optional.empty(), Stopwatch.STOPPED, Optional.empty(), Stopwatch.STOPPED, Set.of());
 
     /**
      * Looks for an obstacle with the rules in {@code rows}. While a command of the last epoch may still run, no
@@ -31,9 +39,10 @@ record ObstacleWatch(
         List<PodFact> wrapped = seen.commands().wrappedPods();
         boolean allHaveEnded =
                 !seen.barrier().commandsMayRun() && seen.barrier().unkillable().isEmpty();
+        Set<String> unprotected = stillUnprotected(seen);
         Optional<Obstacle> current = wrapped.isEmpty() || !allHaveEnded
                 ? Optional.empty()
-                : rows.apply(new ObstacleRule.Start(seen, wrapped));
+                : rows.apply(new ObstacleRule.Start(seen, wrapped, unprotected));
         Stopwatch lasted = (current.equals(found) ? unchanged : Stopwatch.STOPPED).runningIf(current.isPresent(), now);
         // A running pod occupies its node. When the job has run before, a pod that is only scheduled counts too,
         // because a controller may have recreated all pods, and they hold their nodes before any of them starts.
@@ -44,6 +53,18 @@ record ObstacleWatch(
                 current,
                 lasted,
                 current.filter(obstacle -> lasted.hasReached(obstacle.seconds(), now)),
-                withoutEpoch.runningIf(!seen.isIntact() && holdsNodes, now));
+                withoutEpoch.runningIf(!seen.isIntact() && holdsNodes, now),
+                unprotected);
+    }
+
+    private Set<String> stillUnprotected(Observation seen) {
+        Set<String> aside = PodUids.uids(seen.livePods().stream()
+                .filter(pod -> pod.command().asideUntilRestart())
+                .toList());
+        boolean wholeJob = aside.size() == seen.livePods().size()
+                && aside.size() >= seen.pods().minMembers();
+        return wholeJob
+                ? aside
+                : ranUnprotected.stream().filter(aside::contains).collect(Collectors.toSet());
     }
 }

@@ -27,6 +27,9 @@ final class AdviceComposer {
      */
     private static final int WITHOUT_OPERATOR_SECONDS = 600;
 
+    /** It exits this soon if its pod's successor can start without the operator. */
+    private static final int BEFORE_NEW_POD_SECONDS = 120;
+
     private AdviceComposer() {}
 
     /** Returns the messages by pod UID. */
@@ -63,7 +66,10 @@ final class AdviceComposer {
                                 .setMayShrink(spec.minMembers()
                                         < pod.command().rules().size())
                                 .setUnheardExitCode(exitsWithoutOperator ? Exits.neutralCode(pod) : 0)
-                                .setUnheardSeconds(WITHOUT_OPERATOR_SECONDS)
+                                .setUnheardSeconds(
+                                        pod.command().wrapped().orElseThrow().startsAlone()
+                                                ? BEFORE_NEW_POD_SECONDS
+                                                : WITHOUT_OPERATOR_SECONDS)
                                 .setNoRankWorks(noRankWorks && agents.hasFinished(pod, spec.key()))
                                 .build()));
     }

@@ -108,6 +108,7 @@ final class ContainersReader {
                 supervised.flatMap(spec -> WrappedCommandReader.read(metadata, spec, container)),
                 RunRules.NONE,
                 false,
+                false,
                 supervised
                         .map(spec -> WrappedCommandReader.options(metadata, spec))
                         .orElse(RunOptions.NONE));

@@ -21,6 +21,14 @@ final class WrappedCommandReader {
     /** Admission and the plugin add this variable together with the wrapper. */
     private static final String OPTIONS_VARIABLE = "FUSEBOX_RUN_OPTIONS";
 
+    /** From release 0.6.0 on, this variable tells {@code fusebox-run} the pod's profile. */
+    private static final String PROFILE_VARIABLE = "FUSEBOX_RUN_PROFILE";
+
+    private static final String PROFILE_LABEL = "fusebox.dev/group";
+
+    /** The profiles whose fence time {@code fusebox-run} can bound. */
+    private static final Set<String> BUILT_IN_PROFILES = Set.of("training", "unattended", "serving");
+
     private static final String OPTIONS_ANNOTATION = "fusebox.dev/run-options";
 
     /** The words between {@code fusebox-run} and the command. */
@@ -59,13 +67,19 @@ final class WrappedCommandReader {
                 || Stream.of("--torchrun", "--lightning", "--openmpi").anyMatch(options::contains);
         boolean needsRanks = READS_FUSEBOX.matcher(line).find()
                 || (getsRanks && Collections.disjoint(variables, RANK_VARIABLES) && mayReadRank(line));
+        // fusebox-run decides this from its real environment and words, which may state a rank that the spec hides.
+        boolean mayStateRanks = !needsRanks || !container.getEnvFrom().isEmpty() || line.contains("$(");
+        boolean startsAlone = mayStateRanks
+                && variables.contains(PROFILE_VARIABLE)
+                && BUILT_IN_PROFILES.contains(LabelsAndAnnotations.labels(pod).getOrDefault(PROFILE_LABEL, ""));
         boolean ready = status.map(ContainerStatus::getReady).orElse(false);
         return Optional.of(new WrappedCommand(
                 container.getName().intern(),
                 needsRanks,
                 !NO_RESTARTS.matcher(options).find(),
                 ready ? OptionalLong.empty() : probeSeconds(container),
-                ServerProbeReader.read(container)));
+                ServerProbeReader.read(container),
+                startsAlone));
     }
 
     /** Returns the options of any container that names {@code fusebox-run}, also one that no label has wrapped. */

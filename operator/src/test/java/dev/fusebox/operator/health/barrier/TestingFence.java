@@ -382,7 +382,16 @@ final class TestingFence {
 
     private static CommandFact command(boolean supervised, boolean running, Optional<CommandFact.Deletion> deletion) {
         return new CommandFact(
-                supervised, running, !running, 60, deletion, Optional.empty(), RunRules.NONE, false, RunOptions.NONE);
+                supervised,
+                running,
+                !running,
+                60,
+                deletion,
+                Optional.empty(),
+                RunRules.NONE,
+                false,
+                false,
+                RunOptions.NONE);
     }
 
     private static AgentHello.Builder hello(String uid) {

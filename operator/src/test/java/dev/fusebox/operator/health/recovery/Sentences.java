@@ -72,6 +72,7 @@ final class Sentences {
                         "It has one pod.",
                         Optional.of(job.nowNanos + TimeUnit.SECONDS.toNanos(seconds(words.group(1)))))));
         on("the workload creates a pod only when the last one is ready", words -> workload.holdsUpPeers = true);
+        on("the commands can start without the operator", words -> workload.startsAlone = true);
         on("the workload counts retries for each index", words -> workload.failsAlone = true);
         on("the workload recreates all pods after a failure", words -> workload.recreatesAllPods = true);
         on("the workload has a restart to spare", words -> workload.hasSpareRestart = true);
@@ -209,6 +210,10 @@ final class Sentences {
         onPods("has an unhealthy device", pod -> pod.unhealthyDevice = true);
         onPods("has opted out of repairs", pod -> pod.excluded = true);
         onPods("has stepped aside", pod -> pod.aside = true);
+        onPods("(?:has|have) stepped aside until (?:its|their) restart", pod -> {
+            pod.aside = true;
+            pod.asideUntilRestart = true;
+        });
         onPods("has no agent", pod -> pod.injected = false);
         onPods("has an agent of release 0.3.0", pod -> pod.oldAgent = true);
         onPods("has a hand-written fusebox-run", pod -> pod.wrapped = false);

@@ -7,6 +7,7 @@ import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.health.model.Vote;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.WrappedCommand;
 import java.util.List;
 import java.util.Optional;
 
@@ -97,6 +98,11 @@ record StoryAgents(StoryJob job) implements Agents, Fence {
     @Override
     public boolean hasWitness(String uid) {
         return job.hasWitness;
+    }
+
+    @Override
+    public boolean mayStartAlone(PodFact pod) {
+        return pod.command().wrapped().filter(WrappedCommand::startsAlone).isPresent() && !hasConnected(pod);
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.PodDiagnosis;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RunOptions;
 import dev.fusebox.operator.roster.Scheduling;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.operator.roster.WrappedCommand;
@@ -27,6 +28,7 @@ final class StoryPod {
     boolean supervised = true;
     boolean wrapped = true;
     boolean aside;
+    boolean asideUntilRestart;
     boolean excluded;
     boolean unhealthyDevice;
     boolean agentCrashes;
@@ -72,8 +74,8 @@ final class StoryPod {
     }
 
     PodFact fact(StoryWorkload workload) {
-        Optional<WrappedCommand> command = Optional.of(
-                        new WrappedCommand("app", workload.needsRanks, true, probeSeconds, Optional.empty()))
+        Optional<WrappedCommand> command = Optional.of(new WrappedCommand(
+                        "app", workload.needsRanks, true, probeSeconds, Optional.empty(), workload.startsAlone))
                 .filter(any -> wrapped && supervised && !aside);
         OptionalInt comingBack = agentCrashes ? OptionalInt.of(1) : OptionalInt.empty();
         return new TestingPod(name)
@@ -90,7 +92,16 @@ final class StoryPod {
                 .containers(new PodFact.Containers(
                         false, comingBack, restarts, failed ? "Failed" : "", true, unhealthyDevice))
                 .command(new CommandFact(
-                        supervised && !aside, running, false, 0, deletion, command, workload.rules(), aside))
+                        supervised && !aside,
+                        running,
+                        false,
+                        0,
+                        deletion,
+                        command,
+                        workload.rules(),
+                        aside,
+                        asideUntilRestart,
+                        RunOptions.NONE))
                 .fact()
                 .withDiagnosis(
                         PodDiagnosis.Kind.UNSCHEDULABLE, Optional.of("no room").filter(any -> node.isEmpty()));

@@ -15,6 +15,7 @@ final class StoryWorkload {
     WorkloadState state = WorkloadState.RUNNING;
     Optional<RunRules.NoGroup> noGroup = Optional.empty();
     boolean needsRanks;
+    boolean startsAlone;
     boolean watchedOnly;
     boolean holdsUpPeers;
     boolean failsAlone;

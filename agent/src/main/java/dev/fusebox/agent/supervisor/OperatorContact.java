@@ -1,0 +1,48 @@
+package dev.fusebox.agent.supervisor;
+
+import java.util.function.Supplier;
+
+/**
+ * Follows whether an operator hears this pod now, and whether one may ever have. An operator that has heard a pod may
+ * delete it by force, so the pod counts as known before its hello is sent. Only a refusal of that hello takes this back.
+ * On the loop's thread.
+ */
+public final class OperatorContact {
+    private final Supplier<AsideMark> mark;
+    private boolean awaitsFirstAnswer;
+    private boolean accepted;
+
+    OperatorContact(Supplier<AsideMark> mark) {
+        this.mark = mark;
+    }
+
+    /** Handles a stream that has opened, before the hello is sent on it. */
+    public void attaching() {
+        awaitsFirstAnswer = !mark.get().isKnownToOperator();
+        mark.get().setKnownToOperator(true);
+    }
+
+    /** Handles the operator's first message on a stream, unless that is a refusal. */
+    public void accepted() {
+        awaitsFirstAnswer = false;
+        accepted = true;
+    }
+
+    /** Handles a refusal, as by a replica that does not lead. */
+    public void refused() {
+        if (awaitsFirstAnswer) {
+            mark.get().setKnownToOperator(false);
+        }
+    }
+
+    /** Handles the end of a stream. */
+    public void detached() {
+        awaitsFirstAnswer = false;
+        accepted = false;
+    }
+
+    /** Returns whether the operator has accepted the current stream. */
+    public boolean isAccepted() {
+        return accepted;
+    }
+}

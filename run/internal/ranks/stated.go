@@ -1,0 +1,40 @@
+package ranks
+
+import (
+	"cmp"
+	"regexp"
+)
+
+// The operator's WrappedCommandReader has the same patterns. It must find every command for which AreStated is true.
+var (
+	readsFusebox  = regexp.MustCompile(`FUSEBOX_(RANK|WORLD_SIZE|MEMBERS|LEADER_ADDRESS)`)
+	setsRank      = regexp.MustCompile(`\b(NODE_)?RANK=("?\$\{?(NODE_)?RANK)?`)
+	readsRank     = regexp.MustCompile(`\$\{?(NODE_|GROUP_|PET_NODE_)?RANK\b`)
+	rankOption    = regexp.MustCompile(`--((node|machine)[-_]rank|rdzv[-_]endpoint|standalone)|\b(mpirun|mpiexec|hyperpodrun)\b`)
+	inlineScript  = regexp.MustCompile(`^\S*sh -\w*c\w* `)
+	mayStartTorch = regexp.MustCompile(`python|torchrun|accelerate|deepspeed|\.(py|sh)\b|\./`)
+)
+
+// AreStated returns whether a wrapped command finds its rank and its peers without Fusebox. A rank without the master's
+// address is not enough.
+func (c Conventions) AreStated(environment func(string) string) bool {
+	if readsFusebox.MatchString(c.WrappedLine) {
+		return false
+	}
+	rank := cmp.Or(environment("RANK"), environment("NODE_RANK"), environment("GROUP_RANK"), environment("PET_NODE_RANK"))
+	return !c.Torch && !c.Lightning && !c.OpenMPI ||
+		rank != "" && cmp.Or(environment("MASTER_ADDR"), environment("PET_MASTER_ADDR")) != "" ||
+		cmp.Or(environment("PET_RDZV_ENDPOINT"), environment("TF_CONFIG")) != "" ||
+		!mayReadRank(c.WrappedLine)
+}
+
+// mayReadRank takes a program in the image to use the variables that its label asks for.
+func mayReadRank(line string) bool {
+	for _, assignment := range setsRank.FindAllStringSubmatch(line, -1) {
+		if copiesRank := assignment[2] != ""; !copiesRank {
+			return false
+		}
+	}
+	return readsRank.MatchString(line) ||
+		!rankOption.MatchString(line) && (!inlineScript.MatchString(line) || mayStartTorch.MatchString(line))
+}
