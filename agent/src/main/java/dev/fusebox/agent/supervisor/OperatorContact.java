@@ -4,8 +4,8 @@ import java.util.function.Supplier;
 
 /**
  * Follows whether an operator hears this pod now, and whether one may ever have. An operator that has heard a pod may
- * delete it by force, so the pod counts as known before its hello is sent. Only a refusal of that hello takes this back.
- * On the loop's thread.
+ * delete it by force, so the pod counts as known before its hello is sent. Only a refusal of that hello takes this
+ * back. On the loop's thread.
  */
 public final class OperatorContact {
     private final Supplier<AsideMark> mark;

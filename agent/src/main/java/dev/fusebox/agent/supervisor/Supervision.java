@@ -254,9 +254,9 @@ public final class Supervision implements NoticeListener {
     }
 
     /**
-     * A new supervisor shows that the container has restarted, and so that the command has ended. The advice to step aside
-     * is dropped, or the supervisor would follow it again. An epoch in which the pod was only watched ends, because the
-     * supervisor would start its command in it without the barrier.
+     * A new supervisor shows that the container has restarted, and so that the command has ended. The advice to step
+     * aside is dropped, or the supervisor would follow it again. An epoch in which the pod was only watched ends,
+     * because the supervisor would start its command in it without the barrier.
      */
     private void superviseAgain() {
         environment.asideMark().setUntilRestart(false);

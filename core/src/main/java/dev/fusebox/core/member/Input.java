@@ -80,7 +80,9 @@ public sealed interface Input {
     /** The agent sampled the application's connections and step. */
     record ApplicationSampled(Sample sample) implements Input {}
 
-    /** The agent has gained or lost its operator, which alone begins the next epoch. A roster file sends none of these. */
+    /**
+     * The agent has gained or lost its operator, which alone begins the next epoch. A roster file sends none of these.
+     */
     record OperatorReached(boolean reached) implements Input {}
 
     /** The application's supervisor found out what it hangs in. */

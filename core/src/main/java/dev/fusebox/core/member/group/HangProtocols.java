@@ -116,8 +116,8 @@ public final class HangProtocols {
     }
 
     /**
-     * Without an operator, a lifeless pause is only reported, because the pause may be healthy, and no epoch would follow
-     * the burn. If the pause lasts until the operator is back, the next evaluation burns.
+     * Without an operator, a lifeless pause is only reported, because the pause may be healthy, and no epoch would
+     * follow the burn. If the pause lasts until the operator is back, the next evaluation burns.
      */
     private void burn(GroupProtocol group, BurnCause cause) {
         if (!lacksOperator || cause.lifeless().isEmpty()) {

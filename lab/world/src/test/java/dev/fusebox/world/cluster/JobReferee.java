@@ -121,7 +121,10 @@ public final class JobReferee {
         return aside.stream().map(CommandAlone::pod);
     }
 
-    /** Without an epoch, a pod's index is its rank. An overlap with a pod that Kubernetes alone has removed is Kubernetes' own. */
+    /**
+     * Without an epoch, a pod's index is its rank. An overlap with a pod that Kubernetes alone has removed is
+     * Kubernetes' own.
+     */
     private void checkPredecessors(SimPod pod, Stream<SimPod> running) {
         running.filter(old ->
                         old != pod && old.removedByOperator && old.index() == pod.index() && !isFrozenOrWaking(old))

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A labelled job of two pods, whose manifest states its ranks, while some or all of its pods lack the operator. */
 class OperatorOutageTest {
     private static final int OUTAGE_SECONDS = 900;
+    private static final FailurePolicy NEW_PODS = new FailurePolicy(false, 25, true, true, 0);
     private static final FailurePolicy NO_RETRY = new FailurePolicy(false, 0, false, false, 0);
 
     private final World world = new World(1, 4, UnattendedJob.GRANTS);
@@ -36,7 +37,7 @@ class OperatorOutageTest {
     }
 
     private UnattendedJob add(SimOwner owner) {
-        return add(owner, "unattended", FailurePolicy.unlimited(owner));
+        return add(owner, "unattended", owner == SimOwner.JOB ? NEW_PODS : FailurePolicy.unlimited(owner));
     }
 
     private void await(BooleanSupplier goal, int seconds) {

@@ -40,7 +40,10 @@ public final class SimJob {
     /** Whether a label has wrapped the commands. The pods' containers restart, as under OnFailure. */
     public boolean labelled;
 
-    /** The built-in profile in the label of pods whose manifest states their ranks; empty if they need ranks from Fusebox. */
+    /**
+     * The built-in profile in the label of pods whose manifest states their ranks; empty if they need ranks from
+     * Fusebox.
+     */
     public Optional<String> statesRanksUnder = Optional.empty();
 
     /** The pods whose commands survive SIGKILL. */

@@ -11,7 +11,6 @@ import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.health.model.StoredFence;
-import dev.fusebox.operator.health.suspicion.Suspicion;
 import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.WrappedCommand;
@@ -20,7 +19,6 @@ import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.LastAnswer;
 import dev.fusebox.proto.v1.Roster;
-import dev.fusebox.proto.v1.VerdictKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -74,9 +72,7 @@ public final class CommandDeadlines implements Fence {
     private long lastLeadingNanos = PAST;
 
     private long nowNanos;
-    private Map<String, Long> suspectedSinceNanos = new HashMap<>();
-    /** When this class learnt that the current epoch had ended, which is called its burn. */
-    private Optional<Long> burntNanos = Optional.empty();
+    private FirstSuspicions firstSuspicions = new FirstSuspicions();
 
     public CommandDeadlines(String group, Optional<StoredFence> stored, AgentStates agentStates, long nowNanos) {
         this.group = group;
@@ -125,14 +121,10 @@ public final class CommandDeadlines implements Fence {
 
     @Override
     public boolean mayStartAlone(PodFact pod) {
-        // A kubelet that has begun a pod can finish its start after it was cut off.
-        boolean begun = pod.running()
-                || pod.command().running()
-                || pod.containers().start().since().isPresent();
-        return begun && isNeverHeard(pod);
+        return CommandEvidence.kubeletHasBegun(pod) && isNeverHeard(pod);
     }
 
-    /** Returns whether the pod's command can start without an operator, and no leader is known to have heard the pod. */
+    /** Returns whether the pod can start without an operator, and no leader is known to have heard it. */
     private boolean isNeverHeard(PodFact pod) {
         return pod.command().wrapped().filter(WrappedCommand::startsAlone).isPresent()
                 && evidence.hasNeverConnected(pod)
@@ -340,7 +332,7 @@ public final class CommandDeadlines implements Fence {
                     .toList();
             gone.forEach(command -> onPodGone(command, input));
             findWitnesses(input);
-            countFromSuspicions(input.epoch().suspicions().get());
+            firstSuspicions.apply(input.epoch().suspicions().get(), commands, fenceTime, nowNanos);
             gone.stream().filter(this::hasEndedWithoutPod).map(Command::uid).forEach(commands::remove);
         }
         contacts.retain(uid -> now.byUid().containsKey(uid) || commands.containsKey(uid));
@@ -355,12 +347,11 @@ public final class CommandDeadlines implements Fence {
         }
         if (witnesses.epoch() != input.epoch().number()) {
             witnesses = new WorkingWitnesses(group, input.epoch().number(), agentStates);
-            burntNanos = Optional.empty();
-            suspectedSinceNanos.clear();
+            firstSuspicions = new FirstSuspicions();
             fenceTime = input.epoch().inherited() ? fenceTime : FenceTime.NONE;
         }
-        if (input.epoch().life().fuse() == Fuse.BURNT && burntNanos.isEmpty()) {
-            burntNanos = Optional.of(nowNanos);
+        if (input.epoch().life().fuse() == Fuse.BURNT) {
+            firstSuspicions.onBurnt(nowNanos);
         }
         succession.update(input);
     }
@@ -491,7 +482,7 @@ public final class CommandDeadlines implements Fence {
                     || (nowNanos < command.saveEndNanos
                             && hardLeaseEndNanos(command).isEmpty())) {
                 command.fenceStartNanos = Optional.of(nowNanos);
-                suspectedSinceNanos.remove(command.uid());
+                firstSuspicions.forget(command.uid());
             }
         }
         // When the supervisor gets only the kubelet's SIGTERM, it lets its command save for the pod's grace period. A
@@ -502,23 +493,6 @@ public final class CommandDeadlines implements Fence {
         } else if (command.saveEndNanos == PAST && nowNanos < leaseEndNanos(command)) {
             command.saveEndNanos =
                     nowNanos + Command.untilKillNanos(command.pod.command().gracePeriodSeconds());
-        }
-    }
-
-    /** Counts an unreachable member's fence time from its peers' first suspicion, when it had already lost contact. */
-    private void countFromSuspicions(List<Suspicion> suspicions) {
-        Map<String, Long> before = suspectedSinceNanos;
-        suspectedSinceNanos = new HashMap<>();
-        for (Suspicion suspicion : suspicions) {
-            long sinceNanos = before.getOrDefault(suspicion.uid(), nowNanos);
-            suspectedSinceNanos.put(suspicion.uid(), sinceNanos);
-            Command command = commands.get(suspicion.uid());
-            if (command != null && suspicion.verdict() == VerdictKind.UNREACHABLE && burntNanos.isPresent()) {
-                // The start moves back to at most half a detection timeout before the burn, because a silent member may
-                // still have heard of the burn, and then uses its whole grace.
-                long silentNanos = Math.max(sinceNanos, burntNanos.get() - fenceTime.timeoutNanos() / 2);
-                command.fenceStartNanos = command.fenceStartNanos.map(over -> Math.min(over, silentNanos));
-            }
         }
     }
 }

@@ -29,6 +29,13 @@ record CommandEvidence(String group, AgentStates agentStates) {
         return agentStates.connection(pod.uid()).isEmpty();
     }
 
+    /** Returns whether the kubelet has begun the pod. It can then finish the start although it is cut off. */
+    static boolean kubeletHasBegun(PodFact pod) {
+        return pod.running()
+                || pod.command().running()
+                || pod.containers().start().since().isPresent();
+    }
+
     /** Returns whether a container with {@code fusebox-run} runs, although its agent has told this leader nothing. */
     boolean runsWithoutReports(PodFact pod) {
         return pod.command().supervised() && pod.command().running() && hasNeverConnected(pod);

@@ -20,8 +20,8 @@ public interface Fence {
     boolean mayHaveStarted(String uid);
 
     /**
-     * Returns whether the pod's command may have stepped aside by itself, or may yet do so, because no leader is known to
-     * have heard the pod. Such a command holds no lease, so only its kubelet can end it.
+     * Returns whether the pod's command may have stepped aside by itself, or may yet do so, because no leader is known
+     * to have heard the pod. Such a command holds no lease, so only its kubelet can end it.
      */
     boolean mayStartAlone(PodFact pod);
 

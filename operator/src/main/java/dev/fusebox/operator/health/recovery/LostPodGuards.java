@@ -47,9 +47,9 @@ final class LostPodGuards {
     }
 
     /**
-     * Returns whether the pod stays because its command may run without a supervisor. No lease ends such a command, so the
-     * pod is never deleted by force, and is evicted only if its kubelet can end it. It is also evicted only while another
-     * command waits for it, because otherwise the job may be working unprotected.
+     * Returns whether the pod stays because its command may run without a supervisor. No lease ends such a command, so
+     * the pod is never deleted by force, and is evicted only if its kubelet can end it. It is also evicted only while
+     * another command waits for it, because otherwise the job may be working unprotected.
      */
     private static boolean mayRunUnprotected(LostPodRule.Candidate it) {
         Observation seen = it.job().seen();

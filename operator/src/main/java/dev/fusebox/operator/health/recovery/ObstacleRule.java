@@ -41,10 +41,10 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
     },
 
     /**
-     * When members have stepped aside because a pod lacked the operator, the others follow until their containers restart.
-     * But once the whole job has run like that, a waiting command shows that the job has failed. It then first waits for
-     * the other commands to fail too, so that all start together with their protection. Otherwise each new pod would
-     * follow the last old one, and the job would stay unprotected for ever.
+     * When members have stepped aside because a pod lacked the operator, the others follow until their containers
+     * restart. But once the whole job has run like that, a waiting command shows that the job has failed. It then first
+     * waits for the other commands to fail too, so that all start together with their protection. Otherwise each new
+     * pod would follow the last old one, and the job would stay unprotected for ever.
      */
     MEMBER_RUNS_UNPROTECTED {
         @Override
