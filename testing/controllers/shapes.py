@@ -346,8 +346,7 @@ SLOW = {
         roles(job(pod("echo trains; once first-$me || exit 0; after cut; pause 600; exit 1")), failurePolicy=RESTARTS),
         "Completes",
         {"trains": 4},
-        # The fence time does not count towards the operator's ten minutes, so the pod gives up first.
-        says=("Unreachable w-w-0-1", "This pod has waited for 600 s without reaching the operator"),
+        says=("Unreachable w-w-0-1", "This pod has not reached the operator for 120 s"),
         fault=cut_rank_1,
         seconds=900,
     ),

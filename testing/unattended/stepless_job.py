@@ -87,7 +87,8 @@ class SteplessJob:
             return not ongoing and bool(self.driver.group_is("ApplicationProgressing"))
 
         self.driver.until("steady steps", lambda: len(self.times("step", after)) >= _STEADY_STEPS, poll_seconds=1)
-        self.driver.until("the status to show progress", is_calm, seconds=60, poll_seconds=1)
+        if self.driver.fusebox:
+            self.driver.until("the status to show progress", is_calm, seconds=60, poll_seconds=1)
 
     def standstill(self, fault: float) -> float:
         """Waits until the job trains again, and returns the longest time between two steps since the fault."""

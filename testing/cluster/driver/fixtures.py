@@ -68,7 +68,7 @@ def installed(cluster: Cluster, pytestconfig: pytest.Config) -> Cluster:
         cluster.install(
             f"--set=podActions.enabled=true,nodeActions.enabled=true,imagePullSecrets[0].name={PULL_SECRET}",
             ONE_OPERATOR,
-            cluster.reserve_unattended(jobs=2),
+            cluster.reserve_unattended(jobs=5),
         )
         pytestconfig.stash[_IS_INSTALLED] = True
     return cluster

@@ -12,7 +12,7 @@ import time
 from pathlib import Path
 
 FOLDER, RANK = Path(os.environ["JOB_FOLDER"]), int(os.environ["RANK"])
-LOAD_SECONDS, PAUSE_SECONDS, STEP_SECONDS = 20, 40, 0.25
+LOAD_SECONDS, PAUSE_SECONDS, LONG_PAUSE_SECONDS, STEP_SECONDS = 20, 40, 150, 0.25
 
 
 def log(what: str) -> None:
@@ -60,6 +60,8 @@ def main() -> None:
             raise RuntimeError("a bad batch")
         if is_ordered("block"):
             os.read(os.pipe()[0], 1)
+        if is_ordered("long-pause"):
+            time.sleep(LONG_PAUSE_SECONDS)
         if is_ordered("pause"):
             time.sleep(PAUSE_SECONDS)
         if is_ordered("compile"):

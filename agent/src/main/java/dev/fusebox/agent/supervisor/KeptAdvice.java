@@ -9,32 +9,32 @@ import java.util.concurrent.TimeUnit;
 /**
  * The operator's latest advice, which ends a wait that no operator is left to end. A command that has run exits, so
  * that its controller acts. A command in a pod that no operator has ever heard steps aside. Every other command keeps
- * waiting, because the operator may have replaced its pod. docs/develop/fence.md has the argument. Time is an argument.
+ * waiting, because the operator may have replaced its pod. docs/develop/fence.md has the argument.
  */
 final class KeptAdvice {
     /** The operator removes a pod that it does not hear only if that pod's command ends within this time. */
     private static final long LEAST_WAIT_NANOS = TimeUnit.MINUTES.toNanos(2);
 
+    private final OperatorContact contact;
     private RunAdvice latest = RunAdvice.getDefaultInstance();
     private long ranInEpoch;
-    private long unheardSinceNanos;
 
     /** When a supervisor first waited whose command can run without Fusebox. */
     private OptionalLong waitsSinceNanos = OptionalLong.empty();
 
     private long waitNanos;
 
+    KeptAdvice(OperatorContact contact) {
+        this.contact = contact;
+    }
+
     void advise(RunAdvice advice) {
         latest = advice;
     }
 
     /** Takes each report of a supervisor. One that waits reports every second. */
-    void reported(SupervisorState state, boolean attached, long nowNanos) {
-        long epoch = attached || state.state() != SupervisorReport.State.WAITING ? 0 : state.epoch();
-        if (epoch != ranInEpoch) {
-            ranInEpoch = epoch;
-            unheardSinceNanos = nowNanos;
-        }
+    void reported(SupervisorState state, long nowNanos) {
+        ranInEpoch = state.state() == SupervisorReport.State.WAITING ? state.epoch() : 0;
         int fenceMillis = state.options()
                 .map(SupervisorOptions::getFenceBoundMilliseconds)
                 .orElse(0);
@@ -49,7 +49,7 @@ final class KeptAdvice {
     /** Returns the advice for a pod that no operator has ever heard. */
     RunAdvice withoutOperatorAt(long nowNanos) {
         if (waitsSinceNanos.isEmpty() || nowNanos - waitsSinceNanos.getAsLong() < waitNanos) {
-            return at(nowNanos);
+            return current();
         }
         return RunAdvice.newBuilder()
                 .setAction(RunAdvice.Action.STEP_ASIDE)
@@ -60,18 +60,19 @@ final class KeptAdvice {
                 .build();
     }
 
-    RunAdvice at(long nowNanos) {
+    /** The wait counts from the loss of the operator, so a failure late in an outage goes to the controller at once. */
+    RunAdvice current() {
         if (ranInEpoch == 0
                 || latest.getUnheardExitCode() == 0
-                || nowNanos - unheardSinceNanos < TimeUnit.SECONDS.toNanos(latest.getUnheardSeconds())) {
+                || !contact.isLostFor(TimeUnit.SECONDS.toNanos(latest.getUnheardSeconds()))) {
             return latest;
         }
         return latest.toBuilder()
                 .setAction(RunAdvice.Action.EXIT)
                 .setExitCode(latest.getUnheardExitCode())
                 .setExitEpoch(ranInEpoch)
-                .setReason("This pod has waited for " + latest.getUnheardSeconds()
-                        + " s without reaching the operator. Check the operator, and this pod's network.")
+                .setReason("This pod has not reached the operator for " + latest.getUnheardSeconds()
+                        + " s, so its controller decides what follows. Check the operator, and this pod's network.")
                 .build();
     }
 }

@@ -1,5 +1,7 @@
 package dev.fusebox.agent.supervisor;
 
+import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -9,11 +11,16 @@ import java.util.function.Supplier;
  */
 public final class OperatorContact {
     private final Supplier<AsideMark> mark;
+    private final LongSupplier clock;
     private boolean awaitsFirstAnswer;
     private boolean accepted;
 
-    OperatorContact(Supplier<AsideMark> mark) {
+    /** When the last accepted stream ended. */
+    private OptionalLong lostNanos = OptionalLong.empty();
+
+    OperatorContact(Supplier<AsideMark> mark, LongSupplier clock) {
         this.mark = mark;
+        this.clock = clock;
     }
 
     /** Handles a stream that has opened, before the hello is sent on it. */
@@ -37,8 +44,16 @@ public final class OperatorContact {
 
     /** Handles the end of a stream. */
     public void detached() {
+        if (accepted) {
+            lostNanos = OptionalLong.of(clock.getAsLong());
+        }
         awaitsFirstAnswer = false;
         accepted = false;
+    }
+
+    /** Returns whether this agent has had an operator, but none for that long. */
+    boolean isLostFor(long nanos) {
+        return !accepted && lostNanos.isPresent() && clock.getAsLong() - lostNanos.getAsLong() >= nanos;
     }
 
     /** Returns whether the operator has accepted the current stream. */

@@ -47,7 +47,7 @@ public final class Supervision implements NoticeListener {
     private final HardLeases hardLeases;
     private final SequencedMap<String, Group> groups = new LinkedHashMap<>();
     private boolean earlierRelease;
-    private final KeptAdvice advice = new KeptAdvice();
+    private final KeptAdvice advice;
     private final OperatorContact contact;
 
     /** The supervisor that has stepped aside during this agent's life; empty for none. */
@@ -112,7 +112,8 @@ public final class Supervision implements NoticeListener {
         this.supervisors = new Supervisors(
                 (nanos, action) -> environment.scheduler().after(nanos, action), this::supervisorsChanged);
         this.hardLeases = new HardLeases(environment, supervisors);
-        this.contact = new OperatorContact(environment::asideMark);
+        this.contact = new OperatorContact(environment::asideMark, environment::nowNanos);
+        this.advice = new KeptAdvice(contact);
     }
 
     public OperatorContact contact() {
@@ -205,7 +206,7 @@ public final class Supervision implements NoticeListener {
                     .build();
         }
         RunAdvice kept = environment.asideMark().isKnownToOperator()
-                ? advice.at(environment.nowNanos())
+                ? advice.current()
                 : advice.withoutOperatorAt(environment.nowNanos());
         return kept.getOperatorCounts() && !operatorSeesFailures()
                 ? kept.toBuilder().clearOperatorCounts().build()
@@ -247,7 +248,7 @@ public final class Supervision implements NoticeListener {
         }
         boolean starts = supervisors.isWaiting(process) && state.state() == SupervisorReport.State.RUNNING;
         supervisors.reported(process, state);
-        advice.reported(state, environment.isAttached(), environment.nowNanos());
+        advice.reported(state, environment.nowNanos());
         if (starts && groupOf(state).epochOpenToFounders != state.epoch()) {
             epochOf(state).filter(now -> now.epoch() == state.epoch()).ifPresent(this::burnIfFounder);
         }

@@ -104,6 +104,29 @@ class OperatorOutageTest {
         assertNextFailureRestoresProtection(job);
     }
 
+    @Test
+    void jobThatCrashesLateInAnOutageWaitsOnlyInItsNewPods() {
+        UnattendedJob job = add(SimOwner.RESTARTING_JOB_SET);
+        awaitWork(90);
+        world.operators.loseAll(OUTAGE_SECONDS);
+        world.run(130);
+
+        program.crash(job.workload.pod(0), Crash.EXCEPTION);
+        assertNoCommandStarts(120);
+        awaitWork(50);
+    }
+
+    @Test
+    void jobWithoutARetryOutwaitsAnOutageOfFiveMinutes() {
+        UnattendedJob job = add(SimOwner.JOB, "unattended", NO_RETRY);
+        awaitWork(90);
+        world.operators.loseAll(300);
+
+        program.crash(job.workload.pod(0), Crash.EXCEPTION);
+        assertNoCommandStarts(300);
+        await(job::works, 120);
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"JOB", "STATEFUL_SET"})
     void jobThatStartsDuringAnOutageRunsUnprotectedUntilItsNextFailure(SimOwner owner) {

@@ -30,7 +30,7 @@ public final class WorkloadLimits {
      *
      * @param oneExits whether a single pod is known as the cause, and so exits alone
      */
-    static boolean affordsNewPods(List<PodFact> pods, boolean oneExits) {
+    public static boolean affordsNewPods(List<PodFact> pods, boolean oneExits) {
         boolean restartsInPlace = pods.stream().anyMatch(pod -> pod.containers().restarts() > 0);
         int exits = oneExits ? 1 : pods.size();
         return holdsForAll(

@@ -5,6 +5,7 @@ import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.recovery.Actions;
 import dev.fusebox.operator.health.recovery.Exits;
 import dev.fusebox.operator.health.recovery.Observation;
+import dev.fusebox.operator.health.recovery.WorkloadLimits;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.Unattended;
@@ -22,12 +23,12 @@ import java.util.stream.Collectors;
  */
 final class AdviceComposer {
     /**
-     * A supervisor that waits for a restart exits by itself after this long without the operator. It is NCCL's default
+     * A supervisor that waits for a restart exits by itself once its pod has lacked the operator this long. It is NCCL's default
      * timeout, after which the job would have failed without Fusebox.
      */
     private static final int WITHOUT_OPERATOR_SECONDS = 600;
 
-    /** It exits this soon if its pod's successor can start without the operator. */
+    /** It exits this soon if its workload then gets new pods, and these can start without the operator. */
     private static final int BEFORE_NEW_POD_SECONDS = 120;
 
     private AdviceComposer() {}
@@ -55,6 +56,9 @@ final class AdviceComposer {
         // supervisor of rank 0 can then stop waiting.
         boolean noRankWorks = seen.epoch().fuse() == Fuse.INTACT
                 && wrapped.stream().noneMatch(pod -> mayRunWatchedRank(pod, spec.key(), agents));
+        boolean newPodsStart = WorkloadLimits.affordsNewPods(wrapped, false)
+                && wrapped.stream()
+                        .allMatch(pod -> pod.command().wrapped().orElseThrow().startsAlone());
         return wrapped.stream()
                 .collect(Collectors.toMap(
                         PodFact::uid,
@@ -66,10 +70,7 @@ final class AdviceComposer {
                                 .setMayShrink(spec.minMembers()
                                         < pod.command().rules().size())
                                 .setUnheardExitCode(exitsWithoutOperator ? Exits.neutralCode(pod) : 0)
-                                .setUnheardSeconds(
-                                        pod.command().wrapped().orElseThrow().startsAlone()
-                                                ? BEFORE_NEW_POD_SECONDS
-                                                : WITHOUT_OPERATOR_SECONDS)
+                                .setUnheardSeconds(newPodsStart ? BEFORE_NEW_POD_SECONDS : WITHOUT_OPERATOR_SECONDS)
                                 .setNoRankWorks(noRankWorks && agents.hasFinished(pod, spec.key()))
                                 .build()));
     }
