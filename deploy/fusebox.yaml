@@ -47,7 +47,7 @@ data:
       httpGet: {path: "/readyz?awaitGroup=10", port: 7118}
       periodSeconds: 1
       failureThreshold: 1
-      timeoutSeconds: 2
+      timeoutSeconds: 60
     warmPostStart:
       exec: {command: [/fusebox/bin/probe, --install, /var/run/fusebox]}
     wrappedPostStart:

@@ -14,14 +14,14 @@
 {{- end }}
 
 {{/*
-The agent's readiness probe; the argument is whether the profile is serving. There a frozen pod must leave its Service,
-and a new one must not enter it before the operator can name its group. Elsewhere a slow agent must not matter.
+The agent's readiness probe; the argument is whether the profile is serving. There a new pod must not enter its Service
+before the operator can name its group. With the long timeout, a slow or restarting agent changes nothing.
 */}}
 {{- define "fusebox.readinessProbe" -}}
 httpGet: {path: {{ ternary "/readyz?awaitGroup=10" "/readyz" . | quote }}, port: 7118}
 periodSeconds: 1
 failureThreshold: 1
-timeoutSeconds: {{ ternary 2 60 . }}
+timeoutSeconds: 60
 {{- end }}
 
 {{/* The variable that brings fusebox-run the user's options, and tells it that a label has wrapped the command. */}}

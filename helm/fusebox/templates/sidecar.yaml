@@ -27,6 +27,8 @@ data:
   {{- if include "fusebox.agentHasReadiness" . }}
   {{- $serving := fromYaml (include "fusebox.sidecar" .) }}
   {{- $_ := set (first $serving.spec.template.spec.initContainers) "readinessProbe" (fromYaml (include "fusebox.readinessProbe" true)) }}
+  {{- /* In a hand-written group, a frozen pod leaves its Service by this timeout. */}}
+  {{- $_ := set (first $serving.spec.template.spec.initContainers).readinessProbe "timeoutSeconds" 2 }}
   sidecar-serving.yaml: |
     {{- toYaml $serving | nindent 4 }}
   {{- end }}

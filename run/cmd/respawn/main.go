@@ -43,11 +43,12 @@ type parent struct {
 // run returns the container's exit code.
 func (p *parent) run(command []string) int {
 	history := newHistory()
+	input := agentInput(command[1:], os.Getenv("FUSEBOX_POD_IP"), healthPort)
 	for {
 		began := time.Now()
 		pid, err := syscall.ForkExec(command[0], command, &syscall.ProcAttr{
 			Env:   os.Environ(),
-			Files: []uintptr{0, 1, 2},
+			Files: []uintptr{input, 1, 2},
 			// In a pod with shareProcessNamespace, the agent would otherwise outlive its container, and keep its ports.
 			Sys: &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL},
 		})

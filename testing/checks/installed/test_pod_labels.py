@@ -161,8 +161,8 @@ def test_restart_rule_prevents_wrapping_only_if_jobsets_agent_could_use_it(
         (WRAP, "/readyz", 60),
         ("", "/readyz", 60),
         ("fusebox.dev/run: plain", "/readyz?awaitGroup=always", 60),
-        ("fusebox.dev/group: serving", "/readyz?awaitGroup=10", 2),
-        ("fusebox.dev/group: serving, fusebox.dev/run: plain", "/readyz?awaitGroup=always", 2),
+        ("fusebox.dev/group: serving", "/readyz?awaitGroup=10", 60),
+        ("fusebox.dev/group: serving, fusebox.dev/run: plain", "/readyz?awaitGroup=always", 60),
     ],
 )
 def test_readiness_probe_is_strict_only_where_the_labels_ask_for_it(

@@ -49,6 +49,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
@@ -249,13 +250,18 @@ final class Agent {
                 Optional.of(InetAddress.getByAddress("localhost", LOCAL_API_ADDRESS)),
                 options.localPort(),
                 address -> HttpEndpoint.listen(eventLoop, address, local));
-        listenForHealth(options, address -> HttpEndpoint.listen(eventLoop, address, health));
+        listenForHealth(options, address -> {
+            Optional<ServerSocketChannel> inherited = InheritedPort.at(address);
+            return inherited.isPresent()
+                    ? HttpEndpoint.adopt(eventLoop, inherited.get(), health)
+                    : HttpEndpoint.listen(eventLoop, address, health);
+        });
 
         Agent agent =
                 new Agent(eventLoop, loop, local, pod, localEndpoint.address().getPort());
         eventLoop.execute(() -> agent.begin(options, handlers, operator));
         new ApplicationSampler(
-                        self, eventLoop, loop, pod.application()::takeStep, pod.application()::ranks, random.split())
+                        self, eventLoop, loop::rosters, pod::onInput, pod.application()::takeStep, pod.application()::ranks, random.split())
                 .start();
         // After a crash, the saved state may be newer than the group files that the previous session left.
         eventLoop.execute(() -> files.ifPresent(

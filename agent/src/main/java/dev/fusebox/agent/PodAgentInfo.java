@@ -139,6 +139,11 @@ public final class PodAgentInfo implements AgentInfo {
     }
 
     @Override
+    public boolean holdsOut(String group) {
+        return lifecycle.readiness().holdsOut(group);
+    }
+
+    @Override
     public Optional<Boolean> tookPart(GroupEpoch epoch) {
         return loop.tookPart(epoch);
     }

@@ -22,6 +22,7 @@ import dev.fusebox.agent.restart.RestartStore;
 import dev.fusebox.agent.supervisor.AsideMark;
 import dev.fusebox.agent.supervisor.Supervision;
 import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.hang.Sample;
 import dev.fusebox.core.member.EpochStatus;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.message.Message;
@@ -142,7 +143,7 @@ public final class PodLifecycle
         return supervision;
     }
 
-    Readiness readiness() {
+    public Readiness readiness() {
         return readiness;
     }
 
@@ -335,11 +336,14 @@ public final class PodLifecycle
     }
 
     /**
-     * Routes an input from the peer transport: results of case probes are consumed here, the rest goes to the member.
+     * Routes an input from the peer transport or the sensor: results of case probes are consumed here, the rest goes to the member.
      */
     public void onInput(Input input) {
         if (!cases.consumes(input)) {
             loop.accept(input);
+        }
+        if (input instanceof Input.ApplicationSampled(Sample sample)) {
+            readiness.onSample(sample, loop::observerViews).forEach(epoch -> operator.ifPresent(link -> link.groupChanged(epoch)));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.fusebox.agent.http;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
@@ -22,6 +23,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.timeout.IdleStateHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -53,10 +55,20 @@ public final class HttpEndpoint {
     /** Starts listening. Blocks until the socket is bound, so it must not run on the loop's thread. */
     public static HttpEndpoint listen(EventLoop eventLoop, InetSocketAddress address, RequestHandler handler)
             throws IOException {
+        return await(server(eventLoop, handler).channel(NioServerSocketChannel.class).bind(address));
+    }
+
+    /** Serves on a socket that listens already. Blocks, so it must not run on the loop's thread. */
+    public static HttpEndpoint adopt(EventLoop eventLoop, ServerSocketChannel socket, RequestHandler handler)
+            throws IOException {
+        ChannelFactory<NioServerSocketChannel> factory = () -> new NioServerSocketChannel(socket);
+        return await(server(eventLoop, handler).channelFactory(factory).register());
+    }
+
+    private static ServerBootstrap server(EventLoop eventLoop, RequestHandler handler) {
         Map<Channel, HttpConnection> open = new LinkedHashMap<>();
-        ChannelFuture bound = new ServerBootstrap()
+        return new ServerBootstrap()
                 .group(eventLoop)
-                .channel(NioServerSocketChannel.class)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childHandler(new ChannelInitializer<SocketChannel>() {
                     @Override
@@ -70,10 +82,11 @@ public final class HttpEndpoint {
                         channel.closeFuture().addListener(closed -> open.remove(channel));
                         channel.pipeline().addLast(handlers(connection));
                     }
-                })
-                .bind(address)
-                .awaitUninterruptibly();
-        if (!bound.isSuccess()) {
+                });
+    }
+
+    private static HttpEndpoint await(ChannelFuture bound) throws IOException {
+        if (!bound.awaitUninterruptibly().isSuccess()) {
             throw new IOException(bound.cause());
         }
         return new HttpEndpoint(bound.channel());

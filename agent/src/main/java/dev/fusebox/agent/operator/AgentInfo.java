@@ -64,6 +64,11 @@ public interface AgentInfo {
         return Map.of();
     }
 
+    /** Returns whether the pod is unready because its server waits for a member of the group. */
+    default boolean holdsOut(String group) {
+        return false;
+    }
+
     /** See {@link dev.fusebox.core.member.Member#tookPart}. */
     default Optional<Boolean> tookPart(GroupEpoch epoch) {
         return Optional.empty();

@@ -157,7 +157,8 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
                 .ifPresentOrElse(report -> put(notice.groupEpoch(), report), () -> groupChanged(notice.groupEpoch()));
     }
 
-    private void groupChanged(GroupEpoch changed) {
+    /** Reports the state of a group again. */
+    public void groupChanged(GroupEpoch changed) {
         List<GroupView> views = agent.views();
         memberReports.retain(views);
         views.stream().filter(view -> view.groupEpoch().equals(changed)).forEach(this::put);
@@ -472,7 +473,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     private void put(GroupView view) {
         put(
                 new ReportQueue.Topic.OfGroup(view.groupEpoch()),
-                ReportBuilder.message(reports.group(view, clock.getAsLong())));
+                ReportBuilder.message(reports.group(view, agent, clock.getAsLong())));
     }
 
     private void put(ReportQueue.Topic topic, AgentMessage message) {

@@ -83,7 +83,7 @@ final class ReportBuilder {
                 .setRingSeeds(true)
                 .setRunAdvice(true);
         List<GroupReport> reports = new ArrayList<>();
-        agent.views().forEach(view -> reports.add(group(view, nowNanos)));
+        agent.views().forEach(view -> reports.add(group(view, agent, nowNanos)));
         List<GroupEpoch> known =
                 agent.views().stream().map(GroupView::groupEpoch).toList();
         agent.tombstones().stream()
@@ -95,6 +95,12 @@ final class ReportBuilder {
         hello.addAllGroups(
                 reports.subList(Math.max(known.size(), reports.size() - (MAX_GROUPS - groups)), reports.size()));
         return hello.build();
+    }
+
+    GroupReport group(GroupView view, AgentInfo agent, long nowNanos) {
+        return group(view, nowNanos).toBuilder()
+                .setHeldOut(agent.holdsOut(view.groupEpoch().group()))
+                .build();
     }
 
     GroupReport group(GroupView view, long nowNanos) {

@@ -1,10 +1,18 @@
 package dev.fusebox.agent.readiness;
 
+import dev.fusebox.core.cut.VerdictKind;
+import dev.fusebox.core.fuse.Trigger;
+import dev.fusebox.core.hang.Sample;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.GroupView.MemberView;
+import dev.fusebox.core.member.ObserverView;
+import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.proto.v1.ReadinessRule;
+import dev.fusebox.proto.v1.ReadinessRule.Basis;
 import dev.fusebox.proto.v1.ServerProbe;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,14 +23,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.logging.Logger;
 
 /**
- * Decides whether the pod is ready: each group that asks for it must be intact at full size. The operator only sends
- * the rules. The answer comes from the member's own view, so it stays right without the operator. On the loop's thread.
+ * Decides whether the pod is ready: each group that asks for it must be intact at full size. For a server, a fault that
+ * may be one of an agent counts only while the server {@link AwaitedMembers waits for that member}. The operator only
+ * sends the rules. The answer comes from the member's own view, so it stays right without the operator. On the loop's
+ * thread.
  */
 public final class Readiness {
     /** Twice the groups that an agent can be in, because a rule comes before its roster. */
     private static final int MAX_GROUPS = 128;
+
+    private static final Set<VerdictKind> SERVER_VERDICTS =
+            Set.of(VerdictKind.LEFT, VerdictKind.APPLICATION_FAILED, VerdictKind.REPORTED);
+    private static final Set<Trigger> SERVER_TRIGGERS =
+            Set.of(Trigger.REQUESTED, Trigger.HANG, Trigger.PROCESS_ENDED, Trigger.UNHEALTHY, Trigger.POD_REMOVED);
+    private static final Logger LOG = Logger.getLogger(Readiness.class.getName());
 
     private final ReadinessFile file;
     private final Supplier<List<Roster>> rosters;
@@ -31,12 +48,18 @@ public final class Readiness {
     private final LongSupplier clock;
     private final long startNanos;
 
-    /** By group that selects this pod: the members that readiness needs, or 0 if the group asks nothing. */
-    private final Map<String, Integer> fullSizes;
+    /** By group that selects this pod. */
+    private final Map<String, Rule> rules;
+
+    /** By group whose rule asks the connections. */
+    private final Map<String, AwaitedMembers> waits = new HashMap<>();
 
     private final Set<String> namedOnStream = new HashSet<>();
     private ServerProbe serverProbe = ServerProbe.getDefaultInstance();
     private boolean passesAlways;
+
+    /** What one group asks; fullSize is 0 if it asks nothing. */
+    record Rule(int fullSize, Basis basis) {}
 
     /**
      * Continues with the rules in the file.
@@ -56,7 +79,7 @@ public final class Readiness {
         this.server = server;
         this.clock = clock;
         this.startNanos = clock.getAsLong();
-        this.fullSizes = new TreeMap<>(file.read());
+        this.rules = new TreeMap<>(file.read());
     }
 
     /** Leaves the pod's readiness to its own probes from now on. */
@@ -71,16 +94,59 @@ public final class Readiness {
 
     /** Applies a rule from the operator. */
     public void apply(ReadinessRule rule) {
-        fullSizes.remove(rule.getGroup());
+        rules.remove(rule.getGroup());
         namedOnStream.remove(rule.getGroup());
-        if (rule.hasFullSize() && fullSizes.size() < MAX_GROUPS) {
-            fullSizes.put(rule.getGroup(), rule.getFullSize());
+        if (rule.hasFullSize() && rules.size() < MAX_GROUPS) {
+            Basis basis = rule.getBasis() == Basis.UNRECOGNIZED ? Basis.FUSE : rule.getBasis();
+            rules.put(rule.getGroup(), new Rule(rule.getFullSize(), basis));
             namedOnStream.add(rule.getGroup());
         }
         if (rule.hasServerProbe()) {
             serverProbe = rule.getServerProbe();
         }
-        file.write(fullSizes);
+        file.write(rules);
+    }
+
+    /** Takes a sample of the server's connections. Returns the epochs for which {@link #holdsOut} has changed. */
+    public List<GroupEpoch> onSample(Sample sample, Supplier<List<ObserverView>> observed) {
+        if (waits.isEmpty() && rules.values().stream().allMatch(rule -> rule.basis() == Basis.FUSE)) {
+            return List.of();
+        }
+        List<GroupEpoch> changed = new ArrayList<>();
+        Map<String, AwaitedMembers> before = Map.copyOf(waits);
+        waits.clear();
+        for (ObserverView seen : observed.get()) {
+            GroupEpoch epoch = seen.roster().groupEpoch();
+            AwaitedMembers members = before.getOrDefault(epoch.group(), new AwaitedMembers());
+            boolean heldOut = members.first().isPresent();
+            if (asksConnections(epoch.group())) {
+                view.apply(epoch.group()).ifPresent(current -> members.update(sample, current, seen));
+                waits.put(epoch.group(), members);
+            }
+            if (heldOut != holdsOut(epoch.group())) {
+                changed.add(epoch);
+                LOG.info(whyHeldOut(epoch.group())
+                        .map(why -> why + ": this pod is unready until that member answers")
+                        .orElse("the server no longer waits for a member of " + epoch.group()));
+            }
+        }
+        return changed;
+    }
+
+    private boolean asksConnections(String group) {
+        Rule rule = rules.get(group);
+        return !passesAlways && rule != null && rule.fullSize() > 0 && rule.basis() != Basis.FUSE;
+    }
+
+    /** Returns whether the pod is unready because its server waits for a member of the group. */
+    public boolean holdsOut(String group) {
+        return whyHeldOut(group).isPresent();
+    }
+
+    private Optional<String> whyHeldOut(String group) {
+        return Optional.ofNullable(waits.get(group))
+                .flatMap(AwaitedMembers::first)
+                .map(member -> "the server waits for " + member.name() + " of " + group);
     }
 
     /** Handles the end of a stream. The next one brings the rules of the groups that still select this pod. */
@@ -97,28 +163,66 @@ public final class Readiness {
         List<String> held = rosters.get().stream()
                 .map(roster -> roster.groupEpoch().group())
                 .toList();
-        fullSizes.keySet().removeIf(group -> !namedOnStream.contains(group) && !held.contains(group));
+        rules.keySet().removeIf(group -> !namedOnStream.contains(group) && !held.contains(group));
     }
 
     /**
      * Returns one line that says why the pod is not ready; empty if it is.
      *
-     * @param awaitGroupSeconds how long after this agent's start a pod without any group is not ready
+     * @param awaitGroupSeconds how long after the start of its first agent a pod without any group is not ready
      */
     public Optional<String> whyNotReady(long awaitGroupSeconds) {
         if (passesAlways) {
             return Optional.empty();
         }
         forgetStaleRules();
-        if (fullSizes.isEmpty() && rosters.get().isEmpty()) {
-            return TimeUnit.NANOSECONDS.toSeconds(clock.getAsLong() - startNanos) < awaitGroupSeconds
+        if (rules.isEmpty() && rosters.get().isEmpty()) {
+            return awaitsGroup(awaitGroupSeconds)
                     ? Optional.of("the operator has named no group for this pod: see the events of its workload")
                     : Optional.empty();
         }
-        return fullSizes.entrySet().stream()
-                .filter(rule -> rule.getValue() > 0)
-                .flatMap(rule -> whyNotWhole(rule.getKey(), rule.getValue()).or(this::whyNotServing).stream())
+        return rules.entrySet().stream()
+                .filter(rule -> rule.getValue().fullSize() > 0)
+                .flatMap(rule -> whyNotReady(rule.getKey(), rule.getValue()).stream())
                 .findFirst();
+    }
+
+    private Optional<String> whyNotReady(String group, Rule rule) {
+        return whyHeldOut(group)
+                .or(() -> whyNotWhole(group, rule.fullSize()).filter(why -> !isLeftToConnections(group, rule)))
+                .or(this::whyNotServing);
+    }
+
+    /** The file shows that an earlier agent has waited. A second wait would take a serving pod out of its Service. */
+    private boolean awaitsGroup(long seconds) {
+        if (seconds == 0 || seconds == Long.MAX_VALUE) {
+            return seconds > 0;
+        }
+        if (TimeUnit.NANOSECONDS.toSeconds(clock.getAsLong() - startNanos) < seconds) {
+            return !file.existedAtStart();
+        }
+        file.create();
+        return false;
+    }
+
+    /** Returns whether all that is wrong with the group may be a fault of agents, and the connections can tell. */
+    private boolean isLeftToConnections(String group, Rule rule) {
+        AwaitedMembers members = waits.get(group);
+        // Before its first sample, only a restarted agent can have a server that serves.
+        boolean connected = members == null ? file.existedAtStart() : !members.seesNoConnection();
+        return rule.basis() == Basis.CONNECTIONS
+                && connected
+                && view.apply(group)
+                        .filter(current -> current.members().size() >= rule.fullSize() && !hasFaultOfServer(current))
+                        .isPresent();
+    }
+
+    /** Returns whether a server or its pod is known to have failed or left, or an application has burnt the fuse. */
+    private static boolean hasFaultOfServer(GroupView view) {
+        return view.cause().filter(cause -> SERVER_TRIGGERS.contains(cause.trigger())).isPresent()
+                || view.members().stream()
+                        .anyMatch(member -> member.state() == GroupView.MemberState.LEFT
+                                || member.verdict().filter(SERVER_VERDICTS::contains).isPresent());
     }
 
     private Optional<String> whyNotServing() {

@@ -1,6 +1,5 @@
 package dev.fusebox.agent.sensor;
 
-import dev.fusebox.agent.loop.ProtocolLoop;
 import dev.fusebox.core.hang.RankSample;
 import dev.fusebox.core.hang.Sample;
 import dev.fusebox.core.member.Input;
@@ -14,10 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/** Hands the member one {@link Sample} a second. A thread of its own waits for the sensor, so the loop never does. */
+/** Hands the agent one {@link Sample} a second. A thread of its own waits for the sensor, so the loop never does. */
 public final class ApplicationSampler {
     /** Samples are 0.95 to 1.05 s apart, so that they do not always meet a job in the same phase of its step. */
     private static final long MIN_PAUSE_MILLIS = 950;
@@ -27,7 +27,8 @@ public final class ApplicationSampler {
 
     private final ConnectionSensor sensor;
     private final EventLoop eventLoop;
-    private final ProtocolLoop loop;
+    private final Supplier<List<Roster>> currentRosters;
+    private final Consumer<Input> inputs;
     private final Supplier<Optional<Sample.Step>> newStep;
     private final Supplier<RankSample> ranks;
     private final RandomGenerator random;
@@ -47,14 +48,16 @@ public final class ApplicationSampler {
     public ApplicationSampler(
             MemberId self,
             EventLoop eventLoop,
-            ProtocolLoop loop,
+            Supplier<List<Roster>> currentRosters,
+            Consumer<Input> inputs,
             Supplier<Optional<Sample.Step>> newStep,
             Supplier<RankSample> ranks,
             RandomGenerator random) {
         this.sensor = new ConnectionSensor(
                 self, Optional.ofNullable(System.getProperty("fusebox.sensor")).map(Path::of), random);
         this.eventLoop = eventLoop;
-        this.loop = loop;
+        this.currentRosters = currentRosters;
+        this.inputs = inputs;
         this.newStep = newStep;
         this.ranks = ranks;
         this.random = random;
@@ -62,6 +65,8 @@ public final class ApplicationSampler {
 
     /** Samples until the process ends. */
     public void start() {
+        // Without its rosters, the first sample of a restarted agent would show a server without connections.
+        eventLoop.execute(() -> rosters = currentRosters.get());
         Thread.ofPlatform().name("fusebox-sensor").daemon().start(this::run);
         eventLoop.scheduleWithFixedDelay(this::enforceDeadline, DEADLINE_SECONDS, DEADLINE_SECONDS, TimeUnit.SECONDS);
     }
@@ -98,10 +103,10 @@ public final class ApplicationSampler {
     private void deliver(SensorClient.Reading reading, long atNanos) {
         pending = false;
         sampled = true;
-        rosters = loop.rosters();
+        rosters = currentRosters.get();
         RankSample reported = ranks.get();
         storePorts = reported.command().storePorts();
-        loop.accept(new Input.ApplicationSampled(
+        inputs.accept(new Input.ApplicationSampled(
                 new Sample(atNanos, reading.connections(), reading.obstacle(), newStep.get(), reported)));
     }
 

@@ -114,6 +114,15 @@ class ReadinessTest {
     }
 
     @Test
+    void restartedAgentDoesNotAwaitAGroupASecondTime() {
+        Readiness readiness = start();
+        nowNanos += TimeUnit.SECONDS.toNanos(10);
+        assertThat(readiness.whyNotReady(10)).isEmpty();
+        assertThat(start().whyNotReady(10)).isEmpty();
+        assertThat(start().whyNotReady(ALWAYS)).isPresent();
+    }
+
+    @Test
     void groupThatNoLongerAsksForReadinessLeavesThePodReadyBeforeAnEpochAndAfterABurn() {
         assertThat(withRule(2).whyNotReady(0)).isPresent();
         assertThat(withRule(0).whyNotReady(ALWAYS)).isEmpty();

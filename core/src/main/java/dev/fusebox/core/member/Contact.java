@@ -1,7 +1,7 @@
 package dev.fusebox.core.member;
 
 /**
- * What one observer hears of a subject. It is shown to people, and decides nothing.
+ * What one observer hears of a subject. The protocol decides nothing by it.
  *
  * @param silentNanos time since the subject's last sign of life, without the observer's own stalls
  */

@@ -25,6 +25,7 @@ import java.util.Optional;
  *     for a person
  * @param controllerRanks whether ranks follow the indexes of the job's controller, by the annotation {@link #RANKS}
  * @param groupReadiness whether pods are ready only in an intact epoch of minMembers, by {@link #READINESS}
+ * @param readinessByConnections whether the server's connections decide about a silent member, by {@link #READINESS_BY}
  */
 public record GroupSpec(
         String namespace,
@@ -41,7 +42,8 @@ public record GroupSpec(
         Optional<ApplicationCheck> application,
         String resume,
         boolean controllerRanks,
-        boolean groupReadiness) {
+        boolean groupReadiness,
+        boolean readinessByConnections) {
     /** The maximum size of a group. */
     public static final int MAX_MEMBERS = 1_000;
 
@@ -56,6 +58,12 @@ public record GroupSpec(
 
     /** With the value {@code group}, this annotation sets {@link #groupReadiness}. */
     public static final String READINESS = "fusebox.dev/readiness";
+
+    /**
+     * With the value {@code connections}, this annotation sets {@link #readinessByConnections}. It is not a value of
+     * {@link #READINESS}, because an older operator would then apply no readiness.
+     */
+    public static final String READINESS_BY = "fusebox.dev/readiness-by";
 
     public GroupSpec {
         selector = List.copyOf(selector);
@@ -108,7 +116,8 @@ public record GroupSpec(
                 application,
                 resume,
                 controllerRanks,
-                groupReadiness);
+                groupReadiness,
+                readinessByConnections);
     }
 
     /** Returns an epoch's detection settings with this spec's hang settings. A hang never burns a paused group. */

@@ -71,6 +71,8 @@ record DesiredGroup(Workload workload, Owner owner, Membership membership, boole
         if (workload.profile().found().isPresent()) {
             Optional.ofNullable(group.annotations().get(Unattended.ANNOTATION))
                     .ifPresent(state -> before.put(Unattended.ANNOTATION, state));
+            Optional.ofNullable(group.annotations().get(GroupSpec.READINESS_BY))
+                    .ifPresent(basis -> before.put(GroupSpec.READINESS_BY, basis));
             Optional.ofNullable(group.annotations().get(Retention.KEEP_SECONDS))
                     .ifPresent(seconds -> before.put(Retention.KEEP_SECONDS, seconds));
             // An older definition drops these fields during a rollback.
@@ -102,7 +104,7 @@ record DesiredGroup(Workload workload, Owner owner, Membership membership, boole
     private ObjectNode settings(ObjectNode applied) {
         ObjectNode spec = workload.profile()
                 .found()
-                .map(Profile::settings)
+                .map(profile -> profile.settings(workload.pods().stream().anyMatch(WorkloadPod::supervised)))
                 .orElse(applied)
                 .deepCopy();
         // Both blocks are always present, because a patch that removed one would also remove a person's changes in it.
@@ -131,6 +133,9 @@ record DesiredGroup(Workload workload, Owner owner, Membership membership, boole
                 .map(Profile::keepAfterEndSeconds)
                 .filter(seconds -> seconds > 0)
                 .ifPresent(seconds -> annotations.put(Retention.KEEP_SECONDS, seconds.toString()));
+        if (readiness && workload.profile().found().filter(Profile::isForServers).isPresent()) {
+            annotations.put(GroupSpec.READINESS_BY, "connections");
+        }
         return readiness ? annotations.put(GroupSpec.READINESS, "group") : annotations;
     }
 

@@ -23,6 +23,12 @@ public record Profile(JsonNode spec, Unattended unattended) {
     /** A job that fails on Friday evening can still be looked into on Monday. */
     private static final int UNATTENDED_KEEP_SECONDS = 3 * 24 * 60 * 60;
 
+    /**
+     * Under fusebox-run, a burn makes a server load its model again. With this timeout, the command outlives an agent's
+     * stall of 15 s. The lease and the fence time follow from it.
+     */
+    private static final int SUPERVISED_SERVER_MILLISECONDS = 20_000;
+
     /** Reads the spec of a FailureGroupProfile. */
     public static Profile of(JsonNode spec) {
         return new Profile(
@@ -66,6 +72,10 @@ public record Profile(JsonNode spec, Unattended unattended) {
         return spec.path("keepAfterEndSeconds").asInt(unattended == Unattended.ACTIVE ? UNATTENDED_KEEP_SECONDS : 0);
     }
 
+    boolean isForServers() {
+        return isBasedOn(SERVING);
+    }
+
     boolean hasReadinessOfServing() {
         return isBasedOn(SERVING) && !spec.has("readiness");
     }
@@ -81,9 +91,16 @@ public record Profile(JsonNode spec, Unattended unattended) {
         return spec.at("/remediation/replace").asBoolean(isBasedOn(UNATTENDED));
     }
 
-    /** Returns new fields for a FailureGroup's spec. */
-    ObjectNode settings() {
+    /**
+     * Returns new fields for a FailureGroup's spec.
+     *
+     * @param supervised whether fusebox-run starts the workload's commands
+     */
+    ObjectNode settings(boolean supervised) {
         ObjectNode settings = inherited();
+        if (supervised && isForServers()) {
+            settings.putObject("detection").put("unresponsiveTimeoutMilliseconds", SUPERVISED_SERVER_MILLISECONDS);
+        }
         merge(spec.deepCopy(), settings);
         boolean withheld = unattended.whyWithheld().isPresent();
         if (withheld && isBasedOn(UNATTENDED)) {

@@ -8,6 +8,7 @@ import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.operator.roster.TestingSpec;
 import dev.fusebox.proto.v1.FuseState;
+import dev.fusebox.proto.v1.ReadinessRule.Basis;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -40,6 +41,17 @@ class ReadinessRulesTest {
         cluster.attachAll().run(100);
         assertThat(sizes(0)).containsExactly(3, 3);
         assertThat(cluster.rosters(0)).isEmpty();
+    }
+
+    @Test
+    void changedBasisReachesTheAgents() {
+        cluster.pods(1).attachAll().run(100);
+        cluster.controller.spec(new TestingSpec().minMembers(3).readinessByConnections().spec());
+        cluster.run(100);
+        assertThat(cluster.pushes)
+                .filteredOn(push -> push.message().hasReadiness())
+                .extracting(push -> push.message().getReadiness().getBasis())
+                .containsExactly(Basis.FUSE, Basis.CONNECTIONS);
     }
 
     @Test

@@ -26,6 +26,7 @@ import dev.fusebox.proto.v1.CommandFailure.Symptom;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
+import dev.fusebox.proto.v1.ReadinessRule;
 import dev.fusebox.proto.v1.RunAdvice;
 import dev.fusebox.proto.v1.RunAdvice.Action;
 import dev.fusebox.proto.v1.SupervisorReport;
@@ -156,6 +157,18 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
         cluster.controller.spec(new TestingSpec().minMembers(3).groupReadiness().spec());
         cluster.run(100);
         assertThat(advice(0).getServes()).isTrue();
+    }
+
+    @Test
+    void wrappedServerIsUnreadyAfterEveryBurn() {
+        cluster.agentsKnowReadinessAndRanks = true;
+        labelledTraining();
+        cluster.controller.spec(new TestingSpec().minMembers(3).readinessByConnections().spec());
+        cluster.attachAll().run(100);
+        assertThat(cluster.pushes)
+                .extracting(push -> push.message().getReadiness().getBasis())
+                .contains(ReadinessRule.Basis.FUSE_AND_CONNECTIONS)
+                .doesNotContain(ReadinessRule.Basis.CONNECTIONS);
     }
 
     @Test

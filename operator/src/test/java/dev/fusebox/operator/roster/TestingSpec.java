@@ -22,6 +22,7 @@ public final class TestingSpec {
     private String resume = "";
     private boolean controllerRanks;
     private boolean groupReadiness;
+    private boolean readinessByConnections;
 
     public TestingSpec selector(List<LabelRequirement> requirements) {
         selector = requirements;
@@ -85,6 +86,11 @@ public final class TestingSpec {
         return this;
     }
 
+    public TestingSpec readinessByConnections() {
+        readinessByConnections = true;
+        return groupReadiness();
+    }
+
     public GroupSpec spec() {
         return new GroupSpec(
                 "shop",
@@ -101,6 +107,7 @@ public final class TestingSpec {
                 application,
                 resume,
                 controllerRanks,
-                groupReadiness);
+                groupReadiness,
+                readinessByConnections);
     }
 }

@@ -8,6 +8,7 @@ import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.WrappedCommand;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.ReadinessRule;
+import dev.fusebox.proto.v1.ReadinessRule.Basis;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -25,8 +26,10 @@ import java.util.Map;
 final class ReadinessRules {
     private final AgentStates agentStates;
 
-    /** By pod UID, the number of members in the rule that the agent got on its current connection. */
-    private final Map<String, Integer> sent = new HashMap<>();
+    /** By pod UID, the rule that the agent got on its current connection. */
+    private final Map<String, Sent> sent = new HashMap<>();
+
+    private record Sent(int fullSize, Basis basis) {}
 
     ReadinessRules(AgentStates agentStates) {
         this.agentStates = agentStates;
@@ -56,12 +59,13 @@ final class ReadinessRules {
         int fullSize = spec.groupReadiness() ? Math.min(GroupSpec.MAX_MEMBERS, spec.minMembers() + saving) : 0;
         for (PodFact pod : pods.selected()) {
             String uid = pod.uid();
-            if (sent.getOrDefault(uid, -1) != fullSize
+            Sent wanted = new Sent(fullSize, basis(spec, pod));
+            if (!wanted.equals(sent.get(uid))
                     && agentStates.isAttached(uid)
                     && agentStates.knowsReadinessAndRanks(uid)) {
-                sent.put(uid, fullSize);
+                sent.put(uid, wanted);
                 ReadinessRule.Builder rule =
-                        ReadinessRule.newBuilder().setGroup(spec.key()).setFullSize(fullSize);
+                        ReadinessRule.newBuilder().setGroup(spec.key()).setFullSize(fullSize).setBasis(wanted.basis());
                 // When Fusebox restarts a server inside its container, the kubelet keeps the last success of the
                 // server's own probe for a while. So the agent is told of that probe, and can repeat it.
                 pod.command().wrapped().flatMap(WrappedCommand::readinessProbe).ifPresent(rule::setServerProbe);
@@ -69,6 +73,13 @@ final class ReadinessRules {
             }
         }
         return due;
+    }
+
+    private static Basis basis(GroupSpec spec, PodFact pod) {
+        if (!spec.groupReadiness() || !spec.readinessByConnections()) {
+            return Basis.FUSE;
+        }
+        return pod.command().supervised() ? Basis.FUSE_AND_CONNECTIONS : Basis.CONNECTIONS;
     }
 
     /** Returns the messages that withdraw the rule of a deleted group from all agents. */

@@ -64,7 +64,8 @@ public final class SpecReader {
                 ApplicationSpecReader.check(spec.detection.application),
                 resume(annotations),
                 "controller".equals(annotations.get(GroupSpec.RANKS)),
-                "group".equals(annotations.get(GroupSpec.READINESS)));
+                "group".equals(annotations.get(GroupSpec.READINESS)),
+                "connections".equals(annotations.get(GroupSpec.READINESS_BY)));
     }
 
     private static String resume(Map<String, String> annotations) {

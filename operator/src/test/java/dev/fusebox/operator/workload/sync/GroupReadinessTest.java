@@ -5,6 +5,7 @@ import static dev.fusebox.operator.workload.sync.TestingWorkloads.TERMINATING;
 import static dev.fusebox.operator.workload.sync.TestingWorkloads.WITHOUT_AGENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.kubernetes.readers.SpecReader;
 import dev.fusebox.operator.roster.WorkloadGap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,15 @@ class GroupReadinessTest {
         workloads.statefulSet("db", PARALLEL, "fusebox.dev/group: " + profile).start(2);
         assertThat(hasReadinessAfter(10)).isEqualTo(readiness);
         assertThat(ml.warnings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"extends: serving, true", "readiness: true, false", "'extends: serving, readiness: false', false"})
+    void connectionsDecideOnlyUnderServing(String profile, boolean byConnections) {
+        workloads.customProfile(profile);
+        workloads.statefulSet("db", PARALLEL, "fusebox.dev/group: custom").start(2);
+        ml.run(10);
+        assertThat(SpecReader.spec(ml.group()).readinessByConnections()).isEqualTo(byConnections);
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.fusebox.operator.workload.sync;
 import static dev.fusebox.operator.workload.sync.TestingWorkloads.TRAINING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.kubernetes.readers.SpecReader;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.operator.roster.WorkloadState;
@@ -153,6 +154,17 @@ class WrappedWorkloadTest {
         wrap();
         ml.run(10);
         assertThat(ExistingGroup.of(ml.group()).hasReadiness()).isTrue();
+    }
+
+    @Test
+    void onlyAWrappedServerOutlivesAStallOfItsAgentOfFifteenSeconds() {
+        storeInServingNamespace();
+        assertThat(SpecReader.spec(ml.group()).detection().getUnresponsiveTimeoutMilliseconds())
+                .isEqualTo(2_000);
+        wrap();
+        ml.run(10);
+        assertThat(SpecReader.spec(ml.group()).detection().getUnresponsiveTimeoutMilliseconds())
+                .isEqualTo(20_000);
     }
 
     @Test

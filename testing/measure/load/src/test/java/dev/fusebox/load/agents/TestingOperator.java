@@ -116,6 +116,7 @@ final class TestingOperator implements AutoCloseable {
                         Optional.empty(),
                         "",
                         false,
+                        false,
                         false),
                 RestoredStatus.of(stored),
                 Optional.empty()));

@@ -1,0 +1,127 @@
+package dev.fusebox.agent.readiness;
+
+import dev.fusebox.core.hang.Sample;
+import dev.fusebox.core.member.Contact;
+import dev.fusebox.core.member.GroupView;
+import dev.fusebox.core.member.GroupView.MemberState;
+import dev.fusebox.core.member.GroupView.MemberView;
+import dev.fusebox.core.member.ObserverView;
+import dev.fusebox.core.roster.DetectionSettings;
+import dev.fusebox.core.roster.MemberId;
+import dev.fusebox.core.roster.RosterMember;
+import dev.fusebox.core.time.Nanos;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the members of one group for which the server waits. A silent agent only raises the suspicion, because its
+ * server may be well. The server's own connections to that member decide. It waits if all of this holds:
+ *
+ * <ul>
+ *   <li>The member has sent nothing since its agent fell silent. Later data shows that only the agent has a fault.
+ *   <li>The last data went to the member, about when its agent fell silent or later. An idle server waits for nothing.
+ *   <li>The server has stopped sending, or its data is not acknowledged. Some workers never answer over TCP.
+ * </ul>
+ *
+ * <p>All connections to a member count as one, because vLLM gets its answers on another than it sends on. The wait ends
+ * when the member answers or its agent is heard, so it needs neither a new epoch nor a client's request. Pure.
+ */
+final class AwaitedMembers {
+    /** How far the last heartbeat and the last data of a pod that has stopped may be apart on a busy node. */
+    private static final long MARGIN_NANOS = Nanos.ofMillis(1_500);
+
+    /** A shorter pause is the gap between two requests. It is longer than the margin, so that later data can come. */
+    private static final long UNANSWERED_NANOS = Nanos.ofMillis(2_000);
+
+    private static final long STOPPED_NANOS = Nanos.ofMillis(500);
+
+    /** By suspected member: when its agent fell silent. */
+    private Map<MemberId, Long> silentSince = Map.of();
+
+    private List<RosterMember> awaited = List.of();
+    private boolean seesNoConnection;
+
+    /** The latest data on all connections to one member, in monotonic nanoseconds. */
+    private record Traffic(long sentNanos, long receivedNanos, boolean unacknowledged) {
+        static Traffic of(Sample.Connection connection, long atNanos) {
+            // For a direction without data, the kernel gives the connection's age.
+            return new Traffic(
+                    atNanos - Nanos.ofMillis(connection.sentAgoMillis()),
+                    atNanos - Nanos.ofMillis(connection.receivedAgoMillis()),
+                    connection.unsent());
+        }
+
+        Traffic with(Traffic other) {
+            return new Traffic(
+                    Math.max(sentNanos, other.sentNanos),
+                    Math.max(receivedNanos, other.receivedNanos),
+                    unacknowledged || other.unacknowledged);
+        }
+
+        boolean waits(long silentNanos, long intervalNanos, long nowNanos) {
+            return receivedNanos <= silentNanos + intervalNanos + MARGIN_NANOS
+                    && nowNanos - receivedNanos >= UNANSWERED_NANOS
+                    && sentNanos >= Math.max(receivedNanos, silentNanos - MARGIN_NANOS)
+                    && (unacknowledged || nowNanos - sentNanos >= STOPPED_NANOS);
+        }
+    }
+
+    /** Takes a sample, with the member's views of the group at that time. */
+    void update(Sample sample, GroupView view, ObserverView observed) {
+        Map<MemberId, Traffic> traffic = new HashMap<>();
+        sample.connections().forEach(one -> traffic.merge(one.peer(), Traffic.of(one, sample.atNanos()), Traffic::with));
+        silentSince = suspects(view, observed, sample.atNanos());
+        List<RosterMember> connected = view.members().stream()
+                .map(MemberView::member)
+                .filter(member -> traffic.containsKey(member.id()))
+                .toList();
+        seesNoConnection = connected.isEmpty();
+        long intervalNanos = observed.roster().detection().intervalNanos();
+        awaited = connected.stream()
+                .filter(member -> Optional.ofNullable(traffic.get(member.id()))
+                        .filter(its -> isAwaited(member.id(), its, intervalNanos, sample.atNanos()))
+                        .isPresent())
+                .toList();
+    }
+
+    /** After a cut, the agents meet again long before TCP sends its data again. Until then the server still waits. */
+    private boolean isAwaited(MemberId member, Traffic traffic, long intervalNanos, long nowNanos) {
+        Long silentNanos = silentSince.get(member);
+        return (silentNanos != null && traffic.waits(silentNanos, intervalNanos, nowNanos))
+                || (traffic.unacknowledged()
+                        && awaited.stream().anyMatch(before -> before.id().equals(member)));
+    }
+
+    /** In a large group, this member learns of most silences from other observers, and estimates their beginning. */
+    private Map<MemberId, Long> suspects(GroupView view, ObserverView observed, long nowNanos) {
+        Map<MemberId, Long> found = new HashMap<>();
+        DetectionSettings detection = observed.roster().detection();
+        for (MemberView member : view.members()) {
+            if (member.state() == MemberState.SUSPECTED || member.state() == MemberState.FAILED) {
+                MemberId id = member.member().id();
+                found.put(id, silentSince.getOrDefault(id, nowNanos - detection.unresponsiveTimeoutNanos()));
+            }
+        }
+        for (ObserverView.Subject subject : observed.subjects()) {
+            MemberId id = subject.view().member().id();
+            if (subject.contact().link() == Contact.Link.DIRECT) {
+                found.remove(id);
+            } else {
+                found.put(id, nowNanos - subject.contact().silentNanos());
+            }
+        }
+        return found;
+    }
+
+    /** Returns a member for which the server waits. */
+    Optional<RosterMember> first() {
+        return awaited.stream().findFirst();
+    }
+
+    /** Returns whether the latest sample had no connection to a member. False before the first sample. */
+    boolean seesNoConnection() {
+        return seesNoConnection;
+    }
+}

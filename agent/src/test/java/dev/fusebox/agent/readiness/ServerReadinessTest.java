@@ -1,0 +1,216 @@
+package dev.fusebox.agent.readiness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.core.cut.VerdictKind;
+import dev.fusebox.core.fuse.BurnCause;
+import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.fuse.Trigger;
+import dev.fusebox.core.hang.Progress;
+import dev.fusebox.core.hang.RankSample;
+import dev.fusebox.core.hang.Sample;
+import dev.fusebox.core.member.Contact;
+import dev.fusebox.core.member.GroupView;
+import dev.fusebox.core.member.GroupView.MemberState;
+import dev.fusebox.core.member.GroupView.MemberView;
+import dev.fusebox.core.member.ObserverView;
+import dev.fusebox.core.roster.DetectionSettings;
+import dev.fusebox.core.roster.Fate;
+import dev.fusebox.core.roster.GroupEpoch;
+import dev.fusebox.core.roster.MemberId;
+import dev.fusebox.core.roster.Roster;
+import dev.fusebox.core.roster.RosterMember;
+import dev.fusebox.core.time.Nanos;
+import dev.fusebox.proto.v1.ReadinessRule;
+import dev.fusebox.proto.v1.ReadinessRule.Basis;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The readiness of a leader whose worker's agent has been silent for 10 s, which has burnt the fuse. */
+class ServerReadinessTest {
+    private static final GroupEpoch EPOCH = new GroupEpoch("ml/serve", 1);
+    private static final Roster ROSTER =
+            new Roster(EPOCH, 1, List.of(), DetectionSettings.DEFAULTS, Fate.NOTIFY, false);
+    private static final MemberId WORKER = new MemberId("worker");
+    private static final String WAITS = "the server waits for worker of ml/serve";
+    private static final String BURNT = "the fuse of ml/serve is burnt";
+    private static final String READY = "ready";
+
+    private final Path folder;
+    private long nowNanos;
+    private FuseState fuse = FuseState.BURNT;
+    private Optional<BurnCause> cause = Optional.empty();
+    private MemberView worker = member("worker", MemberState.FAILED, Optional.of(VerdictKind.UNREACHABLE));
+    private Optional<Contact> contact = Optional.of(new Contact(Contact.Link.UNRESPONSIVE, Nanos.ofMillis(10_000)));
+    private Readiness readiness;
+
+    ServerReadinessTest(@TempDir Path folder) {
+        this.folder = folder;
+        readiness = start();
+        apply(Basis.CONNECTIONS, 2);
+    }
+
+    private Readiness start() {
+        return new Readiness(
+                new ReadinessFile(Optional.of(folder)),
+                () -> List.of(ROSTER),
+                group -> Optional.of(new GroupView(
+                        EPOCH,
+                        1,
+                        fuse,
+                        cause,
+                        List.of(member("leader", MemberState.HEALTHY, Optional.empty()), worker))),
+                new RestartedServer(OptionalLong::empty, (kind, timeout, answer) -> {}, () -> nowNanos),
+                () -> nowNanos);
+    }
+
+    private void apply(Basis basis, int fullSize) {
+        readiness.apply(ReadinessRule.newBuilder()
+                .setGroup(EPOCH.group())
+                .setFullSize(fullSize)
+                .setBasis(basis)
+                .build());
+    }
+
+    private static MemberView member(String id, MemberState state, Optional<VerdictKind> verdict) {
+        return new MemberView(
+                new RosterMember(new MemberId(id), id, "", "", "", 1), state, verdict, 0, 0, 1, false, List.of());
+    }
+
+    private static Sample.Connection connection(long sentAgoMillis, long receivedAgoMillis, boolean unsent) {
+        return new Sample.Connection(1, WORKER, sentAgoMillis, receivedAgoMillis, 999, 999, 9, false, unsent);
+    }
+
+    private List<GroupEpoch> sample(Sample.Connection... connections) {
+        nowNanos += Nanos.ofMillis(1_000);
+        List<ObserverView.Subject> subjects =
+                contact.map(its -> new ObserverView.Subject(worker, its)).stream().toList();
+        return readiness.onSample(
+                new Sample(nowNanos, List.of(connections), Optional.empty(), Optional.empty(), RankSample.NONE),
+                () -> List.of(new ObserverView(ROSTER, fuse, subjects, Progress.UNKNOWN, Optional.empty())));
+    }
+
+    private String answer() {
+        return readiness.whyNotReady(0).orElse(READY);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "a request has met the silent worker, 9000, 60000, false, true",
+        "the worker has stopped in the middle of a step, 10000, 10000, false, true",
+        "TCP repeats what the worker has not acknowledged, 100, 60000, true, true",
+        "the worker has answered the last request, 10100, 10000, false, false",
+        "the server has been idle since before the silence, 12000, 12004, false, false",
+        "the worker has sent data after its agent fell silent, 5000, 5004, false, false",
+        "the server goes on sending to a worker that never answers, 100, 60000, false, false"
+    })
+    void podLeavesOnlyIfItsServerWaitsForTheSilentMember(
+            String story, long sentAgo, long receivedAgo, boolean unsent, boolean waits) {
+        sample(connection(sentAgo, receivedAgo, unsent));
+        assertThat(answer()).as(story).isEqualTo(waits ? WAITS : READY);
+        assertThat(readiness.holdsOut(EPOCH.group())).isEqualTo(waits);
+    }
+
+    @Test
+    void gapBetweenTwoRequestsAtTheBeginningOfASilenceIsNoWait() {
+        contact = Optional.of(new Contact(Contact.Link.UNRESPONSIVE, Nanos.ofMillis(1_500)));
+        sample(connection(1_000, 1_004, false));
+        assertThat(answer()).isEqualTo(READY);
+    }
+
+    @Test
+    void answerOnAnotherConnectionEndsTheWaitWithoutANewEpochAndEachChangeIsReported() {
+        assertThat(sample(connection(8_000, 60_000, false))).containsExactly(EPOCH);
+        assertThat(sample(connection(9_000, 61_000, false))).isEmpty();
+        assertThat(sample(connection(9_000, 62_000, false), connection(62_000, 100, false)))
+                .containsExactly(EPOCH);
+        assertThat(answer()).isEqualTo(READY);
+    }
+
+    @Test
+    void waitEndsWithTheSuspicionUnlessDataIsStillUnacknowledged() {
+        sample(connection(8_000, 60_000, true));
+        contact = Optional.of(new Contact(Contact.Link.DIRECT, 0));
+        sample(connection(9_000, 61_000, true));
+        assertThat(answer()).isEqualTo(WAITS);
+        sample(connection(10_000, 62_000, false));
+        assertThat(answer()).isEqualTo(READY);
+    }
+
+    @Test
+    void slowAnswerOfAMemberWhoseAgentIsHeardChangesNothing() {
+        contact = Optional.of(new Contact(Contact.Link.DIRECT, 0));
+        sample(connection(600, 60_000, true));
+        assertThat(answer()).isEqualTo(READY);
+    }
+
+    @Test
+    void memberThatOnlyOthersObserveIsAwaitedFromItsVerdictOn() {
+        contact = Optional.empty();
+        for (long ago = 2_500; ago < 10_000; ago += 1_000) {
+            sample(connection(ago, ago, false));
+            assertThat(answer()).isEqualTo(WAITS);
+        }
+    }
+
+    @Test
+    void fuseDecidesWhereTheAgentSeesNoConnection() {
+        sample();
+        assertThat(answer()).isEqualTo(BURNT);
+        assertThat(readiness.holdsOut(EPOCH.group())).isFalse();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"APPLICATION_FAILED", "REPORTED", "LEFT"})
+    void knownFaultOfAServerNeedsNoWait(VerdictKind verdict) {
+        worker = member("worker", MemberState.FAILED, Optional.of(verdict));
+        sample(connection(60_000, 50_000, false));
+        assertThat(answer()).isEqualTo(BURNT);
+    }
+
+    @Test
+    void burnByAnApplicationAndAGroupBelowItsSizeNeedNoWait() {
+        sample(connection(60_000, 50_000, false));
+        cause = Optional.of(BurnCause.signal(Trigger.REQUESTED, List.of(), WORKER, ""));
+        assertThat(answer()).isEqualTo(BURNT);
+        cause = Optional.empty();
+        apply(Basis.CONNECTIONS, 3);
+        assertThat(answer()).isEqualTo(BURNT);
+    }
+
+    @Test
+    void onlyARestartedAgentLeavesThePodReadyBeforeItsFirstSampleAndItKeepsTheBasis() {
+        assertThat(answer()).isEqualTo(BURNT);
+        readiness = start();
+        assertThat(answer()).isEqualTo(READY);
+        sample(connection(9_000, 60_000, false));
+        assertThat(answer()).isEqualTo(WAITS);
+    }
+
+    @Test
+    void wrappedServerLeavesAtABurnAndAlreadyWhileItWaitsInAnIntactEpoch() {
+        apply(Basis.FUSE_AND_CONNECTIONS, 2);
+        sample(connection(60_000, 50_000, false));
+        assertThat(answer()).isEqualTo(BURNT);
+        fuse = FuseState.INTACT;
+        worker = member("worker", MemberState.HEALTHY, Optional.empty());
+        assertThat(answer()).isEqualTo(READY);
+        sample(connection(9_000, 60_000, false));
+        assertThat(answer()).isEqualTo(WAITS);
+    }
+
+    @Test
+    void handWrittenGroupAsksOnlyItsFuse() {
+        sample(connection(9_000, 60_000, false));
+        apply(Basis.FUSE, 2);
+        assertThat(sample(connection(9_000, 60_000, false))).containsExactly(EPOCH);
+        assertThat(answer()).isEqualTo(BURNT);
+    }
+}
