@@ -86,8 +86,8 @@ data:
 
     def exchange(peers):
         for peer in peers:
-            peer.sendall(b".")
-        if not all(peer.recv(1) for peer in peers):
+            peer.sendall(bytes(256))
+        if not all(peer.recv(256, socket.MSG_WAITALL) for peer in peers):
             raise ConnectionError("Connection closed by peer")
 
     def answer(client):

@@ -1,16 +1,23 @@
 """Fixtures for the tests under real job controllers."""
 
 import contextlib
+from pathlib import Path
 
 import pytest
 import python_image
 from bench import Bench
+from driver.host import tool
 from samples import SAMPLES
 
 
 @pytest.fixture(scope="session")
 def sample_images(cluster, tmp_path_factory):
     cluster.load(*python_image.write(tmp_path_factory.mktemp("image")))
+
+
+@pytest.fixture(scope="session")
+def vllm():
+    return Path(tool("tools/vllm-environment"))
 
 
 @pytest.fixture

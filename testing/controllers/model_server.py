@@ -1,5 +1,7 @@
 """The vLLM sample under faults, and what each costs the clients of its Service."""
 
+import contextlib
+import http.client
 import signal
 import time
 from concurrent.futures import Future, ThreadPoolExecutor
@@ -14,6 +16,7 @@ from sample_job import SampleJob
 from serving import Serving
 
 LABELS = {"no label": {}, "first label": {GROUP: "serving"}, "both labels": {GROUP: "serving", RUN: "torchrun"}}
+WORKER_INDEX = "leaderworkerset.sigs.k8s.io/worker-index"
 FAULTS = ("engine", "freeze", "cut", "update")
 # How long a worker stays frozen or cut off, and how long no request may fail before a fault counts as over.
 FAULT_SECONDS, CALM_SECONDS = 30, 8
@@ -49,6 +52,39 @@ class ModelServer(Serving):
     def kill_engine(self) -> None:
         self.signal(signal.SIGKILL, "VLLM::Engine")
 
+    def programs(self) -> set[int]:
+        """The processes of the servers in all pods."""
+        pods = [pod["metadata"]["uid"] for pod in self.job.pods()]
+        return {pid for uid in pods for name in ("python", "vllm", "VLLM") for pid in processes_in(uid, name)}
+
+    def _agents(self, worker_only: bool = False) -> list[int]:
+        pods = [pod["metadata"] for pod in self.job.pods()]
+        chosen = [pod for pod in pods if not worker_only or pod["labels"][WORKER_INDEX] != "0"]
+        agents = [pid for pod in chosen for pid in processes_in(pod["uid"], "java")]
+        assert len(agents) == len(chosen)
+        return agents
+
+    def stall_agents(self, seconds: float, worker_only: bool = False) -> None:
+        agents = self._agents(worker_only)
+        send(signal.SIGSTOP, agents)
+        try:
+            time.sleep(seconds)
+        finally:
+            send(signal.SIGCONT, agents)
+
+    def kill_agents(self) -> None:
+        """Returns when new agents answer in all pods."""
+        send(signal.SIGKILL, self._agents())
+
+        def answers(address: str) -> bool:
+            connection = http.client.HTTPConnection(address, 7118, WAIT_SECONDS)
+            with contextlib.suppress(OSError, http.client.HTTPException), contextlib.closing(connection):
+                connection.request("GET", "/healthz")
+                return connection.getresponse().status == 200
+            return False
+
+        self.job.until("new agents", lambda: all(answers(pod["status"]["podIP"]) for pod in self.job.pods()))
+
     def ask(self, tokens: int = 1) -> Future[bool]:
         """Sends one request to the leader."""
         pool = ThreadPoolExecutor(1)
@@ -59,6 +95,19 @@ class ModelServer(Serving):
     def start_completions(self, per_second: int, timeout_seconds: int) -> None:
         self.timeout_seconds = timeout_seconds
         self.start_requests(completions.__file__, str(per_second), str(timeout_seconds))
+
+    def outage_of_worker(self, fault: str) -> tuple[int, float, float]:
+        """Needs steady requests. Returns how many fail, and when the replica answers and is back in its Service."""
+        since = self.job.fault(fault, f"{self.leader}-1", f"--for={FAULT_SECONDS}s").at
+        # A request of the test's own would be what the server waits for, so it comes only near the fault's end.
+        time.sleep(max(0, since + FAULT_SECONDS - 2 - time.time()))
+        assert self.ask().result()
+        answered = time.time()
+        self.until_ready(self.replicas)
+        failed = self.failed_requests(since - self.timeout_seconds, time.time() + CALM_SECONDS)[0]
+        states = self.endpoints(since)
+        returns = [at for (_, before), (at, _) in zip(states, states[1:]) if len(before) < self.replicas]
+        return failed, answered - since, max([since, *returns]) - since
 
     def cost_of(self, fault: str) -> Cost:
         """Needs steady requests. An update also meets one request of 100 tokens."""

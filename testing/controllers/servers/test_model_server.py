@@ -15,7 +15,6 @@ import alerts
 import pytest
 import vllm_sample
 from bench import Bench
-from driver.host import tool
 from driver.manifests import FUSEBOX_API, GROUP, manifest, pod_specs
 from driver.waiting import WAIT_SECONDS
 from model_server import FAULTS, LABELS, Cost, ModelServer
@@ -25,11 +24,6 @@ IDLE_SECONDS, SLOW_SECONDS = 300, 6
 # Servers with the names of their labels, and costs by that name and the fault.
 Servers = list[tuple[str, ModelServer]]
 Costs = dict[tuple[str, str], Cost]
-
-
-@pytest.fixture(scope="session")
-def vllm() -> Path:
-    return Path(tool("tools/vllm-environment"))
 
 
 @pytest.fixture(autouse=True)

@@ -2,6 +2,7 @@
 
 The port opens only after the load. Each token needs the worker, but /health does not. A dead engine ends the server
 with 0, and SIGTERM aborts its requests. The files /shared/load and /shared/request hold those up while they exist.
+The leader sends each step on one connection, and gets the result on another. An idle server sends nothing.
 """
 
 import contextlib
@@ -16,7 +17,8 @@ import time
 from pathlib import Path
 
 ENGINE_PORT = 29501
-TOKEN_SECONDS, STEP_TIMEOUT_SECONDS = 0.1, 300
+MESSAGE_BYTES = 512
+TOKEN_SECONDS, WORKER_SECONDS, STEP_TIMEOUT_SECONDS = 0.1, 0.02, 300
 
 
 def hold(what: str) -> None:
@@ -30,17 +32,19 @@ class Engine(http.server.ThreadingHTTPServer):
     request_queue_size = 2048
 
     def __init__(self) -> None:
-        self._worker, _ = socket.create_server(("", ENGINE_PORT)).accept()
-        self._worker.settimeout(STEP_TIMEOUT_SECONDS)
+        door = socket.create_server(("", ENGINE_PORT))
+        self._steps, self._results = door.accept()[0], door.accept()[0]
+        self._results.settimeout(STEP_TIMEOUT_SECONDS)
         self._stepping = threading.Lock()
+        self.step()
         hold("load")
         time.sleep(float(sys.argv[1]))
         super().__init__(("", 8080), Handler)
 
     def step(self) -> None:
         with self._stepping, contextlib.suppress(OSError):
-            self._worker.sendall(b".")
-            if self._worker.recv(1):
+            self._steps.sendall(bytes(MESSAGE_BYTES))
+            if self._results.recv(MESSAGE_BYTES):
                 return
         os._exit(1)
 
@@ -56,20 +60,25 @@ class Handler(http.server.BaseHTTPRequestHandler):
         hold("request")
         for _ in range(json.loads(self.rfile.read(int(self.headers["Content-Length"])))["max_tokens"]):
             self.server.step()
-            time.sleep(TOKEN_SECONDS)
+            time.sleep(TOKEN_SECONDS - WORKER_SECONDS)
         self.do_GET()
 
 
-def work() -> None:
+def connect() -> socket.socket:
     while True:
         with contextlib.suppress(OSError):
             leader = socket.create_connection((os.environ["LWS_LEADER_ADDRESS"], ENGINE_PORT), 1)
-            break
+            leader.settimeout(None)
+            return leader
         time.sleep(0.5)
-    leader.settimeout(None)
+
+
+def work() -> None:
+    steps, results = connect(), connect()
     with contextlib.suppress(OSError):
-        while leader.recv(1):
-            leader.sendall(b".")
+        while steps.recv(MESSAGE_BYTES):
+            time.sleep(WORKER_SECONDS)
+            results.sendall(bytes(MESSAGE_BYTES))
     signal.pause()
 
 

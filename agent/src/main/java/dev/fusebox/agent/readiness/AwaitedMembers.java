@@ -30,18 +30,20 @@ import java.util.Optional;
  */
 final class AwaitedMembers {
     /** How far the last heartbeat and the last data of a pod that has stopped may be apart on a busy node. */
-    private static final long MARGIN_NANOS = Nanos.ofMillis(1_500);
+    private static final long MARGIN_NANOS = Nanos.ofMillis(1_000);
 
     /** A shorter pause is the gap between two requests. It is longer than the margin, so that later data can come. */
-    private static final long UNANSWERED_NANOS = Nanos.ofMillis(2_000);
+    private static final long UNANSWERED_NANOS = Nanos.ofMillis(1_500);
 
     private static final long STOPPED_NANOS = Nanos.ofMillis(500);
 
-    /** By suspected member: when its agent fell silent. */
-    private Map<MemberId, Long> silentSince = Map.of();
+    private Map<MemberId, Silence> suspects = Map.of();
 
     private List<RosterMember> awaited = List.of();
     private boolean seesNoConnection;
+
+    /** The span in which a suspected member's traffic has ended, if its whole pod has stopped or is cut off. */
+    private record Silence(long earliestNanos, long latestNanos) {}
 
     /** The latest data on all connections to one member, in monotonic nanoseconds. */
     private record Traffic(long sentNanos, long receivedNanos, boolean unacknowledged) {
@@ -60,10 +62,10 @@ final class AwaitedMembers {
                     unacknowledged || other.unacknowledged);
         }
 
-        boolean waits(long silentNanos, long intervalNanos, long nowNanos) {
-            return receivedNanos <= silentNanos + intervalNanos + MARGIN_NANOS
+        boolean waits(Silence silence, long nowNanos) {
+            return receivedNanos <= silence.latestNanos()
                     && nowNanos - receivedNanos >= UNANSWERED_NANOS
-                    && sentNanos >= Math.max(receivedNanos, silentNanos - MARGIN_NANOS)
+                    && sentNanos >= Math.max(receivedNanos, silence.earliestNanos())
                     && (unacknowledged || nowNanos - sentNanos >= STOPPED_NANOS);
         }
     }
@@ -72,36 +74,36 @@ final class AwaitedMembers {
     void update(Sample sample, GroupView view, ObserverView observed) {
         Map<MemberId, Traffic> traffic = new HashMap<>();
         sample.connections().forEach(one -> traffic.merge(one.peer(), Traffic.of(one, sample.atNanos()), Traffic::with));
-        silentSince = suspects(view, observed, sample.atNanos());
+        suspects = findSuspects(view, observed, sample.atNanos());
         List<RosterMember> connected = view.members().stream()
                 .map(MemberView::member)
                 .filter(member -> traffic.containsKey(member.id()))
                 .toList();
         seesNoConnection = connected.isEmpty();
-        long intervalNanos = observed.roster().detection().intervalNanos();
         awaited = connected.stream()
                 .filter(member -> Optional.ofNullable(traffic.get(member.id()))
-                        .filter(its -> isAwaited(member.id(), its, intervalNanos, sample.atNanos()))
+                        .filter(its -> isAwaited(member.id(), its, sample.atNanos()))
                         .isPresent())
                 .toList();
     }
 
     /** After a cut, the agents meet again long before TCP sends its data again. Until then the server still waits. */
-    private boolean isAwaited(MemberId member, Traffic traffic, long intervalNanos, long nowNanos) {
-        Long silentNanos = silentSince.get(member);
-        return (silentNanos != null && traffic.waits(silentNanos, intervalNanos, nowNanos))
+    private boolean isAwaited(MemberId member, Traffic traffic, long nowNanos) {
+        Silence silence = suspects.get(member);
+        return (silence != null && traffic.waits(silence, nowNanos))
                 || (traffic.unacknowledged()
                         && awaited.stream().anyMatch(before -> before.id().equals(member)));
     }
 
     /** In a large group, this member learns of most silences from other observers, and estimates their beginning. */
-    private Map<MemberId, Long> suspects(GroupView view, ObserverView observed, long nowNanos) {
-        Map<MemberId, Long> found = new HashMap<>();
+    private Map<MemberId, Silence> findSuspects(GroupView view, ObserverView observed, long nowNanos) {
+        Map<MemberId, Silence> found = new HashMap<>();
         DetectionSettings detection = observed.roster().detection();
+        Silence estimate = new Silence(nowNanos - detection.unresponsiveTimeoutNanos() - 2 * MARGIN_NANOS, nowNanos);
         for (MemberView member : view.members()) {
             if (member.state() == MemberState.SUSPECTED || member.state() == MemberState.FAILED) {
                 MemberId id = member.member().id();
-                found.put(id, silentSince.getOrDefault(id, nowNanos - detection.unresponsiveTimeoutNanos()));
+                found.put(id, suspects.getOrDefault(id, estimate));
             }
         }
         for (ObserverView.Subject subject : observed.subjects()) {
@@ -109,7 +111,8 @@ final class AwaitedMembers {
             if (subject.contact().link() == Contact.Link.DIRECT) {
                 found.remove(id);
             } else {
-                found.put(id, nowNanos - subject.contact().silentNanos());
+                long heardNanos = nowNanos - subject.contact().silentNanos();
+                found.put(id, new Silence(heardNanos - MARGIN_NANOS, heardNanos + detection.intervalNanos() + MARGIN_NANOS));
             }
         }
         return found;

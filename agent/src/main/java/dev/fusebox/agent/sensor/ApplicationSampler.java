@@ -66,7 +66,11 @@ public final class ApplicationSampler {
     /** Samples until the process ends. */
     public void start() {
         // Without its rosters, the first sample of a restarted agent would show a server without connections.
-        eventLoop.execute(() -> rosters = currentRosters.get());
+        pending = true;
+        eventLoop.execute(() -> {
+            rosters = currentRosters.get();
+            pending = false;
+        });
         Thread.ofPlatform().name("fusebox-sensor").daemon().start(this::run);
         eventLoop.scheduleWithFixedDelay(this::enforceDeadline, DEADLINE_SECONDS, DEADLINE_SECONDS, TimeUnit.SECONDS);
     }
