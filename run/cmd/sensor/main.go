@@ -6,6 +6,7 @@
 //
 //	request:    count u16, then count times: address [16] (IPv4 mapped), agent's port u16.
 //	            The first is this member. A count of 0 keeps the previous list.
+//	            If 0xffff comes before the count, the answer may end with a client's connection, which has the index 0.
 //	answer:     status u16, count u16, then count connections
 //	connection: id u64, member's index u16, ms since last sent u32, ms since last received u32,
 //	            bytes sent u64, bytes received u64, data segments u32, unread u8, unsent u8,
@@ -14,11 +15,17 @@ package main
 
 import "syscall"
 
+const withClient = 0xffff
+
 func main() {
 	s := newSensor()
 	var count [2]byte
 	var entry [18]byte
 	for transfer(syscall.Read, 0, count[:]) {
+		if bigEndian(count[:]) == withClient {
+			s.wantsClient = true
+			continue
+		}
 		for index := range bigEndian(count[:]) {
 			if !transfer(syscall.Read, 0, entry[:]) {
 				return

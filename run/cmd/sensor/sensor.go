@@ -19,6 +19,8 @@ const (
 	maxSockets        = 2000
 	// minBytes leaves out connections that were only opened, such as most of gloo's full mesh.
 	minBytes = 256
+	// requestAgeMillis leaves out requests that the server may not have begun yet.
+	requestAgeMillis = 500
 	// The inbound ports of the proxies of Istio and Kuma, and of Linkerd.
 	istioPort   = 15006
 	linkerdPort = 4143
@@ -36,6 +38,9 @@ type sensor struct {
 	status      byte
 	untilSearch int
 	answer      []byte
+	// wantsClient applies to one answer, because it costs a search.
+	wantsClient bool
+	listeners   map[uint16]bool
 	// proxyPorts and socketLimit are fields because a search sees all sockets of the machine that runs the tests.
 	proxyPorts  [2]uint16
 	socketLimit int
@@ -43,7 +48,7 @@ type sensor struct {
 
 func newSensor() *sensor {
 	return &sensor{
-		kernel: openKernel(), members: map[address]member{},
+		kernel: openKernel(), members: map[address]member{}, listeners: map[uint16]bool{},
 		proxyPorts: [2]uint16{istioPort, linkerdPort}, socketLimit: maxSockets,
 	}
 }
@@ -84,8 +89,35 @@ func (s *sensor) sample() []byte {
 	if int(count) < len(s.known) {
 		s.untilSearch = min(s.untilSearch, samplesPerSearch)
 	}
+	if s.wantsClient && s.status == readable {
+		if client, found := s.latestClient(); found {
+			s.appendConnection(client)
+			count++
+		}
+	}
+	s.wantsClient = false
 	appendBigEndian(s.answer[:2], count, 2)
 	return s.answer
+}
+
+// latestClient returns the accepted connection from outside the group on which data came last. The kernel lists
+// listening sockets first.
+func (s *sensor) latestClient() (latest socket, found bool) {
+	clear(s.listeners)
+	visit := func(c socket) {
+		_, isMember := s.members[c.remote]
+		switch {
+		case c.state == listening:
+			s.listeners[c.localPort] = true
+		case isMember || c.remote == s.own || c.local != s.own || c.localPort == s.ownPort || !s.listeners[c.localPort]:
+		case c.receivedBytes > 0 && c.receivedAgoMillis >= requestAgeMillis &&
+			(!found || c.receivedAgoMillis < latest.receivedAgoMillis):
+			latest, found = c, true
+		}
+	}
+	s.kernel.query(socketID{family: syscall.AF_INET}, dump, visit)
+	s.kernel.query(socketID{family: syscall.AF_INET6}, dump, visit)
+	return latest, found
 }
 
 func (s *sensor) search() (status byte) {

@@ -100,6 +100,26 @@ func TestSensorReportsTheCountersOfAConnectionToAMemberUntilItCloses(t *testing.
 	}
 }
 
+func TestSensorReportsAClientOnlyOnRequestAndOnlyIfItIsNoMember(t *testing.T) {
+	listener := must(net.Listen("tcp", net.JoinHostPort(loopback(1), "0")))
+	defer listener.Close()
+	client := must((&net.Dialer{LocalAddr: &net.TCPAddr{IP: net.ParseIP(loopback(3))}}).Dial("tcp", listener.Addr().String()))
+	defer client.Close()
+	must(client.Write([]byte("GET")))
+	withClient := func(s *sensor) []connection {
+		s.wantsClient = true
+		return read(t, s)
+	}
+	s := watching(loopback(1), 1, loopback(2), 1)
+	testenv.Eventually(t, "the request is old enough", func() bool { return len(withClient(s)) > 0 })
+	if found := withClient(s)[0]; found.Member != 0 || found.RemotePort != port(client) || found.ReceivedAgo < requestAgeMillis {
+		t.Errorf("%+v", found)
+	}
+	if len(read(t, s)) > 0 || len(withClient(watching(loopback(1), 1, loopback(3), 1))) > 0 {
+		t.Error("a client was reported without a request, or a member as a client")
+	}
+}
+
 func TestSensorIgnoresConnectionsOfAgentsAndOfNonMembers(t *testing.T) {
 	client, server := talk(t, loopback(2), loopback(1))
 	for name, s := range map[string]*sensor{

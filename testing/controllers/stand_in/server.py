@@ -2,7 +2,8 @@
 
 The port opens only after the load. Each token needs the worker, but /health does not. A dead engine ends the server
 with 0, and SIGTERM aborts its requests. The files /shared/load and /shared/request hold those up while they exist.
-The leader sends each step on one connection, and gets the result on another. An idle server sends nothing.
+The leader sends each step on one connection, and gets the result on another. It then sends a message that needs no
+answer, so the last data does not show whether it is idle. An idle server sends nothing.
 """
 
 import contextlib
@@ -21,6 +22,10 @@ MESSAGE_BYTES = 512
 TOKEN_SECONDS, WORKER_SECONDS, STEP_TIMEOUT_SECONDS = 0.1, 0.02, 300
 
 
+def _message(text: bytes) -> bytes:
+    return text.ljust(MESSAGE_BYTES)
+
+
 def hold(what: str) -> None:
     if (file := Path("/shared", what)).exists():
         print(f"the {what} is held", flush=True)
@@ -34,6 +39,7 @@ class Engine(http.server.ThreadingHTTPServer):
     def __init__(self) -> None:
         door = socket.create_server(("", ENGINE_PORT))
         self._steps, self._results = door.accept()[0], door.accept()[0]
+        self._steps.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         self._results.settimeout(STEP_TIMEOUT_SECONDS)
         self._stepping = threading.Lock()
         self.step()
@@ -43,8 +49,9 @@ class Engine(http.server.ThreadingHTTPServer):
 
     def step(self) -> None:
         with self._stepping, contextlib.suppress(OSError):
-            self._steps.sendall(bytes(MESSAGE_BYTES))
+            self._steps.sendall(_message(b"step"))
             if self._results.recv(MESSAGE_BYTES):
+                self._steps.sendall(_message(b"done"))
                 return
         os._exit(1)
 
@@ -76,9 +83,10 @@ def connect() -> socket.socket:
 def work() -> None:
     steps, results = connect(), connect()
     with contextlib.suppress(OSError):
-        while steps.recv(MESSAGE_BYTES):
-            time.sleep(WORKER_SECONDS)
-            results.sendall(bytes(MESSAGE_BYTES))
+        while message := steps.recv(MESSAGE_BYTES, socket.MSG_WAITALL):
+            if message == _message(b"step"):
+                time.sleep(WORKER_SECONDS)
+                results.sendall(_message(b"result"))
     signal.pause()
 
 

@@ -261,7 +261,14 @@ final class Agent {
                 new Agent(eventLoop, loop, local, pod, localEndpoint.address().getPort());
         eventLoop.execute(() -> agent.begin(options, handlers, operator));
         new ApplicationSampler(
-                        self, eventLoop, loop::rosters, pod::onInput, pod.application()::takeStep, pod.application()::ranks, random.split())
+                        self,
+                        eventLoop,
+                        loop::rosters,
+                        pod::onInput,
+                        pod.application()::takeStep,
+                        pod.application()::ranks,
+                        pod.readiness(),
+                        random.split())
                 .start();
         // After a crash, the saved state may be newer than the group files that the previous session left.
         eventLoop.execute(() -> files.ifPresent(

@@ -343,7 +343,9 @@ public final class PodLifecycle
             loop.accept(input);
         }
         if (input instanceof Input.ApplicationSampled(Sample sample)) {
-            readiness.onSample(sample, loop::observerViews).forEach(epoch -> operator.ifPresent(link -> link.groupChanged(epoch)));
+            readiness
+                    .onSample(sample, loop::observerViews)
+                    .forEach(epoch -> operator.ifPresent(link -> link.groupChanged(epoch)));
         }
     }
 

@@ -55,7 +55,8 @@ public final class HttpEndpoint {
     /** Starts listening. Blocks until the socket is bound, so it must not run on the loop's thread. */
     public static HttpEndpoint listen(EventLoop eventLoop, InetSocketAddress address, RequestHandler handler)
             throws IOException {
-        return await(server(eventLoop, handler).channel(NioServerSocketChannel.class).bind(address));
+        return await(
+                server(eventLoop, handler).channel(NioServerSocketChannel.class).bind(address));
     }
 
     /** Serves on a socket that listens already. Blocks, so it must not run on the loop's thread. */

@@ -21,8 +21,10 @@ import java.util.Optional;
  *
  * <ul>
  *   <li>The member has sent nothing since its agent fell silent. Later data shows that only the agent has a fault.
- *   <li>The last data went to the member, about when its agent fell silent or later. An idle server waits for nothing.
- *   <li>The server has stopped sending, or its data is not acknowledged. Some workers never answer over TCP.
+ *   <li>The server has sent it data about when its agent fell silent, or later. An idle server waits for nothing.
+ *   <li>That data is not acknowledged, or the server has stopped sending. Some workers never answer over TCP.
+ *   <li>That data came clearly after the member's last, or a client's later request has caused no traffic. In vLLM,
+ *       both sides send within a few milliseconds at the end of a request, and also where a step is stuck.
  * </ul>
  *
  * <p>All connections to a member count as one, because vLLM gets its answers on another than it sends on. The wait ends
@@ -37,8 +39,11 @@ final class AwaitedMembers {
 
     private static final long STOPPED_NANOS = Nanos.ofMillis(500);
 
-    private Map<MemberId, Silence> suspects = Map.of();
+    /** Data in both directions within this time is one exchange, whose order says nothing. */
+    private static final long EXCHANGE_NANOS = Nanos.ofMillis(50);
 
+    private Map<MemberId, Silence> suspects = Map.of();
+    private long requestNanos = Long.MIN_VALUE;
     private List<RosterMember> awaited = List.of();
     private boolean seesNoConnection;
 
@@ -62,18 +67,21 @@ final class AwaitedMembers {
                     unacknowledged || other.unacknowledged);
         }
 
-        boolean waits(Silence silence, long nowNanos) {
+        boolean waits(Silence silence, long requestNanos, long nowNanos) {
+            boolean unanswered = sentNanos - receivedNanos > EXCHANGE_NANOS
+                    || requestNanos > Math.max(sentNanos, receivedNanos) + EXCHANGE_NANOS;
             return receivedNanos <= silence.latestNanos()
                     && nowNanos - receivedNanos >= UNANSWERED_NANOS
-                    && sentNanos >= Math.max(receivedNanos, silence.earliestNanos())
-                    && (unacknowledged || nowNanos - sentNanos >= STOPPED_NANOS);
+                    && sentNanos >= silence.earliestNanos()
+                    && (unacknowledged || (unanswered && nowNanos - sentNanos >= STOPPED_NANOS));
         }
     }
 
     /** Takes a sample, with the member's views of the group at that time. */
     void update(Sample sample, GroupView view, ObserverView observed) {
         Map<MemberId, Traffic> traffic = new HashMap<>();
-        sample.connections().forEach(one -> traffic.merge(one.peer(), Traffic.of(one, sample.atNanos()), Traffic::with));
+        sample.connections()
+                .forEach(one -> traffic.merge(one.peer(), Traffic.of(one, sample.atNanos()), Traffic::with));
         suspects = findSuspects(view, observed, sample.atNanos());
         List<RosterMember> connected = view.members().stream()
                 .map(MemberView::member)
@@ -90,7 +98,7 @@ final class AwaitedMembers {
     /** After a cut, the agents meet again long before TCP sends its data again. Until then the server still waits. */
     private boolean isAwaited(MemberId member, Traffic traffic, long nowNanos) {
         Silence silence = suspects.get(member);
-        return (silence != null && traffic.waits(silence, nowNanos))
+        return (silence != null && traffic.waits(silence, requestNanos, nowNanos))
                 || (traffic.unacknowledged()
                         && awaited.stream().anyMatch(before -> before.id().equals(member)));
     }
@@ -112,10 +120,21 @@ final class AwaitedMembers {
                 found.remove(id);
             } else {
                 long heardNanos = nowNanos - subject.contact().silentNanos();
-                found.put(id, new Silence(heardNanos - MARGIN_NANOS, heardNanos + detection.intervalNanos() + MARGIN_NANOS));
+                found.put(
+                        id,
+                        new Silence(heardNanos - MARGIN_NANOS, heardNanos + detection.intervalNanos() + MARGIN_NANOS));
             }
         }
         return found;
+    }
+
+    /** Records that a client from outside the group sent the server data at that time. */
+    void clientSent(long atNanos) {
+        requestNanos = Math.max(requestNanos, atNanos);
+    }
+
+    boolean hasSuspect() {
+        return !suspects.isEmpty();
     }
 
     /** Returns a member for which the server waits. */

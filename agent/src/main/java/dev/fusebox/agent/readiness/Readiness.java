@@ -1,5 +1,6 @@
 package dev.fusebox.agent.readiness;
 
+import dev.fusebox.agent.sensor.ApplicationSampler;
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.hang.Sample;
@@ -31,7 +32,7 @@ import java.util.logging.Logger;
  * sends the rules. The answer comes from the member's own view, so it stays right without the operator. On the loop's
  * thread.
  */
-public final class Readiness {
+public final class Readiness implements ApplicationSampler.Clients {
     /** Twice the groups that an agent can be in, because a rule comes before its roster. */
     private static final int MAX_GROUPS = 128;
 
@@ -133,6 +134,16 @@ public final class Readiness {
         return changed;
     }
 
+    @Override
+    public boolean needsClients() {
+        return waits.values().stream().anyMatch(AwaitedMembers::hasSuspect);
+    }
+
+    @Override
+    public void clientSent(long atNanos) {
+        waits.values().forEach(members -> members.clientSent(atNanos));
+    }
+
     private boolean asksConnections(String group) {
         Rule rule = rules.get(group);
         return !passesAlways && rule != null && rule.fullSize() > 0 && rule.basis() != Basis.FUSE;
@@ -219,10 +230,14 @@ public final class Readiness {
 
     /** Returns whether a server or its pod is known to have failed or left, or an application has burnt the fuse. */
     private static boolean hasFaultOfServer(GroupView view) {
-        return view.cause().filter(cause -> SERVER_TRIGGERS.contains(cause.trigger())).isPresent()
+        return view.cause()
+                        .filter(cause -> SERVER_TRIGGERS.contains(cause.trigger()))
+                        .isPresent()
                 || view.members().stream()
                         .anyMatch(member -> member.state() == GroupView.MemberState.LEFT
-                                || member.verdict().filter(SERVER_VERDICTS::contains).isPresent());
+                                || member.verdict()
+                                        .filter(SERVER_VERDICTS::contains)
+                                        .isPresent());
     }
 
     private Optional<String> whyNotServing() {

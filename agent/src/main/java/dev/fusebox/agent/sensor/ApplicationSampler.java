@@ -9,6 +9,7 @@ import dev.fusebox.core.roster.Roster;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.AbstractEventExecutor;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,7 +26,9 @@ public final class ApplicationSampler {
     private static final long JITTER_MILLIS = 100;
     private static final long DEADLINE_SECONDS = 30;
 
+    private final MemberId self;
     private final ConnectionSensor sensor;
+    private final Clients clients;
     private final EventLoop eventLoop;
     private final Supplier<List<Roster>> currentRosters;
     private final Consumer<Input> inputs;
@@ -37,7 +40,16 @@ public final class ApplicationSampler {
     /** Whether a sample waits for the loop. No further one is taken until then. */
     private volatile boolean pending;
 
+    private volatile boolean wantsClient;
     private boolean sampled;
+
+    /** Learns when a client from outside the group last sent the application data. Called on the loop's thread. */
+    public interface Clients {
+        /** Returns whether the next sample should look for clients, which costs a search of all sockets. */
+        boolean needsClients();
+
+        void clientSent(long atNanos);
+    }
 
     /**
      * Creates a sampler that uses the program in the system property {@code fusebox.sensor}, if there is one.
@@ -52,7 +64,10 @@ public final class ApplicationSampler {
             Consumer<Input> inputs,
             Supplier<Optional<Sample.Step>> newStep,
             Supplier<RankSample> ranks,
+            Clients clients,
             RandomGenerator random) {
+        this.self = self;
+        this.clients = clients;
         this.sensor = new ConnectionSensor(
                 self, Optional.ofNullable(System.getProperty("fusebox.sensor")).map(Path::of), random);
         this.eventLoop = eventLoop;
@@ -80,7 +95,7 @@ public final class ApplicationSampler {
             while (!eventLoop.isShuttingDown()) {
                 Thread.sleep(MIN_PAUSE_MILLIS + random.nextLong(JITTER_MILLIS));
                 if (!pending) {
-                    SensorClient.Reading reading = sensor.read(rosters, storePorts);
+                    SensorClient.Reading reading = sensor.read(rosters, storePorts, wantsClient);
                     long atNanos = System.nanoTime();
                     pending = true;
                     submit(() -> deliver(reading, atNanos));
@@ -110,8 +125,17 @@ public final class ApplicationSampler {
         rosters = currentRosters.get();
         RankSample reported = ranks.get();
         storePorts = reported.command().storePorts();
+        List<Sample.Connection> toMembers = new ArrayList<>();
+        for (Sample.Connection connection : reading.connections()) {
+            if (connection.peer().equals(self)) {
+                clients.clientSent(atNanos - TimeUnit.MILLISECONDS.toNanos(connection.receivedAgoMillis()));
+            } else {
+                toMembers.add(connection);
+            }
+        }
         inputs.accept(new Input.ApplicationSampled(
-                new Sample(atNanos, reading.connections(), reading.obstacle(), newStep.get(), reported)));
+                new Sample(atNanos, toMembers, reading.obstacle(), newStep.get(), reported)));
+        wantsClient = clients.needsClients();
     }
 
     private void enforceDeadline() {

@@ -42,7 +42,8 @@ final class ConnectionSensor {
         this.random = random;
     }
 
-    SensorClient.Reading read(List<Roster> current, Set<Integer> ignoredPorts) {
+    /** For withClient, see {@link SensorClient#askForClient}. */
+    SensorClient.Reading read(List<Roster> current, Set<Integer> ignoredPorts, boolean withClient) {
         if (!current.equals(rosters)) {
             findEndpoints(current);
         }
@@ -56,7 +57,11 @@ final class ConnectionSensor {
             samplesToSkip--;
         } else if (program.isPresent()) {
             try {
-                return client(program.get()).read(endpoints, ignoredPorts);
+                SensorClient sensor = client(program.get());
+                if (withClient) {
+                    sensor.askForClient();
+                }
+                return sensor.read(endpoints, ignoredPorts);
             } catch (IOException | IndexOutOfBoundsException failure) {
                 stop();
                 client = Optional.empty();

@@ -18,6 +18,7 @@ import java.util.Set;
 /** Speaks with one sensor process, in the format that {@code run/cmd/sensor/main.go} describes. Blocks; not thread-safe. */
 final class SensorClient {
     private static final int SAME_ADDRESSES = 0;
+    private static final int WITH_CLIENT = 0xffff;
     private static final int ADDRESS_BYTES = 16;
     private static final int CONNECTION_BYTES = 44;
     private static final List<Progress.State> OBSTACLES = List.of(
@@ -40,6 +41,11 @@ final class SensorClient {
     SensorClient(InputStream answers, OutputStream requests) {
         this.answers = new DataInputStream(answers);
         this.requests = new DataOutputStream(requests);
+    }
+
+    /** Lets the next reading also have the connection of the latest client, with this member as its peer. */
+    void askForClient() throws IOException {
+        requests.writeShort(WITH_CLIENT);
     }
 
     /** Reads the connections between the first endpoint, which is this member, and the others, except at those ports. */

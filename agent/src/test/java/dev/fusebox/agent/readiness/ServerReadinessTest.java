@@ -90,8 +90,8 @@ class ServerReadinessTest {
 
     private List<GroupEpoch> sample(Sample.Connection... connections) {
         nowNanos += Nanos.ofMillis(1_000);
-        List<ObserverView.Subject> subjects =
-                contact.map(its -> new ObserverView.Subject(worker, its)).stream().toList();
+        List<ObserverView.Subject> subjects = contact.map(its -> new ObserverView.Subject(worker, its)).stream()
+                .toList();
         return readiness.onSample(
                 new Sample(nowNanos, List.of(connections), Optional.empty(), Optional.empty(), RankSample.NONE),
                 () -> List.of(new ObserverView(ROSTER, fuse, subjects, Progress.UNKNOWN, Optional.empty())));
@@ -104,11 +104,11 @@ class ServerReadinessTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "a request has met the silent worker, 9000, 60000, false, true",
-        "the worker has stopped in the middle of a step, 10000, 10000, false, true",
+        "the last request has ended with an exchange, 10000, 10004, false, false",
         "TCP repeats what the worker has not acknowledged, 100, 60000, true, true",
         "the worker has answered the last request, 10100, 10000, false, false",
-        "the server has been idle since before the silence, 12000, 12004, false, false",
-        "the worker has sent data after its agent fell silent, 5000, 5004, false, false",
+        "the server has been idle since before the silence, 12000, 12400, false, false",
+        "the worker has sent data after its agent fell silent, 5000, 5400, false, false",
         "the server goes on sending to a worker that never answers, 100, 60000, false, false"
     })
     void podLeavesOnlyIfItsServerWaitsForTheSilentMember(
@@ -118,10 +118,28 @@ class ServerReadinessTest {
         assertThat(readiness.holdsOut(EPOCH.group())).isEqualTo(waits);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "10000, 10000, 9000, true",
+        "10004, 10000, 9000, true",
+        "10000, 10000, 10200, false",
+        "20000, 20000, 9000, false"
+    })
+    void stepIsStuckIfAClientsLaterRequestCausesNoTraffic(
+            long sentAgo, long receivedAgo, long requestAgo, boolean waits) {
+        sample(connection(sentAgo, receivedAgo, false));
+        assertThat(answer()).isEqualTo(READY);
+        assertThat(readiness.needsClients()).isTrue();
+        readiness.clientSent(nowNanos - Nanos.ofMillis(requestAgo));
+        contact = Optional.of(new Contact(Contact.Link.UNRESPONSIVE, Nanos.ofMillis(11_000)));
+        sample(connection(sentAgo + 1_000, receivedAgo + 1_000, false));
+        assertThat(answer()).isEqualTo(waits ? WAITS : READY);
+    }
+
     @Test
     void gapBetweenTwoRequestsAtTheBeginningOfASilenceIsNoWait() {
         contact = Optional.of(new Contact(Contact.Link.UNRESPONSIVE, Nanos.ofMillis(1_500)));
-        sample(connection(1_000, 1_004, false));
+        sample(connection(1_000, 1_400, false));
         assertThat(answer()).isEqualTo(READY);
     }
 
@@ -148,6 +166,7 @@ class ServerReadinessTest {
     void slowAnswerOfAMemberWhoseAgentIsHeardChangesNothing() {
         contact = Optional.of(new Contact(Contact.Link.DIRECT, 0));
         sample(connection(600, 60_000, true));
+        assertThat(readiness.needsClients()).isFalse();
         assertThat(answer()).isEqualTo(READY);
     }
 
@@ -155,7 +174,7 @@ class ServerReadinessTest {
     void memberThatOnlyOthersObserveIsAwaitedFromItsVerdictOn() {
         contact = Optional.empty();
         for (long ago = 2_500; ago < 10_000; ago += 1_000) {
-            sample(connection(ago, ago, false));
+            sample(connection(ago, ago + 100, false));
             assertThat(answer()).isEqualTo(WAITS);
         }
     }

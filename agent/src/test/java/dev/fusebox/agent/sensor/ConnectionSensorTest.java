@@ -56,9 +56,9 @@ class ConnectionSensorTest {
         ConnectionSensor sensor =
                 running(folder, "head -c 38 >requests; cat answer; head -c 2 >>requests; printf '\\0\\2\\0\\0'");
 
-        assertThat(sensor.read(rosters("[::1]:3"), Set.of(STORE_PORT)).connections())
+        assertThat(sensor.read(rosters("[::1]:3"), Set.of(STORE_PORT), false).connections())
                 .containsExactly(new Sample.Connection(9, PEER, 2, 3, 4, 5, 6, true, false));
-        assertThat(sensor.read(rosters("[::1]:3"), Set.of(STORE_PORT)).obstacle())
+        assertThat(sensor.read(rosters("[::1]:3"), Set.of(STORE_PORT), false).obstacle())
                 .hasValue(Progress.State.SERVICE_MESH);
         assertThat(HexFormat.of().formatHex(Files.readAllBytes(folder.resolve("requests"))))
                 .isEqualToIgnoringWhitespace(
@@ -69,7 +69,8 @@ class ConnectionSensorTest {
     void connectionSensorThatExitsIsRestartedWithBackOff(@TempDir Path folder) throws IOException {
         ConnectionSensor sensor = running(folder, "echo >>starts");
         for (int i = 0; i < 100; i++) {
-            assertThat(sensor.read(rosters("127.0.0.2:1"), Set.of(STORE_PORT)).obstacle())
+            assertThat(sensor.read(rosters("127.0.0.2:1"), Set.of(STORE_PORT), false)
+                            .obstacle())
                     .hasValue(Progress.State.SENSOR_UNAVAILABLE);
         }
 
@@ -79,7 +80,7 @@ class ConnectionSensorTest {
     @Test
     void connectionSensorReportsSharedAddressWhenTwoMembersHaveOneIp(@TempDir Path folder) throws IOException {
         assertThat(running(folder, "")
-                        .read(rosters("127.0.0.1:1"), Set.of(STORE_PORT))
+                        .read(rosters("127.0.0.1:1"), Set.of(STORE_PORT), false)
                         .obstacle())
                 .hasValue(Progress.State.SHARED_ADDRESS);
     }

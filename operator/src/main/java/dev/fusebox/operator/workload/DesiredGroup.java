@@ -133,7 +133,8 @@ record DesiredGroup(Workload workload, Owner owner, Membership membership, boole
                 .map(Profile::keepAfterEndSeconds)
                 .filter(seconds -> seconds > 0)
                 .ifPresent(seconds -> annotations.put(Retention.KEEP_SECONDS, seconds.toString()));
-        if (readiness && workload.profile().found().filter(Profile::isForServers).isPresent()) {
+        if (readiness
+                && workload.profile().found().filter(Profile::isForServers).isPresent()) {
             annotations.put(GroupSpec.READINESS_BY, "connections");
         }
         return readiness ? annotations.put(GroupSpec.READINESS, "group") : annotations;

@@ -46,7 +46,8 @@ class ReadinessRulesTest {
     @Test
     void changedBasisReachesTheAgents() {
         cluster.pods(1).attachAll().run(100);
-        cluster.controller.spec(new TestingSpec().minMembers(3).readinessByConnections().spec());
+        cluster.controller.spec(
+                new TestingSpec().minMembers(3).readinessByConnections().spec());
         cluster.run(100);
         assertThat(cluster.pushes)
                 .filteredOn(push -> push.message().hasReadiness())

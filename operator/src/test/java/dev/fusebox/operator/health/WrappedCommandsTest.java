@@ -163,7 +163,8 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
     void wrappedServerIsUnreadyAfterEveryBurn() {
         cluster.agentsKnowReadinessAndRanks = true;
         labelledTraining();
-        cluster.controller.spec(new TestingSpec().minMembers(3).readinessByConnections().spec());
+        cluster.controller.spec(
+                new TestingSpec().minMembers(3).readinessByConnections().spec());
         cluster.attachAll().run(100);
         assertThat(cluster.pushes)
                 .extracting(push -> push.message().getReadiness().getBasis())

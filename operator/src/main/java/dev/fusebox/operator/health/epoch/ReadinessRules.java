@@ -64,8 +64,10 @@ final class ReadinessRules {
                     && agentStates.isAttached(uid)
                     && agentStates.knowsReadinessAndRanks(uid)) {
                 sent.put(uid, wanted);
-                ReadinessRule.Builder rule =
-                        ReadinessRule.newBuilder().setGroup(spec.key()).setFullSize(fullSize).setBasis(wanted.basis());
+                ReadinessRule.Builder rule = ReadinessRule.newBuilder()
+                        .setGroup(spec.key())
+                        .setFullSize(fullSize)
+                        .setBasis(wanted.basis());
                 // When Fusebox restarts a server inside its container, the kubelet keeps the last success of the
                 // server's own probe for a while. So the agent is told of that probe, and can repeat it.
                 pod.command().wrapped().flatMap(WrappedCommand::readinessProbe).ifPresent(rule::setServerProbe);
