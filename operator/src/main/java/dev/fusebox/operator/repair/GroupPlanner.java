@@ -131,7 +131,7 @@ public final class GroupPlanner {
     }
 
     /** Brings the candidates up to date with the group's present state, and emits events about lasting obstacles. */
-    void review(RepairPlanner.Group group, ClusterView cluster, Consumer<HealthEvent> events) {
+    void review(RepairPlanner.Group group, ClusterView cluster, ReplicaTurns turns, Consumer<HealthEvent> events) {
         GroupSpec spec = group.spec();
         Moment now = cluster.now();
         List<PodFact> pods = group.pods().get();
@@ -173,7 +173,7 @@ public final class GroupPlanner {
         Map<String, Members> members = views.update(group.state(), suspects, cluster);
         suspects.forEach((pod, evidence) ->
                 situations.addSuspect(pod, evidence, Objects.requireNonNull(members.get(pod.uid()))));
-        group.recovery().replacements().forEach(situations::addReplacement);
+        group.recovery().replacements().forEach(order -> situations.addReplacement(order, turns));
         update(onNodes, situations.onNodes, now, events);
         update(onPods, situations.onPods, now, events);
         // When this operator does not lead, it makes no repairs, so the order also counts as refused.

@@ -70,6 +70,7 @@ public final class RepairPlanner {
     private final BadNodes badNodes = new BadNodes();
     private final HeldNodes heldNodes = new HeldNodes();
     private final NodeRecords records = new NodeRecords();
+    private final ReplicaTurns turns = new ReplicaTurns();
     private Map<String, Group> groups = Map.of();
     /**
      * The job that has just tainted a bad node (one on which a workload kept failing), until the watch shows that
@@ -151,7 +152,7 @@ public final class RepairPlanner {
                             && (!view.stale().isEmpty()
                                     || group.state().present().size()
                                             < group.state().selected().size()))) {
-                group.planner().review(group, view, event -> events.accept(group.spec(), event));
+                group.planner().review(group, view, turns, event -> events.accept(group.spec(), event));
             }
         }
         List<Job> releases = heldNodes.review(
@@ -292,6 +293,7 @@ public final class RepairPlanner {
             case Job.Release release -> released(release, result, now);
             case Job.WriteRecord write -> records.ended(write, now);
             case Job.Repair repair -> {
+                turns.attempted(repair.situation(), now);
                 if (result.equals(Result.DONE)) {
                     noteMove(repair.situation());
                 }

@@ -11,12 +11,14 @@ import dev.fusebox.operator.rules.Evidence.SelfReport;
 import dev.fusebox.operator.rules.Limits;
 import dev.fusebox.operator.rules.Members;
 import dev.fusebox.operator.rules.NodeQuota;
+import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.operator.rules.RemovalId;
 import dev.fusebox.operator.rules.RepairHistory;
 import dev.fusebox.operator.rules.RepairSituation;
 import dev.fusebox.operator.rules.ReplacementSituation;
 import dev.fusebox.operator.rules.Situation;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +72,7 @@ final class Situations {
      * node, the taint of its node comes first, so that the new pod does not land there. A node that another tool has
      * closed needs none.
      */
-    void addReplacement(Replacement order) {
+    void addReplacement(Replacement order, ReplicaTurns turns) {
         PodFact pod = cluster.facts().pod(order.pod().uid()).orElse(order.pod());
         Removal removal = order.removal();
         Optional<NodeFact> open =
@@ -87,11 +89,15 @@ final class Situations {
                     .orElse(1);
             id = new RemovalId(id.kind(), id.epoch(), id.rank(), round);
         }
+        List<Reason> obstacles = new ArrayList<>(removal.obstacles());
+        if (turns.delays(group.spec(), pod, removal, cluster)) {
+            obstacles.add(Reason.OTHER_REPLICA_STARTING);
+        }
         Situation next = new ReplacementSituation(
                 open.isPresent(),
                 open.filter(this::fitsQuota).isPresent(),
                 group.state().epoch(),
-                new Removal(removal.ground(), id, removal.obstacles()),
+                new Removal(removal.ground(), id, List.copyOf(obstacles)),
                 cluster.figures(),
                 group.spec(),
                 history,

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param outlastedProbe whether the previous run ended without having started, when that time was up
  * @param ready whether a disruption budget may count the pod: its condition Ready is not False
  * @param lostReadiness whether the pod has been ready in this run of the container, and is not now
+ * @param untilReady the time from when the pod began to prepare until it last became ready; empty while it is not ready
  */
 public record ContainerStart(
         Stage stage,
@@ -19,13 +20,17 @@ public record ContainerStart(
         int probeSeconds,
         boolean outlastedProbe,
         boolean ready,
-        boolean lostReadiness) {
+        boolean lostReadiness,
+        Optional<Duration> untilReady) {
     /** The kubelet's times have whole seconds, and it takes a moment to see a change. */
     public static final Duration SLACK = Duration.ofSeconds(2);
 
+    /** No wait for a server to load its model lasts longer. The largest models need about 45 minutes. */
+    public static final Duration LONGEST_LOAD = Duration.ofHours(1);
+
     /** A container without a startup probe that runs and is ready. */
     public static final ContainerStart STARTED =
-            new ContainerStart(Stage.STARTED, Optional.empty(), 0, false, true, false);
+            new ContainerStart(Stage.STARTED, Optional.empty(), 0, false, true, false, Optional.empty());
 
     /** The stages of a start. */
     public enum Stage {

@@ -147,6 +147,20 @@ public record GroupSpec(
         return true;
     }
 
+    /**
+     * Returns whether the pod runs a server without {@code fusebox-run}, and its controller answers its loss with new
+     * pods for the whole replica. Such a pod can be replaced without a fence: all old pods go, and a server writes no
+     * checkpoint. The workload's rules are known only for a live pod, so any other counts by its owner alone.
+     */
+    public boolean hasUnwrappedServerIn(PodFact pod) {
+        CommandFact command = pod.command();
+        return groupReadiness
+                && pod.owner().isLeaderWorkerSet()
+                && !command.supervised()
+                && !command.aside()
+                && (!pod.live() || command.rules().recreatesAllPods());
+    }
+
     /** Returns whether the fate or the repair of a pod needs the restart rule on the agent's container. */
     public boolean asksForRestartsInPlace() {
         return remediation.mode() == RemediationPolicy.Mode.ENFORCE

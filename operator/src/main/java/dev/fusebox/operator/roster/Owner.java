@@ -22,8 +22,11 @@ public record Owner(String apiVersion, String kind, String name, String uid) {
 
     /** Returns whether the owner restarts its pods as a group by itself. It does not notice a dead node. */
     public boolean restartsItsOwnGroup() {
-        return (kind.equals("LeaderWorkerSet") && apiVersion.startsWith("leaderworkerset.x-k8s.io/"))
-                || (kind.equals("JobSet") && apiVersion.startsWith("jobset.x-k8s.io/"));
+        return isLeaderWorkerSet() || (kind.equals("JobSet") && apiVersion.startsWith("jobset.x-k8s.io/"));
+    }
+
+    boolean isLeaderWorkerSet() {
+        return kind.equals("LeaderWorkerSet") && apiVersion.startsWith("leaderworkerset.x-k8s.io/");
     }
 
     /**

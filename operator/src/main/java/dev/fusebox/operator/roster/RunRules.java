@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a pod's workload means for the command that a label wraps.
+ * What a pod's workload means for the command that a label wraps, and for the pod's replacement.
  *
  * @param noGroup why the pod gets no group, or why its group cannot form any more
  * @param size the number of pods that run together; 0 if it is unknown
@@ -49,6 +49,13 @@ public record RunRules(
         public boolean stepsAside(long nowNanos) {
             return asideFromNanos.filter(from -> nowNanos - from >= 0).isPresent();
         }
+    }
+
+    /** Returns the rules of a pod without {@code fusebox-run}, whose controller recreates all pods when one is lost. */
+    public static RunRules ofRecreatedPod(NewPodRules.Placement placement) {
+        NewPodRules newPod = new NewPodRules(Long.MAX_VALUE, Long.MAX_VALUE, false, placement, 0, false);
+        return new RunRules(
+                Optional.empty(), 0, WorkloadState.UNKNOWN, false, false, false, false, Set.of(), true, newPod);
     }
 
     public RunRules with(Optional<NoGroup> reason) {

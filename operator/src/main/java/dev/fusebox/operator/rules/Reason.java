@@ -51,6 +51,8 @@ public enum Reason {
     MAY_RUN_UNPROTECTED(
             "the pod has never reached the operator and may run unprotected, so it stays; check its network"),
     SHARED_CAUSE("most pods cannot reach each other, so new ones would not help; check the network policies"),
+    WITHIN_LOAD_TIME("the replica may still return, so Fusebox waits for as long as its last load took"),
+    OTHER_REPLICA_STARTING("another replica of the server ends or loads, so Fusebox waits for it up to an hour"),
     WOULD_END_WORKLOAD(
             "an eviction would end the workload, so the pod stays; let its failure policy ignore disruptions"),
     BACKING_OFF("two new pods of this rank have not helped, so Fusebox waits up to an hour; check their events"),

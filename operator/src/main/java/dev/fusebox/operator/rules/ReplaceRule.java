@@ -46,9 +46,12 @@ public final class ReplaceRule {
         } else if (!now.replacesLostPod()) {
             found.add(Reason.POD_ENDING, !pod.live());
         } else {
-            // When a silent node still takes pods, the removal waits, because the new pod could land there again.
+            // When a silent node still takes pods, the removal waits, because the new pod could land there again. A
+            // server's pod has no successor before its forced deletion, so it is evicted at once: that takes it out of
+            // its Service, and lets the replica's other pods end in the meantime.
             boolean open = now.node().filter(NodeFact::takesPods).isPresent();
-            found.add(Reason.NODE_STILL_READY, removal.ground() == Removal.Ground.SILENT_NODE && open);
+            boolean bringsNewPod = pod.ending() || !now.spec().hasUnwrappedServerIn(pod);
+            found.add(Reason.NODE_STILL_READY, removal.ground() == Removal.Ground.SILENT_NODE && open && bringsNewPod);
             found.add(Reason.BACKING_OFF, backsOff(now, removal.id()));
         }
         return found.all();

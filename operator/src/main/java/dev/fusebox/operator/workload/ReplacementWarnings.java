@@ -53,9 +53,10 @@ record ReplacementWarnings(Workload workload, List<WorkloadPod> members, Workloa
             return Optional.of(
                     "Fusebox only watches this kind, and replaces none of its pods. Use the profile training.");
         }
-        if (!members.stream().allMatch(WorkloadPod::supervised)) {
+        boolean isServer = workload.wantsReadiness() && workload.isRecreatedWithoutWrapper(adapter);
+        if (!isServer && !members.stream().allMatch(WorkloadPod::supervised)) {
             return Optional.of(
-                    "Fusebox replaces only pods whose command runs under fusebox-run. Unless a script of the image calls it, label each pod template fusebox.dev/run, and check the group's condition MembersInjected.");
+                    "Fusebox replaces only pods whose command runs under fusebox-run, or servers whose LeaderWorkerSet recreates all pods. Unless a script of the image calls fusebox-run, label each pod template fusebox.dev/run, and check the group's condition MembersInjected.");
         }
         return members.stream().anyMatch(WorkloadPod::isBare)
                 ? Optional.of("A pod without a controller is not created again. Run the pods as a Job or StatefulSet.")

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Turns a workload into the {@link RunRules} of its wrapped commands. Pure. */
+/** Turns a workload into the {@link RunRules} of its wrapped commands, or of a replica without any. Pure. */
 record RulePlanner(Workload workload, NamespaceView view, WorkloadAdapter adapter, Membership membership) {
     static final String NEED_RANKS =
             " The commands keep waiting, because they get their ranks from Fusebox. If they need none, set fusebox.dev/run to plain.";
@@ -36,11 +36,15 @@ record RulePlanner(Workload workload, NamespaceView view, WorkloadAdapter adapte
         long asideNanos =
                 seenNanos + (workload.key().kind() == WorkloadKind.OTHER ? UNKNOWN_KIND_NANOS : KNOWN_KIND_NANOS);
         Optional<IndexFailures> ofLacking = failuresOfLackingPod();
+        boolean recreated = workload.isRecreatedWithoutWrapper(adapter);
         Map<Object, RunRules> alike = new HashMap<>();
         Map<String, RunRules> byPod = new HashMap<>();
         for (WorkloadPod pod : workload.pods()) {
             if (!view.groupsOf(pod).stream().allMatch(ExistingGroup::isCreated)) {
                 continue;
+            }
+            if (recreated) {
+                byPod.put(pod.uid(), RunRules.ofRecreatedPod(placement(adapter.roleSpec(workload.roleOf(pod)))));
             }
             pod.wrapped()
                     .ifPresent(command -> byPod.put(

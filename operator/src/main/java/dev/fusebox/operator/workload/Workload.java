@@ -39,6 +39,13 @@ public record Workload(
                 && pods.stream().noneMatch(WorkloadPod::supervised);
     }
 
+    /** Returns whether it is a replica without {@code fusebox-run}, whose pods are all recreated when one is lost. */
+    boolean isRecreatedWithoutWrapper(WorkloadAdapter adapter) {
+        return key.kind() == WorkloadKind.LEADER_WORKER_SET
+                && adapter.recreatesAllPods(roleOf(first))
+                && pods.stream().noneMatch(WorkloadPod::supervised);
+    }
+
     String roleOf(WorkloadPod pod) {
         return pod.labels().getOrDefault(key.kind().roleLabel(), "");
     }

@@ -82,7 +82,11 @@ public final class TestingSpec {
     }
 
     public TestingSpec groupReadiness() {
-        groupReadiness = true;
+        return groupReadiness(true);
+    }
+
+    public TestingSpec groupReadiness(boolean now) {
+        groupReadiness = now;
         return this;
     }
 

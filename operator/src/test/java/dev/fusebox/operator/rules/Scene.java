@@ -160,7 +160,7 @@ final class Scene {
     }
 
     Scene container(ContainerStart.Stage stage, boolean ready) {
-        ContainerStart start = new ContainerStart(stage, Optional.empty(), 0, false, ready, false);
+        ContainerStart start = new ContainerStart(stage, Optional.empty(), 0, false, ready, false, Optional.empty());
         pod.containers(new PodFact.Containers(false, OptionalInt.empty(), 0, "", false, false, start));
         return this;
     }

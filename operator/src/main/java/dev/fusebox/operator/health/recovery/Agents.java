@@ -37,6 +37,9 @@ public interface Agents {
     /** Returns whether the agent reports the current epoch. */
     boolean isInEpoch(PodFact pod);
 
+    /** Returns whether the agent has last reported that its pod is unready, because its server waits for a member. */
+    boolean holdsServerOut(PodFact pod);
+
     /** Returns whether the pod has started, and the operator or the other members cannot reach its agent. */
     boolean isOutOfReach(PodFact pod);
 

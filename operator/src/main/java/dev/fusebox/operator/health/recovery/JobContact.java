@@ -29,6 +29,7 @@ record JobContact(
         Observation seen,
         Attempts attempts,
         Agents.Verdicts verdicts,
+        ServerWatch server,
         Silences silences,
         List<PodFact> heard,
         boolean hearsTooFew,
@@ -40,13 +41,14 @@ record JobContact(
 
     /** Builds the snapshot. {@code started} has the pods whose agents have started, and only they are counted. */
     static JobContact of(
-            Observation seen, Attempts attempts, Agents.Verdicts verdicts, Silences silences, List<PodFact> started) {
+            Observation seen, Attempts attempts, Agents.Verdicts verdicts, ServerWatch server, Silences silences, List<PodFact> started) {
         List<PodFact> live = started.stream().filter(PodFact::live).toList();
         List<PodFact> heard = live.stream().filter(seen.agents()::isHeard).toList();
         return new JobContact(
                 seen,
                 attempts,
                 verdicts,
+                server,
                 silences,
                 heard,
                 2 * heard.size() < live.size(),
@@ -129,12 +131,12 @@ record JobContact(
     }
 
     /**
-     * Returns whether the pod has run a command. When this leader has never heard the pod, an epoch that ended after
-     * the last replacement shows that it has.
+     * Returns whether the pod has run a command, or its server has been ready. When this leader has never heard the
+     * pod, an epoch that ended after the last replacement shows that it has.
      */
     private boolean hasRunSince(PodFact pod, Instant replaced) {
         return seen.agents().hasConnected(pod)
-                ? seen.commands().reports(pod).anyMatch(report -> report.getEpoch() > 0)
+                ? server.hasLoaded(pod) || seen.commands().reports(pod).anyMatch(report -> report.getEpoch() > 0)
                 : verdicts.lastBurn().filter(burn -> burn.isAfter(replaced)).isPresent();
     }
 }

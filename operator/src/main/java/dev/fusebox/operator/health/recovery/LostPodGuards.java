@@ -43,7 +43,24 @@ final class LostPodGuards {
         Optional<Reason> ofSave = Optional.of(Reason.WITHIN_FENCE_TIME)
                 .filter(reason -> mayStillSave(it, ground) || outlastsWaitOfSuccessor(it, ground));
         Optional<Reason> ofAside = Optional.of(Reason.MAY_RUN_UNPROTECTED).filter(reason -> mayRunUnprotected(it));
-        return Stream.of(ofAside, ofEvidence, ofSave).flatMap(Optional::stream).toList();
+        return Stream.of(ofAside, ofEvidence, ofSave, ofServer(it, ground))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /**
+     * Returns why a server's silent pod stays on its live node. Once it terminates, it is left to its kubelet, because
+     * after a deletion by force the next pod would get devices that the old server still holds.
+     */
+    private static Optional<Reason> ofServer(LostPodRule.Candidate it, Ground ground) {
+        ServerWatch server = it.job().server();
+        if (ground != Ground.NO_ANSWER || !server.isServer()) {
+            return Optional.empty();
+        }
+        return it.pod().ending()
+                ? Optional.of(Reason.WITHIN_FENCE_TIME)
+                : Optional.of(Reason.WITHIN_LOAD_TIME)
+                        .filter(reason -> server.isWithinLoadTime(it.job().seen()));
     }
 
     /**

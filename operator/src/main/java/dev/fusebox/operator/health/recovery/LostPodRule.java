@@ -65,25 +65,27 @@ enum LostPodRule implements Rule<LostPodRule.Candidate, LostPodRule.Loss> {
 
     /**
      * When the pod does not answer its peers' probes, although its node is alive, it is replaced after 30 s. Otherwise
-     * the job would wait for a frozen or cut-off pod that looks healthy to Kubernetes.
+     * the job would wait for a frozen or cut-off pod that looks healthy to Kubernetes. A server without
+     * {@code fusebox-run} must also be {@linkplain ServerWatch held out}, because only its agent may be silent.
      */
     NO_ANSWER {
         @Override
         public Optional<Loss> match(Candidate it) {
-            return lostIf(
-                    it.holdsUpJob() && !it.mayBeStarting() && it.job.silences().isSilent(it.pod), Ground.NO_ANSWER);
+            boolean silent = !it.mayBeStarting() && it.job.silences().isSilent(it.pod);
+            return lostIf(it.holdsUpJob() && silent && !it.job.server().mayServe(), Ground.NO_ANSWER);
         }
     },
 
     /**
      * When the pod has not reached the operator for 30 s while the job is down, it is replaced. Otherwise the job would
-     * wait for a pod that answers its peers, but cannot learn from the operator that the next epoch begins.
+     * wait for a pod that answers its peers, but cannot learn from the operator that the next epoch begins. A server
+     * without {@code fusebox-run} needs no epoch, so it stays.
      */
     NO_OPERATOR {
         @Override
         public Optional<Loss> match(Candidate it) {
             boolean disconnected = it.pod.live() && it.job.disconnectedSeconds(it.pod) >= DISCONNECTED_SECONDS;
-            return lostIf(disconnected && !it.mayBeStarting(), Ground.NO_OPERATOR);
+            return lostIf(disconnected && !it.mayBeStarting() && !it.job.server().isServer(), Ground.NO_OPERATOR);
         }
     };
 
@@ -114,14 +116,16 @@ enum LostPodRule implements Rule<LostPodRule.Candidate, LostPodRule.Loss> {
 
         /**
          * Returns whether the pod can be evicted or deleted. When it already terminates, only a deletion by force is
-         * left. That is safe only if its command has never started, or if its supervisor, {@code fusebox-run}, will end
-         * the command. Under {@code spec.fate: None}, a failure is only reported, and no command is ended.
+         * left. That is safe only if its command has never started, if it is a server's, or if its supervisor,
+         * {@code fusebox-run}, will end the command. Under {@code spec.fate: None}, a failure is only reported, and no
+         * command is ended.
          */
         boolean canBeRemoved() {
             boolean neverStarted =
                     !pod.running() && !pod.command().running() && !pod.command().terminated();
             return !pod.ending()
                     || neverStarted
+                    || job.server().isServer()
                     || (job.seen().commands().isSupervised(pod)
                             && job.seen().spec().fate() != Fate.NONE);
         }

@@ -21,26 +21,28 @@ import java.util.function.Function;
  *     evicted pod terminates, so that it can still be deleted by force
  * @param agentsUnreachable runs while so many of the pods' Fusebox agents are out of reach that no single pod can be
  *     called lost. When that lasts, the condition Stalled tells the user
+ * @param server what is known of a server without {@code fusebox-run}, whose pods are replaced more reluctantly
  */
-record LostPodWatch(Silences silences, Map<String, Ground> confirmed, Stopwatch agentsUnreachable) {
-    static final LostPodWatch IDLE = new LostPodWatch(Silences.NONE, Map.of(), Stopwatch.STOPPED);
+record LostPodWatch(Silences silences, Map<String, Ground> confirmed, Stopwatch agentsUnreachable, ServerWatch server) {
+    static final LostPodWatch IDLE = idle(ServerWatch.NO_SERVER);
 
     /** The result of a search: the watch for the next one, and a replacement for each pod that is lost, or may be. */
     record Result(LostPodWatch next, List<Replacement> lost) {}
 
     /**
      * Asks the rules ({@code rows}) about each pod that is on a node and has not ended, also if it terminates. Nothing
-     * is lost if the spec allows no replacements or leaves the restart to a person, or if no command runs under
-     * {@code fusebox-run}, which would restart it.
+     * is lost if the spec allows no replacements or leaves the restart to a person, or if neither {@code fusebox-run}
+     * nor a server's controller would restart the other pods' commands.
      */
     Result search(
             Observation seen, Attempts attempts, Function<LostPodRule.Candidate, Optional<LostPodRule.Loss>> rows) {
+        ServerWatch replica = server.follow(seen);
         boolean waitsForPerson =
                 seen.epoch().fuse() == Fuse.BURNT && !seen.spec().reformsAutomatically();
         if (!seen.mayReplacePods()
                 || waitsForPerson
-                || seen.pods().all().stream().noneMatch(seen.commands()::isSupervised)) {
-            return new Result(IDLE, List.of());
+                || (!replica.isServer() && seen.pods().all().stream().noneMatch(seen.commands()::isSupervised))) {
+            return new Result(idle(replica), List.of());
         }
         List<PodFact> pods = seen.pods().all().stream()
                 .filter(pod -> seen.spec().selects(pod) && !pod.node().isEmpty() && pod.needsKubeletToEnd())
@@ -52,12 +54,12 @@ record LostPodWatch(Silences silences, Map<String, Ground> confirmed, Stopwatch 
                 && pods.stream()
                         .allMatch(pod ->
                                 pod.live() && !seen.nodes().lease(pod.node()).isStale())) {
-            return new Result(IDLE, List.of());
+            return new Result(idle(replica), List.of());
         }
         List<PodFact> started = pods.stream()
                 .filter(pod -> pod.injected() && (pod.running() || seen.agents().hasConnected(pod)))
                 .toList();
-        JobContact job = JobContact.of(seen, attempts, verdicts, silences.follow(seen, verdicts, started), started);
+        JobContact job = JobContact.of(seen, attempts, verdicts, replica, silences.follow(seen, verdicts, started), started);
         List<Replacement> lost = new ArrayList<>();
         Map<String, Ground> certain = new HashMap<>();
         for (PodFact pod : pods) {
@@ -80,7 +82,11 @@ record LostPodWatch(Silences silences, Map<String, Ground> confirmed, Stopwatch 
                 && pods.stream().anyMatch(pod -> pod.containers().comingBack().isPresent());
         Stopwatch unreachable =
                 agentsUnreachable.runningIf(job.hearsTooFew() || job.mostAreSilent() || agentsCrash, seen.nowNanos());
-        return new Result(new LostPodWatch(job.silences(), certain, unreachable), lost);
+        return new Result(new LostPodWatch(job.silences(), certain, unreachable, replica), lost);
+    }
+
+    private static LostPodWatch idle(ServerWatch server) {
+        return new LostPodWatch(Silences.NONE, Map.of(), Stopwatch.STOPPED, server);
     }
 
     /**

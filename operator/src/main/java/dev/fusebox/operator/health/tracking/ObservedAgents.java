@@ -8,6 +8,7 @@ import dev.fusebox.operator.health.input.ReportedSupervisors;
 import dev.fusebox.operator.health.input.ReportedValues;
 import dev.fusebox.operator.health.recovery.Agents;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.proto.v1.GroupReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -53,6 +54,13 @@ record ObservedAgents(CurrentEpoch epoch, IncidentTracker incidents, Supplier<Ve
     @Override
     public boolean isInEpoch(PodFact pod) {
         return states().epochOf(pod.uid(), epoch.spec().key()) == epoch.number();
+    }
+
+    @Override
+    public boolean holdsServerOut(PodFact pod) {
+        return states().report(pod.uid(), epoch.spec().key())
+                .filter(GroupReport::getHeldOut)
+                .isPresent();
     }
 
     @Override

@@ -42,7 +42,15 @@ record StartReader(PodStatus pod, PodSpec spec, Container application) {
                 probe().map(StartReader::allowedSeconds).orElse(0),
                 probe().filter(this::hasEndedLastRun).isPresent(),
                 condition("Ready", "False").isEmpty(),
-                running.filter(this::becameUnreadyAfter).isPresent());
+                running.filter(this::becameUnreadyAfter).isPresent(),
+                untilReady());
+    }
+
+    private Optional<Duration> untilReady() {
+        return condition("Ready", "True")
+                .map(PodCondition::getLastTransitionTime)
+                .flatMap(ContainersReader::instant)
+                .flatMap(ready -> preparingSince().map(began -> Duration.between(began, ready)));
     }
 
     private Stage stage() {

@@ -14,6 +14,7 @@ import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.ProgressReport;
 import dev.fusebox.proto.v1.SupervisorReport;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -39,6 +40,7 @@ final class Sentences {
     Sentences(StoryJob job) {
         this.job = job;
         aboutTheWorkload(job.workload);
+        aboutServers(job.workload);
         aboutTheGroup();
         aboutRuns();
         aboutProgress();
@@ -87,6 +89,27 @@ final class Sentences {
                 words -> workload.fatalCodes.add(Integer.valueOf(words.group(1))));
         on("the commands need their ranks from Fusebox", words -> workload.needsRanks = true);
         on("the user's options allow (\\d+) failures?", words -> job.userLimit = Integer.parseInt(words.group(1)));
+    }
+
+    private void aboutServers(StoryWorkload workload) {
+        on("the pods are a server's replica without fusebox-run", words -> {
+            workload.apiVersion = "leaderworkerset.x-k8s.io/v1";
+            workload.kind = "LeaderWorkerSet";
+            workload.recreatesAllPods = true;
+            workload.wrapsCommands = false;
+            job.pods.values().forEach(pod -> pod.supervised = false);
+            job.spec.groupReadiness(true);
+        });
+        on("the workload replaces single pods", words -> workload.recreatesAllPods = false);
+        on("the group does not decide about readiness", words -> job.spec.groupReadiness(false));
+        on(PODS + " becomes? ready after " + TIME, words -> names(words.group(1))
+                .forEach(pod -> job.pod(pod).untilReady = Optional.of(Duration.ofSeconds(seconds(words.group(2))))));
+        onPods("runs under fusebox-run", pod -> pod.supervised = true);
+        onPods("is held out", pod -> {
+            pod.heldOut = true;
+            pod.untilReady = Optional.empty();
+        });
+        onPods("is no longer held out", pod -> pod.heldOut = false);
     }
 
     private void aboutTheGroup() {
@@ -209,7 +232,7 @@ final class Sentences {
         onPods("survives SIGKILL", pod -> pod.unkillable = true);
         onPods("has an unhealthy device", pod -> pod.unhealthyDevice = true);
         onPods("has opted out of repairs", pod -> pod.excluded = true);
-        onPods("has stepped aside", pod -> pod.aside = true);
+        onPods("(?:has|have) stepped aside", pod -> pod.aside = true);
         onPods("(?:has|have) stepped aside until (?:its|their) restart", pod -> {
             pod.aside = true;
             pod.asideUntilRestart = true;

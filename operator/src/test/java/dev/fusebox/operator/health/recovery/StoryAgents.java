@@ -44,6 +44,11 @@ record StoryAgents(StoryJob job) implements Agents, Fence {
     }
 
     @Override
+    public boolean holdsServerOut(PodFact pod) {
+        return of(pod).heldOut;
+    }
+
+    @Override
     public boolean isOutOfReach(PodFact pod) {
         return pod.running() && !(of(pod).attached && of(pod).answersPeers);
     }

@@ -85,6 +85,7 @@ final class StoryJob {
     StoryPod create(String name, String node) {
         pods.put(name, new StoryPod(name, node));
         pod(name).createdAt = Optional.of(wall());
+        pod(name).supervised = workload.wrapsCommands;
         return pod(name);
     }
 

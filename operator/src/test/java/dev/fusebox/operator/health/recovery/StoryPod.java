@@ -2,14 +2,17 @@ package dev.fusebox.operator.health.recovery;
 
 import dev.fusebox.operator.health.input.ReportedSupervisors;
 import dev.fusebox.operator.roster.CommandFact;
+import dev.fusebox.operator.roster.ContainerStart;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.PodDiagnosis;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RunOptions;
+import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.operator.roster.Scheduling;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.operator.roster.WrappedCommand;
 import dev.fusebox.proto.v1.SupervisorReport;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +39,7 @@ final class StoryPod {
     Set<String> tolerations = Set.of();
     Optional<Instant> createdAt = Optional.empty();
     Optional<Instant> refusedAt = Optional.empty();
+    Optional<Duration> untilReady = Optional.empty();
     int restarts;
     OptionalLong probeSeconds = OptionalLong.empty();
     Optional<CommandFact.Deletion> deletion = Optional.empty();
@@ -44,6 +48,7 @@ final class StoryPod {
     boolean attached;
     boolean reportsLate;
     boolean oldAgent;
+    boolean heldOut;
     boolean answersPeers = true;
     long agentEpoch;
     Optional<Long> lastHeardNanos = Optional.empty();
@@ -78,11 +83,13 @@ final class StoryPod {
                         "app", workload.needsRanks, true, probeSeconds, Optional.empty(), workload.startsAlone))
                 .filter(any -> wrapped && supervised && !aside);
         OptionalInt comingBack = agentCrashes ? OptionalInt.of(1) : OptionalInt.empty();
+        ContainerStart start =
+                new ContainerStart(ContainerStart.Stage.STARTED, Optional.empty(), 0, false, true, false, untilReady);
         return new TestingPod(name)
                 .named(name)
                 .on(node)
                 .labels(Map.of("app", "cart", "batch.kubernetes.io/job-completion-index", name.substring(0, 1)))
-                .owner(new Owner("v1", workload.kind, "job", "job"))
+                .owner(new Owner(workload.apiVersion, workload.kind, "job", "job"))
                 .injected(injected)
                 .excluded(excluded)
                 .running(running)
@@ -90,7 +97,7 @@ final class StoryPod {
                 .scheduling(new Scheduling(tolerations, workload.followsPeers, List.of(), createdAt, refusedAt))
                 .ending(deletion.isPresent())
                 .containers(new PodFact.Containers(
-                        false, comingBack, restarts, failed ? "Failed" : "", true, unhealthyDevice))
+                        false, comingBack, restarts, failed ? "Failed" : "", true, unhealthyDevice, start))
                 .command(new CommandFact(
                         supervised && !aside,
                         running,
@@ -98,7 +105,8 @@ final class StoryPod {
                         0,
                         deletion,
                         command,
-                        workload.rules(),
+                        // The operator withdraws the rules of a terminating pod, on which those of a server depend.
+                        deletion.isPresent() && !supervised ? RunRules.NONE : workload.rules(),
                         aside,
                         asideUntilRestart,
                         RunOptions.NONE))

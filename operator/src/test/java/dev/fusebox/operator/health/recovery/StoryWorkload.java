@@ -10,7 +10,9 @@ import java.util.Set;
 
 /** The workload of a story. By default it is a Job that replaces single pods, and survives any number of evictions. */
 final class StoryWorkload {
+    String apiVersion = "v1";
     String kind = "Job";
+    boolean wrapsCommands = true;
     int size = 3;
     WorkloadState state = WorkloadState.RUNNING;
     Optional<RunRules.NoGroup> noGroup = Optional.empty();
