@@ -153,12 +153,13 @@ public record GroupSpec(
      * checkpoint. The workload's rules are known only for a live pod, so any other counts by its owner alone.
      */
     public boolean hasUnwrappedServerIn(PodFact pod) {
+        return mayHaveUnwrappedServerIn(pod) && (!pod.live() || pod.command().rules().recreatesAllPods());
+    }
+
+    /** Returns the same as far as the pod's object shows it, for a pod that was read without its workload. */
+    public boolean mayHaveUnwrappedServerIn(PodFact pod) {
         CommandFact command = pod.command();
-        return groupReadiness
-                && pod.owner().isLeaderWorkerSet()
-                && !command.supervised()
-                && !command.aside()
-                && (!pod.live() || command.rules().recreatesAllPods());
+        return groupReadiness && pod.owner().isLeaderWorkerSet() && !command.supervised() && !command.aside();
     }
 
     /** Returns whether the fate or the repair of a pod needs the restart rule on the agent's container. */

@@ -2,6 +2,7 @@ package dev.fusebox.operator.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
@@ -106,6 +107,18 @@ class ReplaceRuleTest {
         assertThat(obstacle(s -> open(s).closure = NodeFact.Closure.POWERED_OFF))
                 .isEmpty();
         assertThat(obstacle(s -> open(s).removal = lost(Ground.NO_ANSWER, 1))).isEmpty();
+    }
+
+    @Test
+    void serversPodOnASilentNodeIsEvictedAtOnceAndOnlyItsForcedDeletionWaits() {
+        Consumer<Scene> server = s -> {
+            open(s).spec.groupReadiness();
+            s.pod.owner(new Owner("leaderworkerset.x-k8s.io/v1", "LeaderWorkerSet", "llm", "o")).command(CommandFact.PLAIN);
+        };
+        assertThat(obstacle(server)).isEmpty();
+        assertThat(obstacle(server.andThen(s -> s.pod.ending(true)))).isEqualTo("NodeStillReady");
+        assertThat(obstacle(server.andThen(s -> s.pod.command(new CommandFact(true, true, false, Optional.empty())))))
+                .isEqualTo("NodeStillReady");
     }
 
     @Test

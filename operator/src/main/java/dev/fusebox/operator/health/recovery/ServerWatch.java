@@ -10,8 +10,9 @@ import java.util.Optional;
 /**
  * Follows one replica of a model server that runs without {@code fusebox-run}. Such a server can go on serving whatever
  * happens to the Fusebox agents in its pods, so a silent agent is no reason to replace it. On a live node, the only
- * reason is that the replica is <em>held out</em>: an agent keeps its pod out of the Service, because the server itself
- * waits for a suspected member.
+ * reason is that the replica is <em>held out</em>: the leader's agent keeps its pod out of the Service, because the
+ * server itself waits for a suspected member. A worker's agent does not count, because a worker that waits for its
+ * leader may only be idle.
  *
  * <p>New pods must load the model again, whereas the old ones serve as soon as the member answers. So the replica is
  * held out for as long as its last load took before it is replaced. That costs at most twice the better of the two.
@@ -22,6 +23,9 @@ import java.util.Optional;
  */
 record ServerWatch(boolean isServer, Map<String, Duration> loads, Stopwatch heldOut) {
     static final ServerWatch NO_SERVER = new ServerWatch(false, Map.of(), Stopwatch.STOPPED);
+
+    /** The label with a pod's place in its replica, which is 0 for the leader. */
+    static final String WORKER_INDEX = "leaderworkerset.sigs.k8s.io/worker-index";
 
     ServerWatch follow(Observation seen) {
         if (seen.pods().all().stream().noneMatch(seen.spec()::hasUnwrappedServerIn)
@@ -36,7 +40,9 @@ record ServerWatch(boolean isServer, Map<String, Duration> loads, Stopwatch held
                     .ifPresent(load -> known.put(pod.uid(), load));
         }
         Agents agents = seen.agents();
-        boolean isHeldOut = seen.livePods().stream().anyMatch(pod -> agents.isHeard(pod) && agents.holdsServerOut(pod));
+        boolean isHeldOut = seen.livePods().stream()
+                .filter(pod -> pod.labels().getOrDefault(WORKER_INDEX, "0").equals("0"))
+                .anyMatch(leader -> agents.isHeard(leader) && agents.holdsServerOut(leader));
         return new ServerWatch(true, known, heldOut.runningIf(isHeldOut, seen.nowNanos()));
     }
 

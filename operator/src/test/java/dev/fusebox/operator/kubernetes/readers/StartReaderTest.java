@@ -6,6 +6,7 @@ import dev.fusebox.operator.roster.ContainerStart;
 import dev.fusebox.operator.roster.ContainerStart.Stage;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +67,15 @@ class StartReaderTest {
         assertThat(start.stage()).isEqualTo(Stage.PREPARING);
         assertThat(start.since()).contains(Instant.parse("2026-01-01T00:40:00Z"));
         assertThat(start.probeSeconds()).isEqualTo(600);
+    }
+
+    @Test
+    void timeUntilReadyCountsFromThePodsStartWhileThePodIsReady() {
+        String running = "started: true, state: {running: {startedAt: @10:00}}";
+
+        assertThat(start(running, PREPARED, unreadySince("12:00").replace("False", "True")).untilReady())
+                .contains(Duration.ofMinutes(12));
+        assertThat(start(running, PREPARED, unreadySince("12:00")).untilReady()).isEmpty();
     }
 
     @Test
