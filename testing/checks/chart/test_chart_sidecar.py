@@ -158,7 +158,8 @@ def test_snippet_starts_the_application_only_after_the_agent_answers(render):
 
 def test_serving_snippet_adds_only_the_readiness_probe(render):
     (agent,) = render().snippet("sidecar-serving.yaml")["spec"]["initContainers"]
-    assert agent.pop("readinessProbe")["httpGet"] == {"path": "/readyz?awaitGroup=10", "port": 7118}
+    probe = agent.pop("readinessProbe")
+    assert (probe["httpGet"], probe["timeoutSeconds"]) == ({"path": "/readyz?awaitGroup=10", "port": 7118}, 2)
     assert agent == render().agent
 
 

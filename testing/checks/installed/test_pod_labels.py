@@ -224,9 +224,16 @@ def test_command_is_wrapped_only_where_its_agent_can_find_the_operator(
     assert commands(admit(WRAP, f"{APP}, {spec}"))[0].startswith(RUN) == wrapped
 
 
-@pytest.mark.parametrize(("labels", "timeout"), [("", 60), ("fusebox.dev/run: plain", 2)])
+@pytest.mark.parametrize(
+    ("labels", "path"),
+    [
+        ("", "/readyz"),
+        ("leaderworkerset.sigs.k8s.io/name: o", "/readyz?awaitGroup=10"),
+        ("fusebox.dev/run: plain", "/readyz?awaitGroup=always"),
+    ],
+)
 def test_inherited_serving_makes_the_probe_strict_only_for_pods_that_need_each_other(
-    admit: Admission, labels: str, timeout: int
+    admit: Admission, labels: str, path: str
 ) -> None:
     owned = "ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: o, uid: u}]"
-    assert agent(admit(labels, metadata=owned, namespace="serving"))["readinessProbe"]["timeoutSeconds"] == timeout
+    assert agent(admit(labels, metadata=owned, namespace="serving"))["readinessProbe"]["httpGet"]["path"] == path
