@@ -21,8 +21,8 @@ def controller(bench):
 def test_replica_stays_through_faults_of_its_agents_and_leaves_for_a_frozen_worker_without_the_operator(
     bench, tmp_path
 ):
-    # With the longest timeout, a slow machine does not end the lease of the wrapped server.
-    detection = {"unresponsiveTimeoutMilliseconds": 60_000}
+    # With the longest timeouts, a slow machine does not end the lease of the wrapped server.
+    detection = {"unresponsiveTimeoutMilliseconds": 60_000, "suspicionTimeoutMilliseconds": 59_000}
     patient = manifest(FUSEBOX_API, "FailureGroupProfile", "patient", extends="serving", detection=detection)
     servers = {}
     for labels in LABELS["first label"], LABELS["both labels"] | {GROUP: "patient"}:
@@ -35,7 +35,6 @@ def test_replica_stays_through_faults_of_its_agents_and_leaves_for_a_frozen_work
         server = servers[job]
         since, programs = time.time(), server.programs()
         server.stall_agents(5, worker_only=True)
-        server.kill_agents()
         assert server.ask().result()
         assert server.left_after(0, since) is None
 
@@ -45,6 +44,11 @@ def test_replica_stays_through_faults_of_its_agents_and_leaves_for_a_frozen_work
         bench.cluster.heal(frozen)
         server.until_ready(1)
         assert under_way.result()
+
+        since = time.time()
+        server.kill_agents()
+        assert server.ask().result()
+        assert server.left_after(0, since) is None
         assert server.programs() == programs
         assert job.charged_restarts() == 0
 

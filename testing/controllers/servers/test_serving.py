@@ -9,7 +9,7 @@ from driver.logs import PodLogs
 from driver.manifests import GROUP, RUN, STAY, headless_service, manifest, pair_of, template
 from serving import Serving
 
-LEAVES_WITHIN_SECONDS = {"cut": 2, "freeze": 4, "kill": 2}
+LEAVES_WITHIN_SECONDS = {"cut": 4, "freeze": 4, "kill": 2}
 COUNTED_SECONDS = 15
 
 

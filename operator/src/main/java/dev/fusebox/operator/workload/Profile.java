@@ -99,7 +99,8 @@ public record Profile(JsonNode spec, Unattended unattended) {
     ObjectNode settings(boolean supervised) {
         ObjectNode settings = inherited();
         if (supervised && isForServers()) {
-            settings.putObject("detection").put("unresponsiveTimeoutMilliseconds", SUPERVISED_SERVER_MILLISECONDS);
+            // With a short suspicion timeout, an agent that restarts before its peers would find itself isolated.
+            putPatientTimeouts(settings, SUPERVISED_SERVER_MILLISECONDS);
         }
         merge(spec.deepCopy(), settings);
         boolean withheld = unattended.whyWithheld().isPresent();
@@ -130,10 +131,7 @@ public record Profile(JsonNode spec, Unattended unattended) {
     private ObjectNode inherited() {
         ObjectNode settings = JsonNodeFactory.instance.objectNode();
         if (isBasedOn(TRAINING) || isBasedOn(UNATTENDED)) {
-            settings.putObject("detection")
-                    .put("suspicionTimeoutMilliseconds", 10_000)
-                    .put("unresponsiveTimeoutMilliseconds", unattended == Unattended.ACTIVE ? 30_000 : 60_000)
-                    .put("refusedTimeoutMilliseconds", 0);
+            putPatientTimeouts(settings, unattended == Unattended.ACTIVE ? 30_000 : 60_000);
         }
         if (unattended == Unattended.ACTIVE) {
             settings.withObject("/detection/hang").put(LIFELESS, 120);
@@ -146,6 +144,13 @@ public record Profile(JsonNode spec, Unattended unattended) {
                     .put("minIntervalSeconds", 0);
         }
         return settings;
+    }
+
+    private static void putPatientTimeouts(ObjectNode settings, int unresponsiveMilliseconds) {
+        settings.putObject("detection")
+                .put("suspicionTimeoutMilliseconds", 10_000)
+                .put("unresponsiveTimeoutMilliseconds", unresponsiveMilliseconds)
+                .put("refusedTimeoutMilliseconds", 0);
     }
 
     private boolean isBasedOn(String builtIn) {

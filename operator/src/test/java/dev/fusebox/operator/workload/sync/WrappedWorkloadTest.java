@@ -165,6 +165,8 @@ class WrappedWorkloadTest {
         ml.run(10);
         assertThat(SpecReader.spec(ml.group()).detection().getUnresponsiveTimeoutMilliseconds())
                 .isEqualTo(20_000);
+        assertThat(SpecReader.spec(ml.group()).detection().getSuspicionTimeoutMilliseconds())
+                .isEqualTo(10_000);
     }
 
     @Test
