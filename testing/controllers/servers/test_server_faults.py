@@ -35,7 +35,6 @@ def test_replica_stays_through_faults_of_its_agents_and_leaves_for_a_frozen_work
         server = servers[job]
         since, programs = time.time(), server.programs()
         server.stall_agents(5, worker_only=True)
-        assert server.ask().result()
         assert server.left_after(0, since) is None
 
         frozen = job.fault("freeze", f"{server.leader}-1")

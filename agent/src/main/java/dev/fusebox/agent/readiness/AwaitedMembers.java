@@ -20,7 +20,7 @@ import java.util.Optional;
  * server may be well. The server's own connections to that member decide. It waits if all of this holds:
  *
  * <ul>
- *   <li>The member has sent nothing since its agent fell silent. Later data shows that only the agent has a fault.
+ *   <li>The member has sent nothing for a while. If it has outlived its agent, only a new, unanswered step counts.
  *   <li>The server has sent it data about when its agent fell silent, or later. An idle server waits for nothing.
  *   <li>That data is not acknowledged, or the server has stopped sending. Some workers never answer over TCP.
  *   <li>That data came clearly after the member's last, or a client's later request has caused no traffic. In vLLM,
@@ -68,12 +68,19 @@ final class AwaitedMembers {
         }
 
         boolean waits(Silence silence, long requestNanos, long nowNanos) {
+            if (sentNanos < silence.earliestNanos() || nowNanos - receivedNanos < UNANSWERED_NANOS) {
+                return false;
+            }
+            if (unacknowledged) {
+                return true;
+            }
+            if (receivedNanos > silence.latestNanos()) {
+                // The member has outlived its agent, but may have stopped later, as on a node that runs out of memory.
+                return sentNanos - receivedNanos > STOPPED_NANOS && nowNanos - sentNanos >= UNANSWERED_NANOS;
+            }
             boolean unanswered = sentNanos - receivedNanos > EXCHANGE_NANOS
                     || requestNanos > Math.max(sentNanos, receivedNanos) + EXCHANGE_NANOS;
-            return receivedNanos <= silence.latestNanos()
-                    && nowNanos - receivedNanos >= UNANSWERED_NANOS
-                    && sentNanos >= silence.earliestNanos()
-                    && (unacknowledged || (unanswered && nowNanos - sentNanos >= STOPPED_NANOS));
+            return unanswered && nowNanos - sentNanos >= STOPPED_NANOS;
         }
     }
 

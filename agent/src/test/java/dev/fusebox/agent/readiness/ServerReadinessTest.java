@@ -109,6 +109,8 @@ class ServerReadinessTest {
         "the worker has answered the last request, 10100, 10000, false, false",
         "the server has been idle since before the silence, 12000, 12400, false, false",
         "the worker has sent data after its agent fell silent, 5000, 5400, false, false",
+        "the worker has stopped some seconds after its agent, 3000, 5000, false, true",
+        "the worker has outlived its agent and is computing, 1000, 5000, false, false",
         "the server goes on sending to a worker that never answers, 100, 60000, false, false"
     })
     void podLeavesOnlyIfItsServerWaitsForTheSilentMember(
