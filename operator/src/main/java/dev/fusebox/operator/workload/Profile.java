@@ -23,6 +23,12 @@ public record Profile(JsonNode spec, Unattended unattended) {
     /** A job that fails on Friday evening can still be looked into on Monday. */
     private static final int UNATTENDED_KEEP_SECONDS = 3 * 24 * 60 * 60;
 
+    /**
+     * Under fusebox-run, a burn makes a server load its model again. With this timeout, the command outlives an agent's
+     * stall of 15 s. The lease and the fence time follow from it.
+     */
+    private static final int SUPERVISED_SERVER_MILLISECONDS = 20_000;
+
     /** Reads the spec of a FailureGroupProfile. */
     public static Profile of(JsonNode spec) {
         return new Profile(
@@ -66,6 +72,10 @@ public record Profile(JsonNode spec, Unattended unattended) {
         return spec.path("keepAfterEndSeconds").asInt(unattended == Unattended.ACTIVE ? UNATTENDED_KEEP_SECONDS : 0);
     }
 
+    boolean isForServers() {
+        return isBasedOn(SERVING);
+    }
+
     boolean hasReadinessOfServing() {
         return isBasedOn(SERVING) && !spec.has("readiness");
     }
@@ -81,9 +91,17 @@ public record Profile(JsonNode spec, Unattended unattended) {
         return spec.at("/remediation/replace").asBoolean(isBasedOn(UNATTENDED));
     }
 
-    /** Returns new fields for a FailureGroup's spec. */
-    ObjectNode settings() {
+    /**
+     * Returns new fields for a FailureGroup's spec.
+     *
+     * @param supervised whether fusebox-run starts the workload's commands
+     */
+    ObjectNode settings(boolean supervised) {
         ObjectNode settings = inherited();
+        if (supervised && isForServers()) {
+            // With a short suspicion timeout, an agent that restarts before its peers would find itself isolated.
+            putPatientTimeouts(settings, SUPERVISED_SERVER_MILLISECONDS);
+        }
         merge(spec.deepCopy(), settings);
         boolean withheld = unattended.whyWithheld().isPresent();
         if (withheld && isBasedOn(UNATTENDED)) {
@@ -113,10 +131,7 @@ public record Profile(JsonNode spec, Unattended unattended) {
     private ObjectNode inherited() {
         ObjectNode settings = JsonNodeFactory.instance.objectNode();
         if (isBasedOn(TRAINING) || isBasedOn(UNATTENDED)) {
-            settings.putObject("detection")
-                    .put("suspicionTimeoutMilliseconds", 10_000)
-                    .put("unresponsiveTimeoutMilliseconds", unattended == Unattended.ACTIVE ? 30_000 : 60_000)
-                    .put("refusedTimeoutMilliseconds", 0);
+            putPatientTimeouts(settings, unattended == Unattended.ACTIVE ? 30_000 : 60_000);
         }
         if (unattended == Unattended.ACTIVE) {
             settings.withObject("/detection/hang").put(LIFELESS, 120);
@@ -129,6 +144,13 @@ public record Profile(JsonNode spec, Unattended unattended) {
                     .put("minIntervalSeconds", 0);
         }
         return settings;
+    }
+
+    private static void putPatientTimeouts(ObjectNode settings, int unresponsiveMilliseconds) {
+        settings.putObject("detection")
+                .put("suspicionTimeoutMilliseconds", 10_000)
+                .put("unresponsiveTimeoutMilliseconds", unresponsiveMilliseconds)
+                .put("refusedTimeoutMilliseconds", 0);
     }
 
     private boolean isBasedOn(String builtIn) {

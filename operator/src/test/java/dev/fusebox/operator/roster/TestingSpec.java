@@ -22,6 +22,7 @@ public final class TestingSpec {
     private String resume = "";
     private boolean controllerRanks;
     private boolean groupReadiness;
+    private boolean readinessByConnections;
 
     public TestingSpec selector(List<LabelRequirement> requirements) {
         selector = requirements;
@@ -81,8 +82,17 @@ public final class TestingSpec {
     }
 
     public TestingSpec groupReadiness() {
-        groupReadiness = true;
+        return groupReadiness(true);
+    }
+
+    public TestingSpec groupReadiness(boolean now) {
+        groupReadiness = now;
         return this;
+    }
+
+    public TestingSpec readinessByConnections() {
+        readinessByConnections = true;
+        return groupReadiness();
     }
 
     public GroupSpec spec() {
@@ -101,6 +111,7 @@ public final class TestingSpec {
                 application,
                 resume,
                 controllerRanks,
-                groupReadiness);
+                groupReadiness,
+                readinessByConnections);
     }
 }
