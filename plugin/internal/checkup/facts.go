@@ -47,6 +47,8 @@ type Facts struct {
 	// Templates and Findings are those of the workload's manifest.
 	Templates []corev1.PodTemplateSpec
 	Findings  []summary.Problem
+	// Notes are sentences about the manifest that name no fault of it.
+	Notes []string
 	// HasOwnGroup says whether a hand-written group may select the pods of the templates.
 	HasOwnGroup bool
 	Pods        []corev1.Pod

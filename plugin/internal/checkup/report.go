@@ -19,6 +19,7 @@ type Report struct {
 	Name      string     `json:"name"`
 	Forecasts []forecast `json:"forecasts"`
 	Problems  []problem  `json:"problems"`
+	Notes     []string   `json:"notes,omitempty"`
 	Unknown   []string   `json:"unknown"`
 	width     int
 }
@@ -40,7 +41,7 @@ type problem struct {
 func NewReport(facts Facts, width int) Report {
 	r := Report{
 		Namespace: facts.Namespace, Kind: facts.Kind, Name: facts.Name,
-		Problems: []problem{}, Unknown: append([]string{}, facts.Unknown...),
+		Problems: []problem{}, Notes: facts.Notes, Unknown: append([]string{}, facts.Unknown...),
 		width: min(cmp.Or(width, maxWidth), maxWidth),
 	}
 	for _, group := range facts.Groups {

@@ -33,11 +33,14 @@ func allFaults(outcome summary.Fault) []summary.Fault {
 	return faults
 }
 
-// Text has the set-up and the faults of each forecast, then the problems, and last what could not be found out.
+// Text has the set-up and the faults of each forecast, then notes and problems, and last what could not be found out.
 func (r Report) Text() string {
 	text := r.line("", r.Kind+" "+r.Namespace+"/"+r.Name)
 	for _, each := range r.Forecasts {
 		text += r.setUpText(each) + "\n" + r.faultsText(each.Faults) + "\n"
+	}
+	for _, note := range r.Notes {
+		text += r.line("", note) + "\n"
 	}
 	text += r.problemsText()
 	if len(r.Unknown) > 0 {

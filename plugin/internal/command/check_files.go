@@ -84,7 +84,7 @@ func (r fileReport) Text() string {
 		for _, template := range object.Templates {
 			write(2, withRole(template.Role, describeTemplate(template, len(object.Findings) > 0)))
 			if template.WaitsForOperator != "" {
-				write(4, "While the operator is down, this command does not start, because "+template.WaitsForOperator)
+				write(4, lint.OutageNote("this command", template.WaitsForOperator))
 			}
 		}
 		for _, finding := range object.Findings {

@@ -205,6 +205,7 @@ func (r *workloadReader) lint(ctx context.Context) {
 		r.facts.Templates = append(r.facts.Templates, preview.PodTemplateSpec)
 	}
 	r.facts.HasOwnGroup = lint.HasOwnGroup(r.object.Object, around)
+	r.facts.Notes = lint.OutageNotes(r.object.Object, around)
 	findings := lint.Object(r.object.Object, around)
 	for _, each := range around.Neighbours {
 		if ofGroup := lint.Group(each, r.object.Object, around); len(ofGroup) > 0 && r.selectsNoOtherPod(ctx, each) {

@@ -7,10 +7,28 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"fusebox.dev/plugin/internal/inject"
+	"fusebox.dev/plugin/internal/manifest"
 )
 
 // The controllers of these kinds give a pod no rank, so its manifest shows whether it has one.
 var kindsWithoutRanks = []string{"Job", "CronJob", "JobSet", "StatefulSet", "LeaderWorkerSet"}
+
+// OutageNote returns the sentence about a command that waits for the operator for that reason.
+func OutageNote(command, why string) string {
+	return "While the operator is down, " + command + " does not start, because " + why
+}
+
+// OutageNotes returns one OutageNote for each reason for which wrapped commands of the object wait for the operator.
+func OutageNotes(object manifest.Object, around Surroundings) (notes []string) {
+	l := run(object, around)
+	for i := range l.pods {
+		why := l.whyWaitsForOperator(&l.pods[i])
+		if note := OutageNote("a new pod's command", why); why != "" && !slices.Contains(notes, note) {
+			notes = append(notes, note)
+		}
+	}
+	return notes
+}
 
 // whyWaitsForOperator returns why a wrapped command does not start while the operator is down, and what to do about it.
 // It is empty if the command starts, or if the manifest does not show that. Such a wait is no fault of the manifest.

@@ -22,5 +22,9 @@ func TestTemplateSaysWhyItsCommandWaitsForTheOperator(t *testing.T) {
 		if !strings.Contains(got, want) || (got == "") != (want == "") {
 			t.Errorf("%s: got %q, want %q", text, got, want)
 		}
+		notes := strings.Join(OutageNotes(sources[0].Object, Surroundings{Settings: settings}), "")
+		if !strings.HasSuffix(notes, got) || (notes == "") != (got == "") {
+			t.Errorf("%s: the notes for a live workload are %q, want %q", text, notes, got)
+		}
 	}
 }

@@ -1,6 +1,7 @@
 package lint
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -108,13 +109,21 @@ func (l *linter) checkReplacement(pod *inject.Preview) {
 	switch {
 	case pod.Spec.NodeName != "" || has(pod.Spec.NodeSelector, corev1.LabelHostname):
 		l.add(pod, Error, PodsNotReplaceable, stuck+"the pod template names its node.", "Select a pool of nodes instead.")
-	case pod.Supervised == nil && !has(pod.Labels, runLabel):
-		l.add(pod, Warning, PodsNotReplaceable, stuck+"Fusebox replaces only pods whose command runs under fusebox-run.",
+	case pod.Supervised == nil && !has(pod.Labels, runLabel) && !l.isRecreatedServer(pod):
+		l.add(pod, Warning, PodsNotReplaceable, stuck+"Fusebox replaces only pods whose command runs under fusebox-run, "+
+			"or servers whose LeaderWorkerSet recreates all pods.",
 			"Label the pod template "+runLabel+": torchrun, or plain. Leave it if a script of the image calls fusebox-run.")
 	case slices.ContainsFunc(pod.Spec.Tolerations, toleratesOwnTaint):
 		l.add(pod, Warning, PodsNotReplaceable, stuck+"a new pod tolerates the taint fusebox.dev/unreachable of the lost node.",
 			"Tolerate only the keys that the pods need.")
 	}
+}
+
+// isRecreatedServer says whether the pod has the readiness of the profile serving, and its loss brings new pods for its whole replica.
+func (l *linter) isRecreatedServer(pod *inject.Preview) bool {
+	isServing := l.builtIn(pod) == "serving" && field[any](l.ownProfile(pod.Profile), "spec", "readiness") != any(false)
+	restartPolicy := cmp.Or(field[string](l.object, "spec", "leaderWorkerTemplate", "restartPolicy"), "RecreateGroupOnPodRestart")
+	return isServing && l.kind() == "LeaderWorkerSet" && strings.HasPrefix(restartPolicy, "RecreateGroup")
 }
 
 func toleratesOwnTaint(t corev1.Toleration) bool {

@@ -24,6 +24,10 @@ CHART = {"app.kubernetes.io/name": "fusebox-operator"}
 DEFAULTS = Path(__file__).resolve().parents[3] / "plugin/internal/inject/defaults.yaml"
 INJECTED = {"app": "store", "fusebox.dev/inject": "true"}
 GROUP_DEFAULTS = {"minMembers": 2, "remediation": {"mode": "Observe", "podAction": "Restart", "nodeAction": "None"}}
+WAITS_FOR_OPERATOR = (
+    "While the operator is down, a new pod's command does not start, because only Fusebox knows its rank. "
+    "To change that, state the rank and the master's address in the manifest."
+)
 NOTIFIES = {"faults": [{"fault": fault, "outcome": "Notify"} for fault in FAULTS]}
 
 
@@ -100,7 +104,7 @@ def test_each_name_of_a_protected_job_gives_the_operators_forecast(ml, name, own
     ml.group(owner=owner)
     forecasts = [{"groups": ["train-5d41"], **PROTECTION}]
     report = {"namespace": "ml", "kind": "Job", "name": "train", "forecasts": forecasts, "problems": [], "unknown": []}
-    assert ml.check(name) == (0, [], report)
+    assert ml.check(name) == (0, [], report | {"notes": [WAITS_FOR_OPERATOR]})
 
 
 def test_text_names_the_set_up_each_fault_and_each_remedy(ml):
@@ -118,6 +122,9 @@ def test_text_names_the_set_up_each_fault_and_each_remedy(ml):
         "a crash       at once     All programs start again.",
         "a hang        after 10 s  It waits.",
         "                          To improve: Do more.",
+        "",
+        "While the operator is down, a new pod's command does not start, because only Fusebox knows its rank.",
+        "To change that, state the rank and the master's address in the manifest.",
         "",
         "Warning Later",
         "  About Later.",

@@ -19,12 +19,14 @@ import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.Fate;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * Predicts what each kind of fault would do to a job, if it were the only fault: when Fusebox would notice it, whether
  * the job would run again without a person, and which change would help. Users read the result in
- * {@code status.protection}. A clustered service is passed on to {@link ServiceForecaster}. Pure.
+ * {@code status.protection}. A clustered service is passed on to {@link ServiceForecaster}, and a model server
+ * to {@link ReplicaForecaster}. Pure.
  *
  * <p>Whether a repair would be allowed is not decided here. The operator's real rules are asked about an imagined
  * fault, so that the forecast follows them. A recovery is promised only once the pods have reported what it needs;
@@ -64,8 +66,10 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
     /** Returns one forecast for each {@link Fault}, in the order of that enum. */
     List<Forecast> all() {
         ServiceForecaster service = new ServiceForecaster(this, spec, setUp, repairs());
+        ReplicaForecaster replica = new ReplicaForecaster(this, spec, setUp);
+        Function<Fault, Forecast> needingAll = setUp.isModelServer(spec) ? replica::of : this::of;
         return Stream.of(Fault.values())
-                .map(fault -> setUp.isClusteredService(spec) ? service.of(fault) : of(fault))
+                .map(setUp.isClusteredService(spec) ? service::of : needingAll)
                 .map(this::onceStarted)
                 .toList();
     }
@@ -295,7 +299,7 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
         return new Consequence(
                         Outcome.UNNOTICED,
                         "The pod stays on that node, and keeps failing there.",
-                        acts(obstacle) && setUp.isSupervised()
+                        (acts(obstacle) && setUp.isSupervised()) || setUp.isModelServer(spec)
                                 ? crash().improve()
                                 : Suggestions.replace(spec, setUp, obstacle))
                 .of(Fault.BAD_NODE, NEVER);
@@ -327,7 +331,7 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
      * When the pod's template or volume may tie its replacement to the same node, returns what follows instead of a new
      * pod on another node.
      */
-    private Optional<Consequence> tiedToNode() {
+    Optional<Consequence> tiedToNode() {
         return switch (setUp.has(WorkloadGap.Kind.PINNED_TO_NODE) ? Placement.PINNED : setUp.placement()) {
             case FREE -> Optional.empty();
             case OWN_VOLUME ->
@@ -388,7 +392,7 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
     }
 
     /** Promises a new pod, unless the eviction would end the workload, or a PodDisruptionBudget may refuse it. */
-    private Consequence replaced(String follows) {
+    Consequence replaced(String follows) {
         return endsAtEviction()
                 ? ENDS_THE_JOB
                 : new Consequence(Outcome.REPLACE, follows)
@@ -416,7 +420,7 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
      * Returns whether an action would really be carried out. The mode is checked here, because the rules also allow an
      * action under DryRun, where it is only reported.
      */
-    private boolean acts(Optional<Reason> obstacle) {
+    boolean acts(Optional<Reason> obstacle) {
         return spec.remediation().mode() == Mode.ENFORCE && obstacle.isEmpty();
     }
 

@@ -132,9 +132,19 @@ record GroupSetUp(
         return gaps.stream().anyMatch(gap -> gap.kind() == kind);
     }
 
-    /** Returns whether some command runs under fusebox-run, which remediation.replace needs. */
+    /** Returns whether some command runs under fusebox-run. */
     boolean isSupervised() {
         return wrapping == Wrapping.ALL || wrapping == Wrapping.SOME;
+    }
+
+    /** Returns whether remediation.replace would apply to the pods. */
+    boolean isReplaceable(GroupSpec spec) {
+        return isSupervised() || spec.hasUnwrappedServerIn(weakest);
+    }
+
+    /** Returns whether the group is a replica under the profile serving, and has agents, but no fusebox-run. */
+    boolean isModelServer(GroupSpec spec) {
+        return spec.isServing() && isServer() && wrapping == Wrapping.NONE;
     }
 
     /** Returns whether the commands are meant to run for ever. */

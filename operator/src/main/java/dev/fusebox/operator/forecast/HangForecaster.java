@@ -25,7 +25,7 @@ record HangForecaster(Forecaster job, GroupSpec spec, GroupSetUp setUp, Observed
 
     /**
      * Of the settings that end a hang, the shortest that is known to work gives the forecast. When one is set but none
-     * is known to work yet, the outcome is Unknown. When none is set, a hang is only reported.
+     * is known to work yet, the outcome is Unknown. When none is set, a hang is at most reported.
      */
     Forecast hang() {
         Detection limits = spec.withHangSettings(spec.detection());
@@ -37,13 +37,25 @@ record HangForecaster(Forecaster job, GroupSpec spec, GroupSetUp setUp, Observed
                 .or(() -> bySeen.getOrDefault(false, List.of()).stream()
                         .findFirst()
                         .map(limit -> Consequence.unknown(limit.needs(), "").of(Fault.HANG, Forecaster.UNKNOWN)))
-                .orElseGet(() -> new Consequence(
-                                Outcome.REPORT,
-                                work.ranks()
-                                        ? "A hung PyTorch rank is named, but nothing restarts. The job stays stuck."
-                                        : "It is reported if traffic or steps show it. Nothing restarts the job.",
-                                againstHangs())
-                        .of(Fault.HANG, Forecaster.after(1_000L * reportSeconds(limits))));
+                .orElseGet(() -> withoutLimit(limits));
+    }
+
+    /** Unless its ranks are watched, a hung server cannot be told from an idle one. */
+    private Forecast withoutLimit(Detection limits) {
+        if (setUp.isServer() && spec.groupReadiness() && !work.ranks()) {
+            return new Consequence(
+                            Outcome.UNNOTICED,
+                            "A hung engine goes unnoticed, and gets requests until its own probe fails.",
+                            againstHangs())
+                    .of(Fault.HANG, Forecaster.NEVER);
+        }
+        return new Consequence(
+                        Outcome.REPORT,
+                        work.ranks()
+                                ? "A hung PyTorch rank is named, but nothing restarts. The job stays stuck."
+                                : "It is reported if traffic or steps show it. Nothing restarts the job.",
+                        againstHangs())
+                .of(Fault.HANG, Forecaster.after(1_000L * reportSeconds(limits)));
     }
 
     /**
@@ -102,7 +114,7 @@ record HangForecaster(Forecaster job, GroupSpec spec, GroupSetUp setUp, Observed
         if (!spec.withHangSettings(spec.detection()).equals(spec.detection())) {
             return Suggestions.RESUME;
         }
-        // An idle server can look like a hung one, so a liveness probe is suggested instead of a limit on hangs.
+        // An idle server can look like a hung one, so a probe of its own is suggested instead of a limit on hangs.
         if (setUp.isServer() && spec.groupReadiness()) {
             return setUp.isSupervised() ? Suggestions.UNWRAP_SERVER : Suggestions.PROBE_SERVER;
         }

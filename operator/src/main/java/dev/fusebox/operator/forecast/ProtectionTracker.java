@@ -149,7 +149,8 @@ public final class ProtectionTracker {
         return Stream.of(Weakness.values())
                 .filter(weakness -> switch (weakness) {
                     case PARTLY_WRAPPED -> known.wrapping() == GroupSetUp.Wrapping.SOME;
-                    case REPLACES_WITHOUT_WRAPPER -> replace && known.wrapping() == GroupSetUp.Wrapping.NONE;
+                    case REPLACES_WITHOUT_WRAPPER ->
+                        replace && known.wrapping() == GroupSetUp.Wrapping.NONE && !known.isReplaceable(spec);
                     case REPLACES_WITHOUT_CONTROLLER ->
                         replace && !known.weakest().owner().present();
                     case NO_RESTART_RULE ->

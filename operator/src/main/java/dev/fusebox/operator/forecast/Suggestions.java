@@ -29,7 +29,7 @@ final class Suggestions {
     static final String ADD_CONTROLLER = "Run the pods as a Job or StatefulSet.";
     static final String ALLOW_EVICTIONS = "Let the workload ignore evicted pods, or raise its limit on failures.";
     static final String SELECT_POOL = "Select a pool of nodes instead of one node.";
-    static final String PROBE_SERVER = "Keep the server's own timeout or liveness probe, which ends a hang.";
+    static final String PROBE_SERVER = "Give the server a readiness probe that generates a token, unless it has one.";
     static final String UNWRAP_SERVER = "Run the server without fusebox-run, and with a liveness probe.";
 
     private Suggestions() {}
@@ -38,8 +38,8 @@ final class Suggestions {
      * Returns how to get every command wrapped, which means run under the supervisor {@code fusebox-run} that restarts
      * it. There is no suggestion for a kind of workload whose commands Fusebox never restarts. Nor is there one for an
      * unwrapped server whose pods are ready only while the whole group is, which is better left to its own liveness
-     * probe. When the group sets {@code remediation.replace}, such a server does get the suggestion, because that
-     * setting needs wrapped commands.
+     * probe. Such a server does get the suggestion if the group sets {@code remediation.replace}, and that would
+     * otherwise not apply.
      */
     static String wrap(GroupSpec spec, GroupSetUp setUp) {
         CommandFact command = setUp.weakest().command();
@@ -58,7 +58,7 @@ final class Suggestions {
         return setUp.isServer()
                         && spec.groupReadiness()
                         && !setUp.isSupervised()
-                        && !spec.remediation().replace()
+                        && (!spec.remediation().replace() || setUp.isReplaceable(spec))
                 ? ""
                 : "Wrap the command of each pod template with the label fusebox.dev/run.";
     }
@@ -90,7 +90,7 @@ final class Suggestions {
      */
     static String replace(GroupSpec spec, GroupSetUp setUp, Optional<Reason> obstacle) {
         RemediationPolicy policy = spec.remediation();
-        if (!setUp.isSupervised()) {
+        if (!setUp.isReplaceable(spec)) {
             return wrap(spec, setUp);
         }
         if (!policy.replace()) {

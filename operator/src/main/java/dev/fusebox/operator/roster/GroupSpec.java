@@ -147,19 +147,25 @@ public record GroupSpec(
         return true;
     }
 
+    /** Returns whether the group has the readiness of the profile serving, which marks its pods as servers. */
+    public boolean isServing() {
+        return groupReadiness && readinessByConnections;
+    }
+
     /**
      * Returns whether the pod runs a server without {@code fusebox-run}, and its controller answers its loss with new
      * pods for the whole replica. Such a pod can be replaced without a fence: all old pods go, and a server writes no
      * checkpoint. The workload's rules are known only for a live pod, so any other counts by its owner alone.
      */
     public boolean hasUnwrappedServerIn(PodFact pod) {
-        return mayHaveUnwrappedServerIn(pod) && (!pod.live() || pod.command().rules().recreatesAllPods());
+        return mayHaveUnwrappedServerIn(pod)
+                && (!pod.live() || pod.command().rules().recreatesAllPods());
     }
 
     /** Returns the same as far as the pod's object shows it, for a pod that was read without its workload. */
     public boolean mayHaveUnwrappedServerIn(PodFact pod) {
         CommandFact command = pod.command();
-        return groupReadiness && pod.owner().isLeaderWorkerSet() && !command.supervised() && !command.aside();
+        return isServing() && pod.owner().isLeaderWorkerSet() && !command.supervised() && !command.aside();
     }
 
     /** Returns whether the fate or the repair of a pod needs the restart rule on the agent's container. */

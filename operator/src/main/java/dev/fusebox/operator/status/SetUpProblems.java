@@ -177,7 +177,7 @@ final class SetUpProblems {
             case REPLACES_WITHOUT_WRAPPER ->
                 Problem.error(
                         ProblemReason.PODS_NOT_REPLACEABLE,
-                        "The group asks for lost pods to be replaced, which needs commands under fusebox-run.",
+                        "The group asks for lost pods to be replaced, which needs commands under fusebox-run, or a server whose LeaderWorkerSet recreates all pods.",
                         "Wrap the command of each pod template with the label fusebox.dev/run.");
             case REPLACES_WITHOUT_CONTROLLER ->
                 Problem.error(

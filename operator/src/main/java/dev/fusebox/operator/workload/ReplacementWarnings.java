@@ -24,7 +24,7 @@ record ReplacementWarnings(Workload workload, List<WorkloadPod> members, Workloa
                 .map(WorkloadEvents::unattendedNotApplied)
                 .ifPresent(warnings::add);
         if (profile.asksForReplacements()) {
-            whyNoNewPod()
+            whyNoNewPod(profile)
                     .or(this::whySameNode)
                     .map(WorkloadEvents::podsNotReplaceable)
                     .ifPresent(warnings::add);
@@ -48,12 +48,12 @@ record ReplacementWarnings(Workload workload, List<WorkloadPod> members, Workloa
         return Stream.concat(limit.stream(), node.stream());
     }
 
-    private Optional<String> whyNoNewPod() {
+    private Optional<String> whyNoNewPod(Profile profile) {
         if (adapter.isWatchedOnly()) {
             return Optional.of(
                     "Fusebox only watches this kind, and replaces none of its pods. Use the profile training.");
         }
-        boolean isServer = workload.wantsReadiness() && workload.isRecreatedWithoutWrapper(adapter);
+        boolean isServer = profile.isForServers() && profile.readiness() && workload.isRecreatedWithoutWrapper(adapter);
         if (!isServer && !members.stream().allMatch(WorkloadPod::supervised)) {
             return Optional.of(
                     "Fusebox replaces only pods whose command runs under fusebox-run, or servers whose LeaderWorkerSet recreates all pods. Unless a script of the image calls fusebox-run, label each pod template fusebox.dev/run, and check the group's condition MembersInjected.");

@@ -70,11 +70,6 @@ class ForecasterTest {
         assertThat(job.forecast(LOST_NODE).noticed()).isEqualTo("within 1 s");
         assertThat(job.forecast(LOST_NODE).improve()).contains("replace: true");
         assertThat(job.forecast(HANG).improve()).isEqualTo(Suggestions.UNWRAP_SERVER);
-
-        job.allPods(pod -> pod.command(CommandFact.PLAIN));
-        assertThat(job.forecast(LOST_NODE).follows()).contains("leave their Service");
-        assertThat(job.forecast(LOST_NODE).improve()).isEmpty();
-        assertThat(job.forecast(HANG).improve()).isEqualTo(Suggestions.PROBE_SERVER);
     }
 
     @Test

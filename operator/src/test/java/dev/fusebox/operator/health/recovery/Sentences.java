@@ -98,7 +98,7 @@ final class Sentences {
             workload.recreatesAllPods = true;
             workload.wrapsCommands = false;
             job.pods.values().forEach(pod -> pod.supervised = false);
-            job.spec.groupReadiness(true);
+            job.spec.readinessByConnections();
         });
         on("the workload replaces single pods", words -> workload.recreatesAllPods = false);
         on("the group does not decide about readiness", words -> job.spec.groupReadiness(false));
