@@ -28,8 +28,12 @@ final class StuckPods {
     private static final long OVERDUE_SECONDS = 300;
 
     /** The obstacles to a forced deletion that end without a person, and so are no reason for a warning. */
-    private static final Set<Reason> DELAYS =
-            Set.of(Reason.WITHIN_FENCE_TIME, Reason.WITHIN_PATIENCE, Reason.TOO_SOON, Reason.WARMING_UP);
+    private static final Set<Reason> DELAYS = Set.of(
+            Reason.WITHIN_FENCE_TIME,
+            Reason.WITHIN_PATIENCE,
+            Reason.NODE_STILL_READY,
+            Reason.TOO_SOON,
+            Reason.WARMING_UP);
 
     private StuckPods() {}
 

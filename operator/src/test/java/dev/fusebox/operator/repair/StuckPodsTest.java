@@ -41,6 +41,8 @@ class StuckPodsTest {
     void podWhoseForcedDeletionIsComingStallsTheGroupOnlyOnceItIsOverdue() {
         assertThat(stall("JobSet", Lease.EXPIRED, 359, forced("u", Optional.of(Reason.WITHIN_FENCE_TIME))))
                 .isEmpty();
+        assertThat(stall("LeaderWorkerSet", Lease.EXPIRED, 35, forced("u", Optional.of(Reason.NODE_STILL_READY))))
+                .isEmpty();
         assertThat(stall("JobSet", Lease.EXPIRED, 359, forced("u", Optional.empty())))
                 .isEmpty();
         assertThat(stall("JobSet", Lease.EXPIRED, 360, forced("u", Optional.empty())))
