@@ -42,7 +42,7 @@ class ArchitectureTest {
     /** The methods that only read, in the types of health that have state. */
     private static final Pattern QUERIES =
             Pattern.compile("AgentStates[.](applicationHealthy|burn|connection|epochOf|isAttached|supervisors)"
-                    + "|ClusterFacts[.](leases|node|nodeState|nodes|pod|podsOn)|NodeLeaseTracker[.]freshness");
+                    + "|ClusterFacts[.](leases|node|nodeState|nodes|pod|podsIn|podsOn)|NodeLeaseTracker[.]freshness");
 
     @ArchTest
     static final ArchRule PACKAGES_HAVE_NO_CYCLES =
