@@ -1,13 +1,9 @@
 package dev.fusebox.world.cluster;
 
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /** Measures, from the world alone, the time that a job under Fusebox may lose against its twin. */
 public final class Excuses {
@@ -18,15 +14,13 @@ public final class Excuses {
     private final UnattendedJob job;
     private final Program program;
     private final Map<Kind, Integer> seconds = new EnumMap<>(Kind.class);
-    private final Set<Kind> lasting = EnumSet.noneOf(Kind.class);
     private final Map<SimPod, Integer> silentSeconds = new HashMap<>();
+    private boolean allSilent;
     private double sampledAt;
 
-    /** The four excuses. */
+    /** The two excuses. A fault of an agent or the operator has none. */
     public enum Kind {
-        NO_OPERATOR,
         FENCE,
-        AGENT_FAULT,
         SILENT_PAUSE
     }
 
@@ -39,9 +33,9 @@ public final class Excuses {
         world.everySecond(this::sample);
     }
 
-    /** Allows one restart for a fault of that length. */
-    public void allowRestart(Kind kind, int faultSeconds) {
-        seconds.merge(kind, faultSeconds + job.job.settings.graceSeconds() + program.startSeconds, Integer::sum);
+    /** Allows one restart for a healthy pause without a sign of life. */
+    public void onSilentPause() {
+        seconds.merge(Kind.SILENT_PAUSE, job.job.settings.graceSeconds() + program.startSeconds, Integer::sum);
     }
 
     private void sample() {
@@ -50,32 +44,25 @@ public final class Excuses {
         if (job.workload.hasFailed()) {
             return;
         }
-        lasting.clear();
+        allSilent = false;
         if (program.steadySeconds() > 0) {
             return;
         }
-        List<SimPod> pods = job.group.pods();
-        boolean blocked = pods.stream().anyMatch(pod -> pod.operatorBlocked && pod.isReachable());
-        boolean stranded = blocked && !job.group.allowsActions();
-        boolean changesLeader =
-                world.operators.leader().isEmpty() && !world.operators.running().isEmpty();
-        if (changesLeader || !world.api.isUp() || stranded) {
-            lasting.add(Kind.NO_OPERATOR);
-        }
-        if (job.job.referee.wentSilentAsAWhole()) {
-            lasting.add(Kind.FENCE);
-        }
+        allSilent = job.job.referee.wentSilentAsAWhole()
+                && job.group.pods().stream()
+                        .noneMatch(pod -> pod.hasStarted() && !pod.reachesOperator() && !pod.isCutOffOrFrozen());
         long fenced = world.pods.stream()
                 .filter(pod ->
                         job.job.command(pod, job.job.referee.latestEpoch()).isPresent()
                                 && !pod.reachesOperator()
+                                && pod.isCutOffOrFrozen()
                                 && (pod.agent().isPresent() || !pod.node.reachesApi()))
                 .filter(pod ->
                         silentSeconds.merge(pod, 1, Integer::sum) <= FENCE_SECONDS + job.job.settings.graceSeconds())
                 .count();
-        Stream.concat(lasting.stream(), Stream.of(Kind.FENCE).filter(any -> fenced > 0))
-                .limit(1)
-                .forEach(kind -> seconds.merge(kind, elapsed, Integer::sum));
+        if (allSilent || fenced > 0) {
+            seconds.merge(Kind.FENCE, elapsed, Integer::sum);
+        }
     }
 
     public Map<Kind, Integer> seconds() {
@@ -84,8 +71,7 @@ public final class Excuses {
 
     /** Returns the excuse that has held for minutes, and has no end of its own. */
     public Optional<Kind> lasting() {
-        return lasting.stream()
-                .filter(kind -> seconds.getOrDefault(kind, 0) >= Program.TIMEOUT_SECONDS / 2)
-                .findFirst();
+        return Optional.of(Kind.FENCE)
+                .filter(kind -> allSilent && seconds.getOrDefault(kind, 0) >= Program.TIMEOUT_SECONDS / 2);
     }
 }

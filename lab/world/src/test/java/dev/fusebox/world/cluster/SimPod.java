@@ -209,6 +209,11 @@ public final class SimPod {
         return agentRuns() && !peersBlocked && splits.isEmpty() && !node.isCutOff();
     }
 
+    /** Returns whether a fault has hit the whole pod or its node, and not just its agent. */
+    boolean isCutOffOrFrozen() {
+        return frozen || peersBlocked || !splits.isEmpty() || !node.reachesApi();
+    }
+
     /** Returns whether the pod lives, and nothing has happened to its agent or its network. */
     boolean isUntouched() {
         return isLive() && !terminating && isReachable();

@@ -4,6 +4,7 @@ import dev.fusebox.world.cluster.SimOwner;
 import dev.fusebox.world.cluster.UnattendedJob;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 
 /** All that both sides of a seed share. Pod i begins on node i. */
@@ -43,7 +44,7 @@ record Plot(int seed, Manifest manifest, int pods, Cluster cluster, Code code, L
         SplittableRandom random = new SplittableRandom(~seed);
         Manifest manifest = pick(random, List.of(Manifest.values()));
         int pods = pick(random, List.of(2, 2, 2, 3, 3, 4));
-        List<TwinFault> faults = List.of(TwinFault.values());
+        List<TwinFault> faults = TwinFault.DRAWN;
         List<Event> events = new ArrayList<>();
         TwinFault first = faults.get(seed % faults.size());
         events.add(new Event(first, random.nextInt(pods), 0, length(random, first)));
@@ -70,6 +71,31 @@ record Plot(int seed, Manifest manifest, int pods, Cluster cluster, Code code, L
                         random.nextBoolean(),
                         random.nextBoolean()),
                 events);
+    }
+
+    /**
+     * Returns the seed's plot if it has a fault of an agent or the operator. An agent's fault may then hit all pods, or
+     * return.
+     */
+    static Optional<Plot> withFaultOfFusebox(int seed) {
+        Plot plot = draw(seed);
+        SplittableRandom random = new SplittableRandom(seed).split();
+        List<Event> events =
+                plot.events.stream().map(event -> widen(random, event)).toList();
+        return Optional.of(new Plot(seed, plot.manifest, plot.pods, plot.cluster, plot.code, events))
+                .filter(any -> events.stream().anyMatch(event -> event.fault.isOfFusebox()));
+    }
+
+    private static Event widen(SplittableRandom random, Event event) {
+        if (event.fault == TwinFault.AGENT_STOPPED && random.nextBoolean()) {
+            return new Event(TwinFault.ALL_AGENTS_STOPPED, event.index, event.at, random.nextInt(2, 16));
+        }
+        if (event.fault == TwinFault.AGENT_KILLED) {
+            TwinFault fault = pick(
+                    random, List.of(event.fault, TwinFault.AGENT_KILLED_THRICE, TwinFault.ALL_AGENTS_KILLED_THRICE));
+            return new Event(fault, event.index, event.at, event.seconds);
+        }
+        return event;
     }
 
     private static Cluster cluster(SplittableRandom random, SimOwner owner, int pods) {

@@ -147,10 +147,6 @@ final class Side implements AutoCloseable {
         }
     }
 
-    void allowRestart(Excuses.Kind kind, int faultSeconds) {
-        excuses.ifPresent(ours -> ours.allowRestart(kind, faultSeconds));
-    }
-
     /** Runs until the job has ended, or the condition holds while it does not work. */
     Fate runUntil(BooleanSupplier over) {
         while (fate() == Fate.OPEN

@@ -6,13 +6,13 @@ import dev.fusebox.world.cluster.NodeDefect;
 import dev.fusebox.world.cluster.SimNode;
 import dev.fusebox.world.cluster.SimPod;
 import dev.fusebox.world.cluster.World;
-import dev.fusebox.world.fault.AgentKilled;
 import dev.fusebox.world.fault.AgentStopped;
 import dev.fusebox.world.fault.PodFrozen;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The faults of a twin seed, by what they belong to. */
 enum TwinFault {
@@ -25,6 +25,9 @@ enum TwinFault {
     SILENT_PAUSE,
     AGENT_STOPPED,
     AGENT_KILLED,
+    ALL_AGENTS_STOPPED,
+    AGENT_KILLED_THRICE,
+    ALL_AGENTS_KILLED_THRICE,
     // A pod
     DEAD_MOUNT,
     POD_FROZEN,
@@ -65,12 +68,36 @@ enum TwinFault {
     OPERATORS_DOWN,
     API_SERVER_DOWN;
 
+    /** The faults that every plot draws from. Only {@link Plot#withFaultOfFusebox} adds the others. */
+    static final List<TwinFault> DRAWN = Stream.of(values())
+            .filter(fault -> fault.compareTo(ALL_AGENTS_STOPPED) < 0 || fault.compareTo(ALL_AGENTS_KILLED_THRICE) > 0)
+            .toList();
+
+    /** Returns whether the fault hits only agents or the operator, so that the twin does not have it. */
+    boolean isOfFusebox() {
+        return switch (this) {
+            case AGENT_STOPPED,
+                    AGENT_KILLED,
+                    ALL_AGENTS_STOPPED,
+                    AGENT_KILLED_THRICE,
+                    ALL_AGENTS_KILLED_THRICE,
+                    OPERATOR_LOST,
+                    NODE_WITHOUT_OPERATOR,
+                    LEADER_LOST,
+                    OPERATORS_DOWN -> true;
+            default -> false;
+        };
+    }
+
     boolean passes() {
         return switch (this) {
             case UNRELATED_CRASHES,
                     SILENT_PAUSE,
                     AGENT_STOPPED,
                     AGENT_KILLED,
+                    ALL_AGENTS_STOPPED,
+                    AGENT_KILLED_THRICE,
+                    ALL_AGENTS_KILLED_THRICE,
                     POD_FROZEN_BRIEFLY,
                     NODE_CUT_OFF_BRIEFLY,
                     NODE_REBOOTED,
@@ -128,12 +155,14 @@ enum TwinFault {
             case HANG -> side.program.pause(Integer.MAX_VALUE);
             case SILENT_PAUSE -> {
                 side.program.pause(seconds);
-                side.allowRestart(Excuses.Kind.SILENT_PAUSE, 0);
+                side.excuses.ifPresent(Excuses::onSilentPause);
             }
-            default -> {
-                (this == AGENT_STOPPED ? new AgentStopped() : new AgentKilled()).inject(side.world, pod, seconds);
-                side.allowRestart(Excuses.Kind.AGENT_FAULT, seconds);
-            }
+            case AGENT_STOPPED -> new AgentStopped().inject(side.world, pod, seconds);
+            case ALL_AGENTS_STOPPED ->
+                pod.group.pods().forEach(each -> new AgentStopped().inject(side.world, each, seconds));
+            case AGENT_KILLED -> AgentDeaths.once(pod);
+            case AGENT_KILLED_THRICE -> AgentDeaths.thrice(side.world, pod, seconds);
+            default -> pod.group.pods().forEach(each -> AgentDeaths.thrice(side.world, each, seconds));
         }
     }
 
@@ -150,10 +179,7 @@ enum TwinFault {
                 world.split(pod.group.pods().stream()
                         .filter(other -> other.index() % 2 == pod.index() % 2)
                         .toList());
-            case OPERATOR_LOST -> {
-                pod.operatorBlocked = true;
-                side.allowRestart(Excuses.Kind.AGENT_FAULT, 0);
-            }
+            case OPERATOR_LOST -> pod.operatorBlocked = true;
             case UNKILLABLE -> side.program.crashAndStay(pod);
             case EVICTED -> pod.evict();
             case PREEMPTED -> {
@@ -189,10 +215,7 @@ enum TwinFault {
                 node.setUnschedulable(true);
                 node.pods().forEach(pod -> side.program.crash(pod, Crash.EXCEPTION));
             }
-            case NODE_WITHOUT_OPERATOR -> {
-                forAllPodsOn(side, node, pod -> pod.operatorBlocked = true);
-                side.allowRestart(Excuses.Kind.AGENT_FAULT, 0);
-            }
+            case NODE_WITHOUT_OPERATOR -> forAllPodsOn(side, node, pod -> pod.operatorBlocked = true);
             case NODE_WITHOUT_POD_NETWORK -> forAllPodsOn(side, node, pod -> cutOff(world, pod));
             case FLAKY_GPU -> {
                 node.defects.add(NodeDefect.GPU_RAISES);

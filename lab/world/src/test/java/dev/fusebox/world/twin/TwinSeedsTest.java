@@ -54,7 +54,7 @@ class TwinSeedsTest {
                 .map(ends -> IntStream.rangeClosed(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1])))
                 .orElseGet(() -> IntStream.concat(
                         IntStream.concat(
-                                IntStream.range(0, TwinFault.values().length),
+                                IntStream.range(0, TwinFault.DRAWN.size()),
                                 RARE_CASES.stream().mapToInt(Integer::intValue)),
                         marks.keySet().stream().mapToInt(Integer::intValue)))
                 .distinct()
