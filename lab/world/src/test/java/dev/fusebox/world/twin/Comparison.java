@@ -15,6 +15,7 @@ import java.util.function.Consumer;
  * How a job under Fusebox has fared against its twin. lab/world/README.md defines the verdicts.
  *
  * @param laterSeconds how much more time it has lost than the twin, if both have completed
+ * @param lostSeconds what it has lost until its run ended, complete or not
  * @param excuse what Fusebox has lost that time to, if it is worse and that is known
  * @param actions what the operator has done
  * @param violations what the other referees have found
@@ -23,6 +24,8 @@ record Comparison(
         Plot plot,
         Verdict verdict,
         OptionalInt laterSeconds,
+        int lostSeconds,
+        int twinsLostSeconds,
         Optional<Excuses.Kind> excuse,
         List<String> actions,
         List<String> violations) {
@@ -60,11 +63,12 @@ record Comparison(
             Comparison result =
                     switch (twin.runUntil(() -> twin.now() > HOUR + LADDER_STEPS * attemptSeconds(plot))) {
                         case COMPLETED -> againstCompleted(plot, ours, twin);
-                        case FAILED -> againstFailed(plot, ours);
+                        case FAILED -> againstFailed(plot, ours, twin);
                         case OPEN ->
                             withoutRival(
                                     plot,
                                     ours,
+                                    twin,
                                     ours.runUntil(() -> ours.now()
                                             > plot.calmAt() + Program.TIMEOUT_SECONDS + ladderSeconds(plot)));
                     };
@@ -78,13 +82,14 @@ record Comparison(
         Excuses excuses = ours.excuses.orElseThrow();
         Side.Fate fate = ours.runUntil(() -> ours.now() > twin.now() + ladderSeconds(plot) + HOUR);
         if (fate != Side.Fate.COMPLETED) {
-            return of(plot, ours, Verdict.NEVER_COMPLETES, OptionalInt.empty(), excuses.lasting());
+            return of(plot, ours, twin, Verdict.NEVER_COMPLETES, OptionalInt.empty(), excuses.lasting());
         }
         int later = ours.lostSeconds() - twin.lostSeconds();
         if (later <= SLACK_SECONDS) {
             return of(
                     plot,
                     ours,
+                    twin,
                     later < -SLACK_SECONDS ? Verdict.BETTER : Verdict.ALIKE,
                     OptionalInt.of(later),
                     Optional.empty());
@@ -94,6 +99,7 @@ record Comparison(
         return of(
                 plot,
                 ours,
+                twin,
                 Verdict.LATER,
                 OptionalInt.of(later),
                 excuses.seconds().entrySet().stream()
@@ -106,7 +112,7 @@ record Comparison(
      * Each start that the counts allow is an attempt, and so is each hand-over, which spends a retry. A job that saves
      * work between its failures never completes, but it does not hold its nodes for nothing.
      */
-    private static Comparison againstFailed(Plot plot, Side ours) {
+    private static Comparison againstFailed(Plot plot, Side ours, Side twin) {
         FailurePolicy policy = plot.manifest().policy;
         UnattendedJob job = ours.job.orElseThrow();
         int attempts = plot.events().size() * COUNTED_ATTEMPTS + policy.backoffLimit() + policy.maxRestarts();
@@ -124,27 +130,31 @@ record Comparison(
                 ? of(
                         plot,
                         ours,
+                        twin,
                         Verdict.HOLDS_NODES,
                         OptionalInt.empty(),
                         ours.excuses.orElseThrow().lasting())
-                : withoutRival(plot, ours, fate);
+                : withoutRival(plot, ours, twin, fate);
     }
 
-    private static Comparison withoutRival(Plot plot, Side ours, Side.Fate fate) {
+    private static Comparison withoutRival(Plot plot, Side ours, Side twin, Side.Fate fate) {
         return of(
                 plot,
                 ours,
+                twin,
                 fate == Side.Fate.COMPLETED ? Verdict.BETTER : Verdict.NEITHER_COMPLETES,
                 OptionalInt.empty(),
                 Optional.empty());
     }
 
     private static Comparison of(
-            Plot plot, Side ours, Verdict verdict, OptionalInt later, Optional<Excuses.Kind> excuse) {
+            Plot plot, Side ours, Side twin, Verdict verdict, OptionalInt later, Optional<Excuses.Kind> excuse) {
         return new Comparison(
                 plot,
                 verdict,
                 later,
+                ours.lostSeconds(),
+                twin.lostSeconds(),
                 excuse,
                 ours.world.referee.actions(),
                 ours.job.orElseThrow().violations());
@@ -169,7 +179,8 @@ record Comparison(
     @Override
     public String toString() {
         return verdict + excuse.map(kind -> ", excused by " + kind).orElse("")
-                + (laterSeconds.isPresent() ? " %+d s".formatted(laterSeconds.getAsInt()) : "") + ", " + plot
+                + (laterSeconds.isPresent() ? " %+d s".formatted(laterSeconds.getAsInt()) : "")
+                + " (lost %d s against %d s), ".formatted(lostSeconds, twinsLostSeconds) + plot
                 + (violations.isEmpty() ? "" : " " + violations);
     }
 }
