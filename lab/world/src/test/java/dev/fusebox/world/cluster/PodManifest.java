@@ -10,6 +10,8 @@ import java.util.OptionalInt;
  * @param index its place in an {@link IndexedWorkload}
  */
 record PodManifest(SimGroup group, int host, OptionalInt index) {
+    static final String UNSCHEDULABLE = ",'conditions':[{'type':'PodScheduled','status':'False','reason':'Unschedulable'}]";
+
     String uid() {
         return "m" + host;
     }
@@ -19,11 +21,14 @@ record PodManifest(SimGroup group, int host, OptionalInt index) {
     }
 
     String path() {
-        return "/api/v1/namespaces/" + group.name + "/pods/" + name();
+        return "/api/v1/namespaces/" + group.namespace + "/pods/" + name();
     }
 
     /** Returns the Pod on that node. Without a node's name, the scheduler has found no room for it. */
     String json(String node) {
+        if (group.server.isPresent()) {
+            return ServerObjects.pod(group.server.get(), this, node);
+        }
         String containers = group.job
                 .map(job -> "'containers':[{'name':'app','command':['/fusebox/bin/fusebox-run',"
                         + (job.labelled ? "'--torchrun'," : "") + "'--','train']"
@@ -42,7 +47,6 @@ record PodManifest(SimGroup group, int host, OptionalInt index) {
         if (hasLocalVolume()) {
             containers += ",'volumes':[{'name':'data','persistentVolumeClaim':{'claimName':'" + volume() + "'}}]";
         }
-        String unschedulable = ",'conditions':[{'type':'PodScheduled','status':'False','reason':'Unschedulable'}]";
         return """
                 {'metadata':{'name':'%9$s','uid':'%1$s','namespace':'%2$s','labels':{'app':'%2$s'%6$s},
                   'creationTimestamp':'%12$s','finalizers':[%8$s],'ownerReferences':
@@ -65,7 +69,7 @@ record PodManifest(SimGroup group, int host, OptionalInt index) {
                         group.owner.kind,
                         group.owner.finalizers(),
                         name(),
-                        node.isEmpty() ? unschedulable : "",
+                        node.isEmpty() ? UNSCHEDULABLE : "",
                         group.owner.apiVersion(),
                         group.world.wall().truncatedTo(ChronoUnit.SECONDS));
     }

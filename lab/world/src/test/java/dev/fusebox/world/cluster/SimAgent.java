@@ -1,5 +1,6 @@
 package dev.fusebox.world.cluster;
 
+import dev.fusebox.agent.AgentsReadiness;
 import dev.fusebox.agent.PodAgentInfo;
 import dev.fusebox.agent.PodLifecycle;
 import dev.fusebox.agent.application.Caller;
@@ -155,6 +156,21 @@ public final class SimAgent implements Hosts.Agent, PeerLinks {
                         Optional.empty(),
                         Optional.empty(),
                         ranks.apply(process.nowNanos())))));
+    }
+
+    /** Hands over the application's connections to the members that the agent knows, as its sensor does. */
+    void sense(List<Sample.Connection> connections) {
+        receive(new Input.ApplicationSampled(new Sample(
+                process.nowNanos(),
+                connections.stream().filter(its -> knows(its.peer())).toList(),
+                Optional.empty(),
+                Optional.empty(),
+                lifecycle.application().ranks())));
+    }
+
+    /** Returns the answer to {@code /readyz}: empty, or why the pod is not ready. */
+    Optional<String> whyNotReady(long awaitGroupSeconds) {
+        return AgentsReadiness.of(lifecycle).whyNotReady(awaitGroupSeconds);
     }
 
     Runnable openLifeline() {

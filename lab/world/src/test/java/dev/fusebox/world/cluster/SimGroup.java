@@ -17,7 +17,10 @@ import java.util.OptionalInt;
 /** A FailureGroup in a namespace of its name, with the controller and the scheduler that provide its pods. */
 public final class SimGroup {
     public final String name;
-    public final String path;
+    final String namespace;
+
+    /** The path of the FailureGroup. The operator gives that of a server's replica a new name at times. */
+    public String path;
 
     /** The number of pods that the controller creates. Lowering it deletes none. */
     public int replicas;
@@ -36,6 +39,9 @@ public final class SimGroup {
     /** The job, if its pods run without Fusebox. */
     Optional<BareJob> bare = Optional.empty();
 
+    /** The server, if the pods are one of its replicas. */
+    Optional<ServerReplica> server = Optional.empty();
+
     /** Provides the pods instead of this class, if they have indexes. */
     Optional<IndexedWorkload> workload = Optional.empty();
 
@@ -52,7 +58,8 @@ public final class SimGroup {
         this.generation = generation;
         this.world = world;
         this.name = name;
-        this.path = path(name);
+        this.namespace = name;
+        this.path = path(name, name);
         this.replicas = replicas;
         world.api.model.watch(change -> {
             if (change.path().equals(path) && !deleted) {
@@ -68,8 +75,35 @@ public final class SimGroup {
         stopController = world.everySecond(this::replacePods);
     }
 
-    static String path(String name) {
-        return "/apis/fusebox.dev/v1alpha1/namespaces/" + name + "/failuregroups/" + name;
+    /** Creates a replica of a LeaderWorkerSet, whose FailureGroup the operator makes from the pods' label. */
+    SimGroup(World world, String namespace, String name, int size) {
+        this.world = world;
+        this.name = name;
+        this.namespace = namespace;
+        this.path = path(namespace, name);
+        this.replicas = size;
+        this.owner = SimOwner.LEADER_WORKER_SET;
+        String prefix = path + "-";
+        world.api.model.watch(change -> {
+            if (change.path().startsWith(prefix) && !change.after().isMissingNode()) {
+                path = change.path();
+                onChange(change.after());
+            }
+        });
+        stopController = world.everySecond(this::replacePods);
+    }
+
+    static String path(String namespace, String name) {
+        return "/apis/fusebox.dev/v1alpha1/namespaces/" + namespace + "/failuregroups/" + name;
+    }
+
+    /** Returns the name by which agents know the group. */
+    String key() {
+        return namespace + path.substring(path.lastIndexOf('/'));
+    }
+
+    boolean hasAgents() {
+        return bare.isEmpty() && server.map(replica -> replica.spec.hasAgents()).orElse(true);
     }
 
     private void create(String spec) {

@@ -111,6 +111,7 @@ public final class SimPod {
         this.application = group.job
                 .<Application>map(job -> new SupervisedApplication(world, this, job))
                 .or(() -> group.bare.map(job -> new BareApplication(world, this, job)))
+                .or(() -> group.server.map(replica -> new ServerApplication(world, this, replica)))
                 .orElseGet(() -> new PlainApplication(world, this));
         manifest.bindVolume(world.api, node);
         world.api.store(path, manifest.json(node.name));
@@ -203,6 +204,14 @@ public final class SimPod {
 
     boolean agentRuns() {
         return agent.filter(running -> running.process.runs()).isPresent();
+    }
+
+    boolean isFrozen() {
+        return frozen;
+    }
+
+    boolean applicationRuns() {
+        return application.runs();
     }
 
     boolean isReachable() {
@@ -381,7 +390,7 @@ public final class SimPod {
             }
             if (!started && !agentImageCrashes) {
                 started = true;
-                if (group.bare.isEmpty()) {
+                if (group.hasAgents()) {
                     startAgent();
                 }
                 application.start();
@@ -426,10 +435,11 @@ public final class SimPod {
                 + "'}],'containerStatuses':[{'name':'app','restartCount':" + restarts()
                 + (unhealthyDevice ? ",'allocatedResourcesStatus':[{'resources':[{'health':'Unhealthy'}]}]" : "")
                 + ",'state':" + (application.runs() ? "{'running':{}}" : ended) + "}]"
-                + (group.workload.isPresent() ? agentStatus() : "") + "}";
-        if (!status.equals(reportedStatus)) {
-            reportedStatus = status;
-            world.api.mergeStatus(path, status);
+                + (group.workload.isPresent() && group.server.map(any -> group.hasAgents()).orElse(true) ? agentStatus() : "") + "}";
+        String probed = group.server.map(replica -> replica.probes(this).addTo(status)).orElse(status);
+        if (!probed.equals(reportedStatus)) {
+            reportedStatus = probed;
+            world.api.mergeStatus(path, probed);
         }
     }
 
@@ -441,9 +451,9 @@ public final class SimPod {
                 + Math.max(0, agentContainerStarts - 1) + "," + state + "}]";
     }
 
-    /** Returns the folder for the agent's record of restarts, if it can restart in place. */
+    /** Returns the folder for the agent's record of restarts, or for a server's readiness rule. */
     Optional<Path> files() {
-        if (group.restartsInPlace && files.isEmpty()) {
+        if ((group.restartsInPlace || group.server.isPresent()) && files.isEmpty()) {
             try {
                 files = Optional.of(Files.createTempDirectory("fusebox-world"));
             } catch (IOException failure) {

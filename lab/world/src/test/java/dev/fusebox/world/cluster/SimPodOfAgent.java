@@ -22,7 +22,7 @@ record SimPodOfAgent(World world, SimPod pod) implements AgentPod {
 
     @Override
     public PodAgentInfo.Pod names() {
-        return new PodAgentInfo.Pod(pod.manifest.name(), pod.group.name, pod.node.name);
+        return new PodAgentInfo.Pod(pod.manifest.name(), pod.group.namespace, pod.node.name);
     }
 
     @Override
@@ -52,7 +52,8 @@ record SimPodOfAgent(World world, SimPod pod) implements AgentPod {
 
     @Override
     public CheckAttempt checks(SimProcess agent) {
-        return (kind, timeout, healthy) -> {};
+        return (kind, timeout, healthy) ->
+                pod.group.server.ifPresent(replica -> agent.after(0, () -> healthy.accept(replica.passesProbe(pod))));
     }
 
     @Override
@@ -106,7 +107,7 @@ record SimPodOfAgent(World world, SimPod pod) implements AgentPod {
     @Override
     public boolean reachesSupervisorOf(MemberId member) {
         return pod.group.workload.isPresent()
-                && pod.group.job.orElseThrow().commands.stream()
+                && pod.group.job.stream().flatMap(job -> job.commands.stream())
                         .anyMatch(command -> command.pod.name.equals(member.value()) && command.isUndisturbed());
     }
 }

@@ -83,7 +83,7 @@ final class SimSupervisor {
                 hadLeft = answer.get().leaving();
                 holdLifeline();
                 if (answer.get().any()) {
-                    group = pod.group.name + "/" + pod.group.name;
+                    group = pod.group.key();
                     meet();
                 } else {
                     report(State.WAITING, 0, job.labelled ? () -> followAdvice(again) : again);

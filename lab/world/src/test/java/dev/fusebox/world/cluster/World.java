@@ -117,7 +117,7 @@ public final class World implements AutoCloseable {
 
     /** Returns whether the network has no room for another pod with an agent. */
     public boolean isOutOfHosts() {
-        return usedHosts >= maxPods && groups.stream().anyMatch(group -> group.bare.isEmpty());
+        return usedHosts >= maxPods && groups.stream().anyMatch(SimGroup::hasAgents);
     }
 
     /** Returns the host of the pod with that number. Pods without an agent send nothing, and so may share one. */
