@@ -13,8 +13,12 @@ final class ServerProbes {
     private final AgentProbe settings;
     private final Result server = new Result(SERVER_THRESHOLD);
     private final Result agent;
+
+    /** Whether an attempt waits for its answer, and the agent that is to give it. */
+    private boolean waits;
+
     private Optional<SimAgent> asked = Optional.empty();
-    private int askedSeconds;
+    private int waitedSeconds;
     private boolean wasReady;
     private String changedAt;
     private String startedAt = "";
@@ -23,8 +27,8 @@ final class ServerProbes {
     private record AgentProbe(long awaitGroupSeconds, int periodSeconds, int timeoutSeconds, int threshold) {
         static AgentProbe under(ServerSpec.Labels labels) {
             return switch (labels) {
-                case SERVING -> new AgentProbe(10, 1, 2, 1);
-                case BOTH -> new AgentProbe(Long.MAX_VALUE, 1, 2, 1);
+                case SERVING -> new AgentProbe(10, 1, 60, 1);
+                case BOTH -> new AgentProbe(Long.MAX_VALUE, 1, 60, 1);
                 case REPAIRING, NONE -> new AgentProbe(0, 1, 60, 1);
             };
         }
@@ -69,20 +73,28 @@ final class ServerProbes {
         } else if (pod.index() > 0 || second % replica.spec.probeSeconds() == 0) {
             server.record(pod.index() > 0 || replica.passesProbe(pod));
         }
-        if (asked.isPresent()) {
-            if (++askedSeconds >= settings.timeoutSeconds || !asked.equals(pod.agent())) {
-                answer(Optional.of("the agent does not answer"));
-            }
-        } else if (replica.spec.hasAgents() && second % settings.periodSeconds == 0) {
-            pod.agent().ifPresentOrElse(this::ask, () -> answer(Optional.of("no agent listens")));
+        if (!waits && replica.spec.hasAgents() && second % settings.periodSeconds == 0) {
+            waits = true;
+            waitedSeconds = 0;
+        }
+        if (waits) {
+            probeAgent();
+        }
+    }
+
+    /** The agent's parent keeps the port open, so an attempt waits there until an agent runs. */
+    private void probeAgent() {
+        if (!pod.agentContainerRuns() || waitedSeconds++ >= settings.timeoutSeconds) {
+            answer(Optional.of("the agent does not answer"));
+        } else if (!asked.equals(pod.agent())) {
+            pod.agent().ifPresent(this::ask);
         }
     }
 
     private void ask(SimAgent running) {
         asked = Optional.of(running);
-        askedSeconds = 0;
         running.process.after(0, () -> {
-            if (asked.isPresent()) {
+            if (waits) {
                 answer(running.whyNotReady(settings.awaitGroupSeconds));
             }
         });
@@ -90,6 +102,7 @@ final class ServerProbes {
 
     private void answer(Optional<String> problem) {
         boolean before = agent.isReady();
+        waits = false;
         asked = Optional.empty();
         agent.record(problem.isEmpty());
         if (before != agent.isReady()) {

@@ -21,6 +21,9 @@ import java.util.stream.Stream;
 public final class ServerReplica {
     private static final int PATIENCE_SECONDS = 2;
 
+    /** The sensor leaves younger requests out, as in {@code run/cmd/sensor}. */
+    private static final double SENSED_REQUEST_SECONDS = 0.5;
+
     /** A request of the operator may be this much later than its evidence. */
     private static final int IN_FLIGHT_SECONDS = 5;
 
@@ -67,6 +70,7 @@ public final class ServerReplica {
         int grace = ServerSpec.GRACE_SECONDS;
         SimJob job = new SimJob(world, group, new JobSettings(spec.size(), grace, grace, false, false, true));
         job.labelled = true;
+        job.statesRanksUnder = Optional.of("serving");
         job.restarts = 3;
         job.agentWaitSeconds = 300;
         job.saveSeconds = OptionalDouble.of(ServerSpec.SHUTDOWN_SECONDS);
@@ -210,9 +214,16 @@ public final class ServerReplica {
                     .ifPresent(agent -> agent.sense(connections.stream()
                             .filter(connection -> connection.endsIn(pod))
                             .map(connection -> connection.seenIn(pod))
-                            .toList()));
+                            .toList(), requestAgeIn(pod)));
             probes(pod).probe(second);
         });
+    }
+
+    private Optional<Double> requestAgeIn(SimPod pod) {
+        return requests.reversed().stream()
+                .map(at -> world.now() - at)
+                .filter(age -> pod.index() == 0 && age >= SENSED_REQUEST_SECONDS)
+                .findFirst();
     }
 
     boolean rests() {

@@ -1,6 +1,5 @@
 package dev.fusebox.world.cluster;
 
-import dev.fusebox.agent.AgentsReadiness;
 import dev.fusebox.agent.PodAgentInfo;
 import dev.fusebox.agent.PodLifecycle;
 import dev.fusebox.agent.application.Caller;
@@ -158,8 +157,14 @@ public final class SimAgent implements Hosts.Agent, PeerLinks {
                         ranks.apply(process.nowNanos())))));
     }
 
-    /** Hands over the application's connections to the members that the agent knows, as its sensor does. */
-    void sense(List<Sample.Connection> connections) {
+    /**
+     * Hands over the application's connections to the members that the agent knows, as its sensor does. The age of a
+     * client's latest request is read only if the agent has asked for it.
+     */
+    void sense(List<Sample.Connection> connections, Optional<Double> requestAgeSeconds) {
+        requestAgeSeconds
+                .filter(any -> lifecycle.readiness().needsClients())
+                .ifPresent(age -> lifecycle.readiness().clientSent(process.nowNanos() - World.nanos(age)));
         receive(new Input.ApplicationSampled(new Sample(
                 process.nowNanos(),
                 connections.stream().filter(its -> knows(its.peer())).toList(),
@@ -170,7 +175,7 @@ public final class SimAgent implements Hosts.Agent, PeerLinks {
 
     /** Returns the answer to {@code /readyz}: empty, or why the pod is not ready. */
     Optional<String> whyNotReady(long awaitGroupSeconds) {
-        return AgentsReadiness.of(lifecycle).whyNotReady(awaitGroupSeconds);
+        return lifecycle.readiness().whyNotReady(awaitGroupSeconds);
     }
 
     Runnable openLifeline() {

@@ -210,6 +210,10 @@ public final class SimPod {
         return frozen;
     }
 
+    boolean agentContainerRuns() {
+        return agentContainerRuns;
+    }
+
     boolean applicationRuns() {
         return application.runs();
     }
