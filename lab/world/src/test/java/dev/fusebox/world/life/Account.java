@@ -4,6 +4,7 @@ import dev.fusebox.world.life.Fault.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /** What one rival has lost in a life. Times are seconds from its start, and the losses of two jobs are added up. */
@@ -25,8 +26,16 @@ final class Account {
     /** The time that one fault has cost one job, up to the next fault or a call for a person. */
     record Loss(Kind kind, int at, double seconds) {}
 
-    /** A call for a person, after a fault of that kind. */
-    record Call(Kind kind, int at, boolean jobFailed) {}
+    /** A call for a person, after a fault of that kind and time. */
+    record Call(Kind kind, int faultAt, int at, boolean jobFailed) {}
+
+    /** Returns the losses and calls after the faults that the condition picks by their kind and time. */
+    Account after(BiPredicate<Kind, Integer> picks) {
+        Account part = new Account();
+        losses.stream().filter(loss -> picks.test(loss.kind(), loss.at())).forEach(part.losses::add);
+        calls.stream().filter(call -> picks.test(call.kind(), call.faultAt())).forEach(part.calls::add);
+        return part;
+    }
 
     Stream<Loss> of(Kind kind) {
         return losses.stream().filter(loss -> loss.kind() == kind);

@@ -49,7 +49,11 @@ final class Bookkeeper {
     }
 
     void onCall(boolean jobFailed, int now) {
-        account.calls.add(new Account.Call(latest.map(Fault::kind).orElse(Kind.CRASH), now, jobFailed));
+        account.calls.add(new Account.Call(
+                latest.map(Fault::kind).orElse(Kind.CRASH),
+                latest.map(Fault::start).orElse(0),
+                now,
+                jobFailed));
         bookedSeconds += SimulatedJob.PERSON_SECONDS;
         workedAt = now + SimulatedJob.PERSON_SECONDS;
     }

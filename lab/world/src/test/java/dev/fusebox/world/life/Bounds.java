@@ -8,6 +8,7 @@ import java.util.List;
 /** What a job under Fusebox should reach in a life. lab/world/README.md lists the bounds. */
 final class Bounds {
     private static final int SLACK_SECONDS = 180;
+    private static final int OUTAGE_SLACK_SECONDS = 300;
     private static final int GROWTH_SECONDS = 60;
     private static final int BUG_SECONDS = 90 * 60;
     private static final double CLOSED_SHARE = 0.01;
@@ -33,16 +34,37 @@ final class Bounds {
                 new Bound("sound nodes stay open", ours.closedSeconds < CLOSED_SHARE * serverSeconds),
                 new Bound("sound nodes are not avoided", ours.avoidedSeconds < AVOIDED_SHARE * serverSeconds),
                 new Bound("a bug ends the job", ours.bugSeconds.orElse(Integer.MAX_VALUE) <= BUG_SECONDS)));
+        bounds.add(
+                new Bound("a fault without the operator costs what it does without Fusebox", keepsUpInOutages(lives)));
+        Account protectedPart = withOperator(Rival.FUSEBOX, lives);
+        Account ideal = withOperator(Rival.IDEAL, lives);
         for (Kind kind : Kind.values()) {
             int times = kind == Kind.HANG || kind == Kind.GPU_HANGS || kind == Kind.DEAD_LINK ? 2 : 1;
-            double allowed = lives.of(Rival.IDEAL).meanSeconds(kind) + times * (settings.loadSeconds() + SLACK_SECONDS);
-            bounds.add(new Bound("no call after " + kind.text(), ours.callsAfter(kind) == 0));
-            bounds.add(new Bound("cost of " + kind.text(), ours.meanSeconds(kind) <= allowed));
+            double allowed = ideal.meanSeconds(kind) + times * (settings.loadSeconds() + SLACK_SECONDS);
+            bounds.add(new Bound("no call after " + kind.text(), protectedPart.callsAfter(kind) == 0));
+            bounds.add(new Bound("cost of " + kind.text(), protectedPart.meanSeconds(kind) <= allowed));
         }
         for (Kind kind : STEADY_KINDS) {
             bounds.add(new Bound("last " + kind.text() + " costs what the first did", costStays(kind, lives)));
         }
         return bounds;
+    }
+
+    private static Account withOperator(Rival rival, Lives lives) {
+        return lives.of(rival).after((kind, at) -> !lives.meetsOutage(kind, at));
+    }
+
+    /** Compares each such fault, with its calls for a person. If it hit no job of the twin, the least of its kind counts. */
+    private static boolean keepsUpInOutages(Lives lives) {
+        Account ours = lives.of(Rival.FUSEBOX).after(lives::meetsOutage);
+        Account twin = lives.of(Rival.WITHOUT);
+        return ours.losses.stream()
+                .allMatch(loss -> loss.seconds() + personSeconds(ours, loss)
+                        <= twin.secondsFor(loss) + personSeconds(twin, loss) + OUTAGE_SLACK_SECONDS);
+    }
+
+    private static long personSeconds(Account account, Account.Loss loss) {
+        return account.after((kind, at) -> at == loss.at()).callsAfter(loss.kind()) * SimulatedJob.PERSON_SECONDS;
     }
 
     /**
@@ -51,7 +73,7 @@ final class Bounds {
      */
     private static boolean costStays(Kind kind, Lives lives) {
         Account ideal = lives.of(Rival.IDEAL);
-        double[] beyond = lives.of(Rival.FUSEBOX)
+        double[] beyond = withOperator(Rival.FUSEBOX, lives)
                 .of(kind)
                 .filter(loss -> loss.seconds() >= lives.settings().loadSeconds())
                 .sorted(Comparator.comparingInt(Account.Loss::at))

@@ -73,6 +73,7 @@ final class SimulatedJob {
                 : FailurePolicy.RECOMMENDED_JOB_SET;
         if (rival == Rival.FUSEBOX) {
             UnattendedJob ours = new UnattendedJob(world, namespace(number), shape, "unattended", policy, 0);
+            ours.job.statesRanksUnder = Optional.of("unattended");
             ours.run(program);
             ours.job.saveSeconds = OptionalDouble.of(1);
             world.referee.judgeOnlyNotices();
