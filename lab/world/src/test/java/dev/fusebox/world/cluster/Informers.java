@@ -128,7 +128,8 @@ final class Informers {
             if (change.before().isMissingNode()) {
                 readRules(object.path("metadata"));
                 world.groups.stream()
-                        .filter(group -> group.workload.isPresent() && group.server.isEmpty() && world.api.has(group.path))
+                        .filter(group ->
+                                group.workload.isPresent() && group.server.isEmpty() && world.api.has(group.path))
                         .forEach(group -> replica.submit(group.budgets()));
             }
         } else if (change.path().contains("/failuregroups/")) {
@@ -194,7 +195,8 @@ final class Informers {
             return;
         }
         FailureGroup copy = cached.get();
-        String path = SimGroup.path(copy.getMetadata().getNamespace(), copy.getMetadata().getName());
+        String path = SimGroup.path(
+                copy.getMetadata().getNamespace(), copy.getMetadata().getName());
         if (!replica.link.isOpen() || world.operators.groupsDelayed || writing.contains(key)) {
             enqueue(key, World.nanos(1));
         } else if (!sync.mustRead(copy)) {

@@ -10,7 +10,8 @@ import java.util.OptionalInt;
  * @param index its place in an {@link IndexedWorkload}
  */
 record PodManifest(SimGroup group, int host, OptionalInt index) {
-    static final String UNSCHEDULABLE = ",'conditions':[{'type':'PodScheduled','status':'False','reason':'Unschedulable'}]";
+    static final String UNSCHEDULABLE =
+            ",'conditions':[{'type':'PodScheduled','status':'False','reason':'Unschedulable'}]";
 
     String uid() {
         return "m" + host;

@@ -13,7 +13,10 @@ final class ReplicaWorkloads {
     static void start(World world, Replica replica, Informers informers) {
         GroupsByLabel.Environment environment = new GroupsByLabel.Environment(
                 true,
-                namespace -> new ProfileGate(world.grants.unattendedNamespaces().contains(namespace), () -> Optional.of(true), () -> Optional.of(true)),
+                namespace -> new ProfileGate(
+                        world.grants.unattendedNamespaces().contains(namespace),
+                        () -> Optional.of(true),
+                        () -> Optional.of(true)),
                 replica.link::sendBesideRepairs,
                 (namespace, subject, event) -> world.log("  event " + event.reason() + ": " + event.message()),
                 replica::submit,

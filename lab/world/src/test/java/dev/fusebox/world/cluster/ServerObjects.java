@@ -25,7 +25,8 @@ record ServerObjects(ApiServerModel model) implements ApiRequests {
                 {'metadata':{'name':'llm','namespace':'job','uid':'uid-llm'},
                  'spec':{'replicas':%d,'startupPolicy':'LeaderCreated',
                   'leaderWorkerTemplate':{'size':%d,'restartPolicy':'RecreateGroupOnPodRestart'}}}
-                """.formatted(ServerSpec.REPLICAS, spec.size()));
+                """.formatted(
+                        ServerSpec.REPLICAS, spec.size()));
         api.store("/apis/fusebox.dev/v1alpha1/namespaces/job/failuregroupprofiles/repairing", """
                 {'metadata':{'name':'repairing'},
                  'spec':{'extends':'serving','remediation':{'mode':'Enforce','replace':true}}}

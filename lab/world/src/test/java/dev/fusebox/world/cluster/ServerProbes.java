@@ -106,7 +106,8 @@ final class ServerProbes {
         asked = Optional.empty();
         agent.record(problem.isEmpty());
         if (before != agent.isReady()) {
-            world.log("the agent's probe of " + pod + problem.map(why -> " fails: " + why).orElse(" passes"));
+            world.log("the agent's probe of " + pod
+                    + problem.map(why -> " fails: " + why).orElse(" passes"));
         }
     }
 
@@ -124,7 +125,8 @@ final class ServerProbes {
         startedAt = !pod.applicationRuns() ? "" : startedAt.isEmpty() ? time() : startedAt;
         return status.replaceFirst(
                         "'Ready','status':'\\w+'",
-                        "'Ready','status':'" + (ready ? "True" : "False") + "','lastTransitionTime':'" + changedAt + "'")
+                        "'Ready','status':'" + (ready ? "True" : "False") + "','lastTransitionTime':'" + changedAt
+                                + "'")
                 .replace("'ready':true", "'ready':" + agent.isReady())
                 .replace("'app',", "'app','started':" + pod.applicationRuns() + ",'ready':" + serverIsReady + ",")
                 .replace(",'state':{'running':{}}}],", ",'state':{'running':{'startedAt':'" + startedAt + "'}}}],");

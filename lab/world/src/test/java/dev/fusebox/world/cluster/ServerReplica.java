@@ -4,13 +4,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.HashSet;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -189,7 +189,11 @@ public final class ServerReplica {
     /** Returns whether the Service sends requests to the leader, by what the API server shows. */
     boolean isEndpoint() {
         return workload.scheduled(0).filter(SimPod::isLive).stream()
-                .flatMap(pod -> world.api.model.stored(pod.path).at("/status/conditions").valueStream())
+                .flatMap(pod -> world.api
+                        .model
+                        .stored(pod.path)
+                        .at("/status/conditions")
+                        .valueStream())
                 .anyMatch(condition -> condition.path("type").asText().equals("Ready")
                         && condition.path("status").asText().equals("True"));
     }
@@ -211,10 +215,12 @@ public final class ServerReplica {
         podsOnLiveNodes().forEach(pod -> {
             pod.agent()
                     .filter(agent -> agent.process.runs())
-                    .ifPresent(agent -> agent.sense(connections.stream()
-                            .filter(connection -> connection.endsIn(pod))
-                            .map(connection -> connection.seenIn(pod))
-                            .toList(), requestAgeIn(pod)));
+                    .ifPresent(agent -> agent.sense(
+                            connections.stream()
+                                    .filter(connection -> connection.endsIn(pod))
+                                    .map(connection -> connection.seenIn(pod))
+                                    .toList(),
+                            requestAgeIn(pod)));
             probes(pod).probe(second);
         });
     }

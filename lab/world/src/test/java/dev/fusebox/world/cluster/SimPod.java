@@ -439,8 +439,13 @@ public final class SimPod {
                 + "'}],'containerStatuses':[{'name':'app','restartCount':" + restarts()
                 + (unhealthyDevice ? ",'allocatedResourcesStatus':[{'resources':[{'health':'Unhealthy'}]}]" : "")
                 + ",'state':" + (application.runs() ? "{'running':{}}" : ended) + "}]"
-                + (group.workload.isPresent() && group.server.map(any -> group.hasAgents()).orElse(true) ? agentStatus() : "") + "}";
-        String probed = group.server.map(replica -> replica.probes(this).addTo(status)).orElse(status);
+                + (group.workload.isPresent()
+                                && group.server.map(any -> group.hasAgents()).orElse(true)
+                        ? agentStatus()
+                        : "")
+                + "}";
+        String probed =
+                group.server.map(replica -> replica.probes(this).addTo(status)).orElse(status);
         if (!probed.equals(reportedStatus)) {
             reportedStatus = probed;
             world.api.mergeStatus(path, probed);

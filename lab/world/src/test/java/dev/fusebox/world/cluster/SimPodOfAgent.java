@@ -107,7 +107,8 @@ record SimPodOfAgent(World world, SimPod pod) implements AgentPod {
     @Override
     public boolean reachesSupervisorOf(MemberId member) {
         return pod.group.workload.isPresent()
-                && pod.group.job.stream().flatMap(job -> job.commands.stream())
+                && pod.group.job.stream()
+                        .flatMap(job -> job.commands.stream())
                         .anyMatch(command -> command.pod.name.equals(member.value()) && command.isUndisturbed());
     }
 }

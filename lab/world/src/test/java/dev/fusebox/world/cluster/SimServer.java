@@ -63,7 +63,8 @@ public final class SimServer {
                 replicas.stream().filter(ServerReplica::isEndpoint).toList();
         if (!ready.equals(endpoints)) {
             endpoints = ready;
-            world.log("the Service has the replicas " + ready.stream().map(replica -> replica.number).toList());
+            world.log("the Service has the replicas "
+                    + ready.stream().map(replica -> replica.number).toList());
         }
         if (endpoints.isEmpty()) {
             refusedRequests++;
@@ -78,7 +79,9 @@ public final class SimServer {
 
     public int failedRequests() {
         return (int) Math.round(refusedRequests
-                + replicas.stream().mapToDouble(replica -> replica.failedRequests).sum());
+                + replicas.stream()
+                        .mapToDouble(replica -> replica.failedRequests)
+                        .sum());
     }
 
     /** Returns the sum of the times in which a replica was out of the Service, or could not answer. */

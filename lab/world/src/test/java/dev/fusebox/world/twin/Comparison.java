@@ -178,9 +178,11 @@ record Comparison(
 
     @Override
     public String toString() {
-        return verdict + excuse.map(kind -> ", excused by " + kind).orElse("")
+        return verdict
+                + excuse.map(kind -> ", excused by " + kind).orElse("")
                 + (laterSeconds.isPresent() ? " %+d s".formatted(laterSeconds.getAsInt()) : "")
-                + " (lost %d s against %d s), ".formatted(lostSeconds, twinsLostSeconds) + plot
+                + " (lost %d s against %d s), ".formatted(lostSeconds, twinsLostSeconds)
+                + plot
                 + (violations.isEmpty() ? "" : " " + violations);
     }
 }

@@ -29,15 +29,10 @@ record ServerComparison(ServerPlot plot, Losses ours, Losses twin, List<String> 
 
     /** Runs both sides, and passes their timelines on. */
     static ServerComparison run(ServerPlot plot, Consumer<String> timelines) {
-        return run(plot, true, timelines);
-    }
-
-    /** Does the same, with or without skipping idle time. */
-    static ServerComparison run(ServerPlot plot, boolean skips, Consumer<String> timelines) {
         try (ServerSide twin = new ServerSide(plot, plot.spec().withoutFusebox());
                 ServerSide ours = new ServerSide(plot, plot.spec())) {
-            twin.run(skips);
-            ours.run(skips);
+            twin.run();
+            ours.run();
             ServerComparison result =
                     new ServerComparison(plot, Losses.of(ours), Losses.of(twin), ours.server.violations());
             timelines.accept(

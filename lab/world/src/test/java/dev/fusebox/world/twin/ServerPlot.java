@@ -30,7 +30,8 @@ record ServerPlot(int seed, ServerSpec spec, List<Event> events) {
                         case EACH_REPLICA -> " at each " + index;
                         case ALL_PODS -> " at all";
                     };
-            return fault + (fault.hitsOperator() ? "" : where) + " from " + at + (fault.lasts() ? " for " + seconds : "");
+            return fault + (fault.hitsOperator() ? "" : where) + " from " + at
+                    + (fault.lasts() ? " for " + seconds : "");
         }
     }
 
@@ -61,7 +62,8 @@ record ServerPlot(int seed, ServerSpec spec, List<Event> events) {
     }
 
     private static Event event(SplittableRandom random, ServerFault fault, ServerSpec spec) {
-        Reach reach = fault.isOfFusebox() && !fault.hitsOperator() ? pick(random, List.of(Reach.values())) : Reach.ONE_POD;
+        Reach reach =
+                fault.isOfFusebox() && !fault.hitsOperator() ? pick(random, List.of(Reach.values())) : Reach.ONE_POD;
         List<Integer> limits =
                 switch (fault) {
                     case AGENT_STOPPED ->

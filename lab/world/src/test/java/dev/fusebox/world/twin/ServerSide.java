@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 
 /** One side of a server's seed: the plot with or without Fusebox. */
 final class ServerSide implements AutoCloseable {
-    /** A side ends when all replicas have served for this long after the last fault, and a new leader could act. */
+    /** A side ends when all replicas have served for this long after the last fault. */
     private static final int SETTLE_SECONDS = 40;
 
     /** Otherwise it ends this long after the last fault, a step's timeout and a load. */
@@ -42,17 +42,20 @@ final class ServerSide implements AutoCloseable {
     }
 
     /** Lets the server start, and plays the faults. */
-    void run(boolean skipsIdleTime) {
+    void run() {
         assertThat(world.runUntil(() -> server.wholeSeconds() > 5, 60))
                 .as(world::timeline)
                 .isTrue();
         server.beginToCount();
         plot.events().forEach(event -> world.after(event.at(), () -> inject(event)));
         double settledAt = world.now() + plot.calmAt() + SETTLE_SECONDS;
-        new IdleTime(world, () -> skipsIdleTime && server.rests())
+        new IdleTime(world, server::rests)
                 .runUntil(
                         () -> world.now() >= settledAt && server.wholeSeconds() >= SETTLE_SECONDS,
-                        plot.calmAt() + plot.spec().stepTimeoutSeconds() + plot.spec().loadSeconds() + RECOVERY_SECONDS,
+                        plot.calmAt()
+                                + plot.spec().stepTimeoutSeconds()
+                                + plot.spec().loadSeconds()
+                                + RECOVERY_SECONDS,
                         skipped -> {});
     }
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Compares jobs with their twins. {@code -Dfusebox.world.twins=FIRST-LAST} chooses other seeds, and {@code
- * -Dfusebox.world.profile} one profile. A single seed is printed with its timelines.
+ * -Dfusebox.world.profile} one profile. {@code -Dfusebox.world.own=true} keeps only the seeds with a fault of Fusebox. A single seed is printed with its timelines.
  */
 class TwinSeedsTest {
     /** CI runs one seed for each first fault, and all that are marked here. */
@@ -63,7 +63,11 @@ class TwinSeedsTest {
         Consumer<String> timelines = seeds.length == 1 ? System.out::println : timeline -> {};
         List<Comparison> all = IntStream.of(seeds)
                 .parallel()
-                .mapToObj(seed -> Comparison.run(Plot.draw(seed), profile, timelines))
+                .mapToObj(seed -> Boolean.getBoolean("fusebox.world.own")
+                        ? Plot.withFaultOfFusebox(seed)
+                        : Optional.of(Plot.draw(seed)))
+                .flatMap(Optional::stream)
+                .map(plot -> Comparison.run(plot, profile, timelines))
                 .toList();
 
         print(profile, all);
@@ -92,6 +96,9 @@ class TwinSeedsTest {
                                                 .orElse(""),
                                 TreeMap::new,
                                 Collectors.counting())));
+        Causes.print(all.stream()
+                .filter(one -> !one.passes())
+                .map(one -> one.plot().events().stream().map(Plot.Event::fault).toList()));
         int[] later = all.stream()
                 .flatMapToInt(one -> one.laterSeconds().stream())
                 .sorted()

@@ -1,0 +1,97 @@
+package dev.fusebox.world.twin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.world.ExpectedFailures;
+import dev.fusebox.world.KnownFault;
+import dev.fusebox.world.cluster.ServerSpec;
+import dev.fusebox.world.twin.ServerComparison.Losses;
+import dev.fusebox.world.twin.ServerPlot.Event;
+import dev.fusebox.world.twin.ServerPlot.Reach;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Compares servers with their twins. {@code -Dfusebox.world.servers=FIRST-LAST} chooses other seeds. A single seed is
+ * printed with its timelines.
+ */
+class ServerTwinTest {
+    /** CI runs one seed for each first fault, and all that are marked here. */
+    private static final Map<Integer, KnownFault> MARKS = Map.of(3, KnownFault.SERVER_WAITS_FOR_OPERATOR);
+
+    private static final int FIRST_FAULTS = 6;
+    private static final int LOAD_SECONDS = 20;
+
+    @Test
+    void noServerFaresWorseThanWithoutFusebox() {
+        int[] seeds = Optional.ofNullable(System.getProperty("fusebox.world.servers"))
+                .map(chosen -> chosen.split("-", -1))
+                .map(ends -> IntStream.rangeClosed(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1])))
+                .orElseGet(() -> IntStream.concat(
+                        IntStream.range(0, FIRST_FAULTS),
+                        MARKS.keySet().stream().mapToInt(Integer::intValue)))
+                .distinct()
+                .sorted()
+                .toArray();
+        Consumer<String> timelines = seeds.length == 1 ? System.out::println : timeline -> {};
+        List<ServerComparison> all = IntStream.of(seeds)
+                .parallel()
+                .mapToObj(seed -> ServerComparison.run(ServerPlot.draw(seed), timelines))
+                .toList();
+
+        print(all);
+        new ExpectedFailures<>(MARKS).judge(all, one -> one.plot().seed(), ServerComparison::passes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SERVING, AGENT_STOPPED", "BOTH, AGENT_STOPPED", "BOTH, AGENT_KILLED_THRICE"})
+    void faultOfAllAgentsCostsNothing(ServerSpec.Labels labels, ServerFault fault) {
+        ServerComparison result = play(labels, new Event(fault, Reach.ALL_PODS, 0, 0, 0, 15));
+
+        assertThat(result.ours()).isEqualTo(new Losses(0, 0));
+    }
+
+    @Test
+    void replicaLeavesItsServiceWhileAWorkerIsFrozen() {
+        ServerComparison result =
+                play(ServerSpec.Labels.SERVING, new Event(ServerFault.FROZEN, Reach.ONE_POD, 0, 1, 0, 30));
+
+        assertThat(result.twin().requests()).isGreaterThan(60);
+        assertThat(result.ours().requests()).isLessThanOrEqualTo(15);
+        assertThat(result.ours().seconds()).isLessThanOrEqualTo(result.twin().seconds() + 3);
+    }
+
+    @Test
+    void profileThatRepairsBringsAReplicaBackAfterALostNode() {
+        ServerComparison result =
+                play(ServerSpec.Labels.REPAIRING, new Event(ServerFault.NODE_LOST, Reach.ONE_POD, 0, 1, 0, 0));
+
+        assertThat(result.ours().seconds()).isLessThanOrEqualTo(60 + LOAD_SECONDS + 10);
+        assertThat(result.violations()).isEmpty();
+    }
+
+    private static ServerComparison play(ServerSpec.Labels labels, Event event) {
+        ServerSpec spec = new ServerSpec(labels, 2, LOAD_SECONDS, 300, 2, false);
+        return ServerComparison.run(new ServerPlot(1, spec, List.of(event)), timeline -> {});
+    }
+
+    private static void print(List<ServerComparison> all) {
+        List<ServerComparison> failed =
+                all.stream().filter(one -> !one.passes()).toList();
+        failed.forEach(System.out::println);
+        System.out.println(all.size() + " servers: "
+                + all.stream()
+                        .collect(
+                                Collectors.groupingBy(ServerComparison::verdict, TreeMap::new, Collectors.counting())));
+        Causes.print(failed.stream()
+                .map(one -> one.plot().events().stream().map(Event::fault).toList()));
+    }
+}
