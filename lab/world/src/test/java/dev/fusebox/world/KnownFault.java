@@ -9,6 +9,8 @@ public enum KnownFault {
     LATE_RESTART_WITHOUT_OPERATOR,
     /** A pod that is cut off exits and spends a retry, and each successor on its node first waits for the operator. */
     POD_WAITS_FOR_OPERATOR,
+    /** Under the profile training, a restart waits for a stopped agent until that wakes. */
+    RESTART_WAITS_FOR_AGENT,
     /** With both labels, a long stall ends a server, and its next start waits for the operator. The twin goes on. */
     SERVER_WAITS_FOR_OPERATOR,
     /** The job stays on a slow node until its repair. */

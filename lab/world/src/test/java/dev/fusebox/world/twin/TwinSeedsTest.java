@@ -26,6 +26,10 @@ class TwinSeedsTest {
             Map.of(90858, KnownFault.LATE_RESTART_WITHOUT_OPERATOR);
 
     private static final Map<Integer, KnownFault> UNDER_TRAINING = Map.of(
+            6,
+            KnownFault.RESTART_WAITS_FOR_AGENT,
+            28,
+            KnownFault.LATE_RESTART_WITHOUT_OPERATOR,
             27,
             KnownFault.POD_WAITS_FOR_OPERATOR,
             33,
