@@ -111,6 +111,7 @@ public final class SimPod {
         this.application = group.job
                 .<Application>map(job -> new SupervisedApplication(world, this, job))
                 .or(() -> group.bare.map(job -> new BareApplication(world, this, job)))
+                .or(() -> group.server.map(replica -> new ServerApplication(world, this, replica)))
                 .orElseGet(() -> new PlainApplication(world, this));
         manifest.bindVolume(world.api, node);
         world.api.store(path, manifest.json(node.name));
@@ -205,8 +206,25 @@ public final class SimPod {
         return agent.filter(running -> running.process.runs()).isPresent();
     }
 
+    boolean isFrozen() {
+        return frozen;
+    }
+
+    boolean agentContainerRuns() {
+        return agentContainerRuns;
+    }
+
+    boolean applicationRuns() {
+        return application.runs();
+    }
+
     boolean isReachable() {
         return agentRuns() && !peersBlocked && splits.isEmpty() && !node.isCutOff();
+    }
+
+    /** Returns whether a fault has hit the whole pod or its node, and not just its agent. */
+    boolean isCutOffOrFrozen() {
+        return frozen || peersBlocked || !splits.isEmpty() || !node.reachesApi();
     }
 
     /** Returns whether the pod lives, and nothing has happened to its agent or its network. */
@@ -376,7 +394,7 @@ public final class SimPod {
             }
             if (!started && !agentImageCrashes) {
                 started = true;
-                if (group.bare.isEmpty()) {
+                if (group.hasAgents()) {
                     startAgent();
                 }
                 application.start();
@@ -421,10 +439,16 @@ public final class SimPod {
                 + "'}],'containerStatuses':[{'name':'app','restartCount':" + restarts()
                 + (unhealthyDevice ? ",'allocatedResourcesStatus':[{'resources':[{'health':'Unhealthy'}]}]" : "")
                 + ",'state':" + (application.runs() ? "{'running':{}}" : ended) + "}]"
-                + (group.workload.isPresent() ? agentStatus() : "") + "}";
-        if (!status.equals(reportedStatus)) {
-            reportedStatus = status;
-            world.api.mergeStatus(path, status);
+                + (group.workload.isPresent()
+                                && group.server.map(any -> group.hasAgents()).orElse(true)
+                        ? agentStatus()
+                        : "")
+                + "}";
+        String probed =
+                group.server.map(replica -> replica.probes(this).addTo(status)).orElse(status);
+        if (!probed.equals(reportedStatus)) {
+            reportedStatus = probed;
+            world.api.mergeStatus(path, probed);
         }
     }
 
@@ -436,9 +460,9 @@ public final class SimPod {
                 + Math.max(0, agentContainerStarts - 1) + "," + state + "}]";
     }
 
-    /** Returns the folder for the agent's record of restarts, if it can restart in place. */
+    /** Returns the folder for the agent's record of restarts, or for a server's readiness rule. */
     Optional<Path> files() {
-        if (group.restartsInPlace && files.isEmpty()) {
+        if ((group.restartsInPlace || group.server.isPresent()) && files.isEmpty()) {
             try {
                 files = Optional.of(Files.createTempDirectory("fusebox-world"));
             } catch (IOException failure) {
