@@ -25,7 +25,10 @@ def agents_of(job):
 
 def restarts_of(job):
     lists = "initContainerStatuses", "containerStatuses"
-    return {pod["metadata"]["uid"]: sum(each["restartCount"] for key in lists for each in pod["status"][key]) for pod in job.pods()}
+    return {
+        pod["metadata"]["uid"]: sum(each["restartCount"] for key in lists for each in pod["status"][key])
+        for pod in job.pods()
+    }
 
 
 def is_called_unprotected(job):
@@ -104,7 +107,9 @@ def test_workloads_get_through_an_outage_of_the_operator_nearly_as_without_fuseb
         for name, both in seconds.items():
             for job, taken in zip(starting, both):
                 bench.report(job, f"without the operator, a {name}: works after", taken)
-        assert not pausing[0].driver.wait(lambda: pausing[0].times("start", began), began + OUTAGE_SECONDS - time.time())
+        assert not pausing[0].driver.wait(
+            lambda: pausing[0].times("start", began), began + OUTAGE_SECONDS - time.time()
+        )
 
     for job in crashing[0], starting[0]:
         job.until("the status to say so", lambda job=job: is_called_unprotected(job))

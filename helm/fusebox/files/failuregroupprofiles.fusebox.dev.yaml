@@ -534,11 +534,11 @@ spec:
                     - "name"
                     type: "object"
                   replace:
-                    description: "If true, a group under fusebox-run gets a new pod\
-                      \ for each lost one, and leaves a node on which one pod keeps\
-                      \ failing, whatever podAction and nodeAction say. In mode Enforce,\
-                      \ a command is killed 30 s after its pod's last contact. Off\
-                      \ if absent."
+                    description: "If true, a group under fusebox-run, or a replica\
+                      \ under serving, gets a new pod for each lost one. A job also\
+                      \ leaves a node on which one pod keeps failing, whatever podAction\
+                      \ and nodeAction say. In mode Enforce, a command is killed 30\
+                      \ s after its pod's last contact. Off if absent."
                     type: "boolean"
                   restartDelayMilliseconds:
                     default: 0
