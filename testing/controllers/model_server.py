@@ -20,6 +20,7 @@ WORKER_INDEX = "leaderworkerset.sigs.k8s.io/worker-index"
 FAULTS = ("engine", "freeze", "cut", "update")
 # How long a worker stays frozen or cut off, and how long no request may fail before a fault counts as over.
 FAULT_SECONDS, CALM_SECONDS = 30, 8
+REJOIN_SECONDS = 3
 
 
 class Cost(NamedTuple):
@@ -84,6 +85,8 @@ class ModelServer(Serving):
             return False
 
         self.job.until("new agents", lambda: all(answers(pod["status"]["podIP"]) for pod in self.job.pods()))
+        # The agents meet again meanwhile. Otherwise several deaths would be one long absence.
+        time.sleep(REJOIN_SECONDS)
 
     def ask(self, tokens: int = 1) -> Future[bool]:
         """Sends one request to the leader."""
