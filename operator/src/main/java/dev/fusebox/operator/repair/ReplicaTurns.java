@@ -68,6 +68,7 @@ final class ReplicaTurns {
                 .deletion()
                 .map(deletion -> deletion.deadline().minusSeconds(deletion.graceSeconds()))
                 .or(() -> pod.scheduling().createdAt().filter(any -> !hasLoaded));
-        return since.filter(at -> wall.isBefore(at.plus(ContainerStart.LONGEST_LOAD))).isPresent();
+        return since.filter(at -> wall.isBefore(at.plus(ContainerStart.LONGEST_LOAD)))
+                .isPresent();
     }
 }

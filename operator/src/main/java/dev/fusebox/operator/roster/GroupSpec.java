@@ -153,7 +153,8 @@ public record GroupSpec(
      * checkpoint. The workload's rules are known only for a live pod, so any other counts by its owner alone.
      */
     public boolean hasUnwrappedServerIn(PodFact pod) {
-        return mayHaveUnwrappedServerIn(pod) && (!pod.live() || pod.command().rules().recreatesAllPods());
+        return mayHaveUnwrappedServerIn(pod)
+                && (!pod.live() || pod.command().rules().recreatesAllPods());
     }
 
     /** Returns the same as far as the pod's object shows it, for a pod that was read without its workload. */

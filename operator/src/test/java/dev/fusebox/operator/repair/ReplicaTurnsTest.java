@@ -35,7 +35,8 @@ class ReplicaTurnsTest {
     private final ReplicaTurns turns = new ReplicaTurns();
     private final ClusterFacts facts = new ClusterFacts();
     private final GroupSpec spec = new TestingSpec().groupReadiness().spec();
-    private final PodFact own = loading("own", "llm").labels(Map.of("app", "cart")).fact();
+    private final PodFact own =
+            loading("own", "llm").labels(Map.of("app", "cart")).fact();
 
     private static TestingPod loading(String uid, String server) {
         return new TestingPod(uid)
@@ -69,7 +70,9 @@ class ReplicaTurnsTest {
     @Test
     void replicaWaitsWhileAnotherEndsIsRecreatedAndLoads() {
         CommandFact.Deletion deletion = new CommandFact.Deletion(Instant.ofEpochSecond(30), 30);
-        facts.pod(loaded(true).command(new CommandFact(false, true, false, Optional.of(deletion))).fact());
+        facts.pod(loaded(true)
+                .command(new CommandFact(false, true, false, Optional.of(deletion)))
+                .fact());
         assertThat(waitsAt(20)).isTrue();
         facts.podGone("other");
         assertThat(waitsAt(29)).isTrue();
@@ -84,7 +87,17 @@ class ReplicaTurnsTest {
         ClusterView view = at(0);
         PodFact other = loaded(false).fact();
         turns.attempted(
-                new ReplacementSituation(false, false, 1, removal(Ground.NO_ANSWER), view.figures(), spec, Optional.empty(), other, Optional.empty(), Instant.EPOCH),
+                new ReplacementSituation(
+                        false,
+                        false,
+                        1,
+                        removal(Ground.NO_ANSWER),
+                        view.figures(),
+                        spec,
+                        Optional.empty(),
+                        other,
+                        Optional.empty(),
+                        Instant.EPOCH),
                 view.now());
 
         assertThat(waitsAt(9)).isTrue();

@@ -113,7 +113,8 @@ class ReplaceRuleTest {
     void serversPodOnASilentNodeIsEvictedAtOnceAndOnlyItsForcedDeletionWaits() {
         Consumer<Scene> server = s -> {
             open(s).spec.groupReadiness();
-            s.pod.owner(new Owner("leaderworkerset.x-k8s.io/v1", "LeaderWorkerSet", "llm", "o")).command(CommandFact.PLAIN);
+            s.pod.owner(new Owner("leaderworkerset.x-k8s.io/v1", "LeaderWorkerSet", "llm", "o"))
+                    .command(CommandFact.PLAIN);
         };
         assertThat(obstacle(server)).isEmpty();
         assertThat(obstacle(server.andThen(s -> s.pod.ending(true)))).isEqualTo("NodeStillReady");

@@ -41,7 +41,12 @@ record JobContact(
 
     /** Builds the snapshot. {@code started} has the pods whose agents have started, and only they are counted. */
     static JobContact of(
-            Observation seen, Attempts attempts, Agents.Verdicts verdicts, ServerWatch server, Silences silences, List<PodFact> started) {
+            Observation seen,
+            Attempts attempts,
+            Agents.Verdicts verdicts,
+            ServerWatch server,
+            Silences silences,
+            List<PodFact> started) {
         List<PodFact> live = started.stream().filter(PodFact::live).toList();
         List<PodFact> heard = live.stream().filter(seen.agents()::isHeard).toList();
         return new JobContact(

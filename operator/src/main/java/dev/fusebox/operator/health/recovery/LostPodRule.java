@@ -85,7 +85,8 @@ enum LostPodRule implements Rule<LostPodRule.Candidate, LostPodRule.Loss> {
         @Override
         public Optional<Loss> match(Candidate it) {
             boolean disconnected = it.pod.live() && it.job.disconnectedSeconds(it.pod) >= DISCONNECTED_SECONDS;
-            return lostIf(disconnected && !it.mayBeStarting() && !it.job.server().isServer(), Ground.NO_OPERATOR);
+            return lostIf(
+                    disconnected && !it.mayBeStarting() && !it.job.server().isServer(), Ground.NO_OPERATOR);
         }
     };
 

@@ -64,7 +64,8 @@ record ServerWatch(boolean isServer, Map<String, Duration> loads, Stopwatch held
     boolean isWithinLoadTime(Observation seen) {
         long longest = ContainerStart.LONGEST_LOAD.toSeconds();
         long loadSeconds = seen.livePods().stream()
-                .mapToLong(pod -> loads.getOrDefault(pod.uid(), ContainerStart.LONGEST_LOAD).toSeconds())
+                .mapToLong(pod -> loads.getOrDefault(pod.uid(), ContainerStart.LONGEST_LOAD)
+                        .toSeconds())
                 .max()
                 .orElse(0);
         return !heldOut.hasReached(Math.min(loadSeconds, longest), seen.nowNanos());

@@ -88,7 +88,13 @@ final class StoryPod {
         return new TestingPod(name)
                 .named(name)
                 .on(node)
-                .labels(Map.of("app", "cart", "batch.kubernetes.io/job-completion-index", name.substring(0, 1), ServerWatch.WORKER_INDEX, String.valueOf(name.charAt(0) - 'a')))
+                .labels(Map.of(
+                        "app",
+                        "cart",
+                        "batch.kubernetes.io/job-completion-index",
+                        name.substring(0, 1),
+                        ServerWatch.WORKER_INDEX,
+                        String.valueOf(name.charAt(0) - 'a')))
                 .owner(new Owner(workload.apiVersion, workload.kind, "job", "job"))
                 .injected(injected)
                 .excluded(excluded)

@@ -50,7 +50,8 @@ class PodReaderTest {
     }
 
     private static PodFact.Containers down(int restarts) {
-        ContainerStart start = new ContainerStart(ContainerStart.Stage.DOWN, Optional.empty(), 0, false, true, false, Optional.empty());
+        ContainerStart start = new ContainerStart(
+                ContainerStart.Stage.DOWN, Optional.empty(), 0, false, true, false, Optional.empty());
         return new PodFact.Containers(true, OptionalInt.of(restarts), restarts, "", false, false, start);
     }
 

@@ -73,7 +73,8 @@ class StartReaderTest {
     void timeUntilReadyCountsFromThePodsStartWhileThePodIsReady() {
         String running = "started: true, state: {running: {startedAt: @10:00}}";
 
-        assertThat(start(running, PREPARED, unreadySince("12:00").replace("False", "True")).untilReady())
+        assertThat(start(running, PREPARED, unreadySince("12:00").replace("False", "True"))
+                        .untilReady())
                 .contains(Duration.ofMinutes(12));
         assertThat(start(running, PREPARED, unreadySince("12:00")).untilReady()).isEmpty();
     }
