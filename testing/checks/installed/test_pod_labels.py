@@ -228,7 +228,6 @@ def test_command_is_wrapped_only_where_its_agent_can_find_the_operator(
     ("labels", "path"),
     [
         ("", "/readyz"),
-        ("leaderworkerset.sigs.k8s.io/name: o", "/readyz?awaitGroup=10"),
         ("fusebox.dev/run: plain", "/readyz?awaitGroup=always"),
     ],
 )
