@@ -85,7 +85,7 @@ class ModelServer(Serving):
             return False
 
         self.job.until("new agents", lambda: all(answers(pod["status"]["podIP"]) for pod in self.job.pods()))
-        # The agents meet again meanwhile. Otherwise several deaths would be one long absence.
+        # The agents meet again in this pause. Otherwise several deaths would be one long absence.
         time.sleep(REJOIN_SECONDS)
 
     def ask(self, tokens: int = 1) -> Future[bool]:
