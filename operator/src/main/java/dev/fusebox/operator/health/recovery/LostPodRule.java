@@ -79,14 +79,16 @@ enum LostPodRule implements Rule<LostPodRule.Candidate, LostPodRule.Loss> {
     /**
      * When the pod has not reached the operator for 30 s while the job is down, it is replaced. Otherwise the job would
      * wait for a pod that answers its peers, but cannot learn from the operator that the next epoch begins. A server
-     * without {@code fusebox-run} needs no epoch, so it stays.
+     * without {@code fusebox-run} needs no epoch, so it stays. So does a pod whose command {@linkplain
+     * ObstacleRule#MEMBER_WITHOUT_OPERATOR starts by itself}, because its successor would often land on the same node.
      */
     NO_OPERATOR {
         @Override
         public Optional<Loss> match(Candidate it) {
             boolean disconnected = it.pod.live() && it.job.disconnectedSeconds(it.pod) >= DISCONNECTED_SECONDS;
-            return lostIf(
-                    disconnected && !it.mayBeStarting() && !it.job.server().isServer(), Ground.NO_OPERATOR);
+            boolean needsEpoch = !it.job.server().isServer()
+                    && !it.job.seen().barrier().fence().mayStartAlone(it.pod);
+            return lostIf(disconnected && !it.mayBeStarting() && needsEpoch, Ground.NO_OPERATOR);
         }
     };
 

@@ -193,8 +193,8 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
     },
     /**
      * When the group is too small because a pod on a live node has never reached the operator, and so steps aside by
-     * itself, the others follow. Otherwise its program would wait for theirs. If Fusebox can replace that pod, it first
-     * gets the time to do so, which keeps the job protected.
+     * itself, the others follow. Otherwise its program would wait for theirs. If that pod does not answer them either, its
+     * program is of no use, so Fusebox first gets the time to replace it.
      */
     MEMBER_WITHOUT_OPERATOR {
         @Override
@@ -214,13 +214,14 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
                             start.asideIfPossible(),
                             "The pod " + pod.name()
                                     + " does not reach the operator, so the job runs unprotected. Check that pod's network.",
-                            waitSeconds(pod, seen),
+                            waitSeconds(pod, start),
                             true));
         }
 
         /** The others start no sooner than that pod, or their programs might give up on it. */
-        private static long waitSeconds(PodFact pod, Observation seen) {
-            boolean replaceable = seen.mayReplacePods() && !pod.excluded() && WorkloadLimits.survivesEvictions(pod, 1);
+        private static long waitSeconds(PodFact pod, Start start) {
+            boolean replaceable =
+                    start.silences.isSilent(pod) && !pod.excluded() && WorkloadLimits.survivesEvictions(pod, 1);
             return Math.max(
                     replaceable ? REPLACEMENT_SECONDS : ALONE_SECONDS,
                     pod.command().gracePeriodSeconds() + LONGEST_TIMEOUT_SECONDS);
@@ -233,7 +234,7 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
     /** It also waits for its grace period and this time, the longest detection timeout of a built-in profile. */
     private static final long LONGEST_TIMEOUT_SECONDS = 60;
 
-    /** {@link LostPodRule} has evicted a pod within this time if its agent never connects. */
+    /** {@link LostPodRule} has evicted a pod within this time if it never answers its peers. */
     private static final long REPLACEMENT_SECONDS = 330;
 
     /** A rank fails within this time after it has lost a peer: NCCL's default timeout, and a minute to end. */
@@ -247,8 +248,9 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
      *
      * @param wrapped the live pods with a wrapped command; not empty
      * @param ranUnprotected see {@link ObstacleWatch#ranUnprotected}
+     * @param silences which pods do not answer their peers; none if pods may not be replaced
      */
-    record Start(Observation seen, List<PodFact> wrapped, Set<String> ranUnprotected) {
+    record Start(Observation seen, List<PodFact> wrapped, Set<String> ranUnprotected, Silences silences) {
         /** Returns what the workload's spec says; empty until the operator has read it. */
         Optional<RunRules> workload() {
             return wrapped.stream()

@@ -2,6 +2,7 @@ package dev.fusebox.operator.health.recovery;
 
 import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.proto.v1.RunAdvice;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,7 +35,7 @@ record ObstacleWatch(
      * obstacle is looked for, because an obstacle can let commands start without an epoch, and the same work would then
      * run twice.
      */
-    ObstacleWatch follow(Observation seen, Function<ObstacleRule.Start, Optional<Obstacle>> rows) {
+    ObstacleWatch follow(Observation seen, Silences silences, Function<ObstacleRule.Start, Optional<Obstacle>> rows) {
         long now = seen.nowNanos();
         List<PodFact> wrapped = seen.commands().wrappedPods();
         boolean allHaveEnded =
@@ -42,7 +43,7 @@ record ObstacleWatch(
         Set<String> unprotected = stillUnprotected(seen);
         Optional<Obstacle> current = wrapped.isEmpty() || !allHaveEnded
                 ? Optional.empty()
-                : rows.apply(new ObstacleRule.Start(seen, wrapped, unprotected));
+                : rows.apply(new ObstacleRule.Start(seen, wrapped, unprotected, silences));
         Stopwatch lasted = (current.equals(found) ? unchanged : Stopwatch.STOPPED).runningIf(current.isPresent(), now);
         // A running pod occupies its node. When the job has run before, a pod that is only scheduled counts too,
         // because a controller may have recreated all pods, and they hold their nodes before any of them starts.
@@ -55,6 +56,14 @@ record ObstacleWatch(
                 current.filter(obstacle -> lasted.hasReached(obstacle.seconds(), now)),
                 withoutEpoch.runningIf(!seen.isIntact() && holdsNodes, now),
                 unprotected);
+    }
+
+    /** Returns whether all pods answer their peers, and the commands are about to follow one that lacks the operator. */
+    boolean awaitsLoneStart(Silences silences) {
+        return silences.silentSinceNanos().isEmpty()
+                && found.filter(obstacle -> obstacle.rule() == ObstacleRule.MEMBER_WITHOUT_OPERATOR
+                                && obstacle.action() == RunAdvice.Action.STEP_ASIDE)
+                        .isPresent();
     }
 
     private Set<String> stillUnprotected(Observation seen) {

@@ -73,7 +73,8 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
     private record OnNodes(List<Actions.NodeRelease> releases, List<Actions.NodeNote> failures) {}
 
     public Outcome decide(RecoveryState state, Observation seen) {
-        ObstacleWatch obstacles = state.obstacles().follow(seen, start -> first(ObstacleRule.values(), start));
+        ObstacleWatch obstacles = state.obstacles()
+                .follow(seen, state.lostPods().silences(), start -> first(ObstacleRule.values(), start));
         LifelessWatch lifeless =
                 state.lifeless().follow(seen, state.attempts().tries().renewed());
         PendingReplacement pending = state.replacement().follow(seen);
@@ -211,8 +212,10 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
         Attempts attempts = known.withWait(clock.minutes(), handOvers);
         long waited = clock.seconds(seen.nowNanos());
 
-        Optional<HandOver> forWait =
-                first(WaitRule.values(), new WaitRule.Wait(seen, waited, handOvers, lost, known.hasWorked()));
+        boolean stepsAsideSoon =
+                state.obstacles().awaitsLoneStart(state.lostPods().silences());
+        Optional<HandOver> forWait = first(
+                WaitRule.values(), new WaitRule.Wait(seen, waited, handOvers, lost, known.hasWorked(), stepsAsideSoon));
         if (forWait.isPresent()) {
             Exits exits = Exits.afterWait(forWait.get(), seen);
             return new Response(

@@ -116,8 +116,16 @@ enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
      *
      * @param handOvers the number of hand-overs since the commands last ran
      * @param lost the orders to replace lost pods, which are those that will not come back by themselves
+     * @param stepsAsideSoon whether the commands will follow a pod that starts by itself. A hand-over would only make
+     *     that pod's successor wait again
      */
-    record Wait(Observation seen, long seconds, int handOvers, List<Replacement> lost, boolean hasWorked) {
+    record Wait(
+            Observation seen,
+            long seconds,
+            int handOvers,
+            List<Replacement> lost,
+            boolean hasWorked,
+            boolean stepsAsideSoon) {
         /**
          * Returns whether a job that has worked waits for a node, which no hand-over can bring. The exception is the
          * first hand-over of pods that must be near each other, because they may all fit somewhere else.
@@ -144,7 +152,8 @@ enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
 
     Optional<HandOver> after(long firstSeconds, Wait wait) {
         if (wait.seconds < Math.min(LONGEST_SECONDS, Math.scalb((double) firstSeconds, wait.handOvers))
-                || wait.mustWaitForRoom()) {
+                || wait.mustWaitForRoom()
+                || (wait.seconds < LONGEST_SECONDS && wait.stepsAsideSoon)) {
             return Optional.empty();
         }
         String why = "No epoch could begin for " + wait.seconds / 60 + " minutes"

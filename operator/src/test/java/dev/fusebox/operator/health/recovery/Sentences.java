@@ -217,6 +217,7 @@ final class Sentences {
             pod.running = true;
             pod.answersPeers = false;
         });
+        onPods("starts, and reaches only its peers", pod -> pod.running = true);
         onPods("(?:is|are) evicted", pod -> job.evict(pod.name));
         onPods("(?:is|are) gone", pod -> job.remove(pod.name));
         onPods("(?:is|are) not admitted", pod -> {
