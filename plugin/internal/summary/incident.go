@@ -10,7 +10,7 @@ import (
 
 type incident struct {
 	At, Message, Cause, How string
-	Members                 []struct{ Name, Node string }
+	Members                 []member
 	Votes                   []vote
 	Epoch                   int64
 	LastStep, ResumedStep   *int64
@@ -20,6 +20,8 @@ type incident struct {
 		ExitCode, Step  int64
 	}
 }
+
+type member struct{ Name, Node string }
 
 type vote struct {
 	Member, Observer, Node string
@@ -52,7 +54,7 @@ var timelineLabels = map[string]string{
 
 func (i incident) text(attempts []attempt, width int) string {
 	text, lead := "", fmt.Sprintf("%s  epoch %d: ", i.At, i.Epoch)
-	lines := []string{i.headline(), i.response(attempts), cmp.Or(i.Message, i.Cause)}
+	lines := []string{i.headline(), i.response(attempts), i.record(attempts)}
 	if lines[0] == "" {
 		lines = []string{lines[2], lines[1]}
 	}

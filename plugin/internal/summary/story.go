@@ -3,6 +3,7 @@ package summary
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -65,8 +66,8 @@ func listed(words []string) string {
 	return strings.Join(words, "")
 }
 
-// response says which rung of the ladder followed, or is empty. The incident's message names the rule behind it.
-func (i incident) response(attempts []attempt) string {
+// attempt joins the entries of the incident's epoch.
+func (i incident) attempt(attempts []attempt) attempt {
 	var own attempt
 	for _, each := range attempts {
 		if each.Epoch == i.Epoch {
@@ -74,21 +75,58 @@ func (i incident) response(attempts []attempt) string {
 			own.End = cmp.Or(own.End, each.End)
 		}
 	}
-	var sentences []string
+	return own
+}
+
+// response says how often the job had failed, and which rung of the ladder followed. It may be empty.
+func (i incident) response(attempts []attempt) string {
+	own, streak := i.attempt(attempts), ""
 	if own.End == "Failed" && own.Streak > 1 {
-		sentences = append(sentences, fmt.Sprintf("The job had failed %d times in a row without getting further.", own.Streak))
+		streak = fmt.Sprintf("The job had failed %d times in a row without getting further. ", own.Streak)
 	}
-	switch own.Next {
-	case "NewPod":
-		sentences = append(sentences, "Fusebox asked for a new pod, because a restart in the old one would not help.")
-	case "AnotherNode":
-		sentences = append(sentences, "Fusebox asked for a pod on another node, because the evidence points to this one.")
-	case "HandOver":
-		sentences = append(sentences, "Fusebox handed the job over to its controller; the event SteppedAside gives the reason.")
-	default:
-		if slices.ContainsFunc(i.Timeline, func(p point) bool { return p.Event == "CommandsStarted" }) {
-			sentences = append(sentences, "Fusebox started all commands again, because they can only go on together.")
-		}
+	return strings.TrimSpace(streak + i.rung(own))
+}
+
+// rung says what Fusebox did for the job, or is empty. The incident's message names the rule behind it.
+func (i incident) rung(own attempt) string {
+	switch {
+	case own.Next == "NewPod":
+		return "Fusebox asked for a new pod, because a restart in the old one would not help."
+	case own.Next == "AnotherNode":
+		return "Fusebox asked for a pod on another node, because the evidence points to this one."
+	case own.Next == "HandOver":
+		return "Fusebox handed the job over to its controller; the event SteppedAside gives the reason."
+	case slices.ContainsFunc(i.Timeline, func(p point) bool { return p.Event == "CommandsStarted" }):
+		return "Fusebox started all commands again, because they can only go on together."
 	}
-	return strings.Join(sentences, " ")
+	return ""
+}
+
+// noRepair is the operator's sentence for an incident without an action on a pod or node, and the rule that blocked one.
+var noRepair = regexp.MustCompile(` No repair was made( \(\w+\))?\.`)
+
+// record returns the operator's own account. Below a rung, "No repair was made" would seem to deny that rung, so only
+// the rule that blocked a repair stays.
+func (i incident) record(attempts []attempt) string {
+	text := i.namingTheCrash(cmp.Or(i.Message, i.Cause))
+	found := noRepair.FindStringSubmatch(text)
+	switch {
+	case found == nil || i.rung(i.attempt(attempts)) == "":
+		return text
+	case found[1] == "":
+		return strings.Replace(text, found[0], "", 1)
+	}
+	return strings.Replace(text, found[0], " A rule blocked the repair of the pod or its node"+found[1]+".", 1)
+}
+
+// namingTheCrash rewords the incident's cause wherever a message quotes it. A crash has the cause Signal if its own pod
+// has reported it, which a reader would take for a signal of the kernel.
+func (i incident) namingTheCrash(message string) string {
+	rest, signalled := strings.CutPrefix(i.Cause, "Signal ")
+	pod, _, _ := strings.Cut(rest, " ")
+	failed := slices.ContainsFunc(i.Members, func(m member) bool { return m.Name == pod })
+	if !signalled || !failed || (i.How != "Crashed" && i.How != "Killed") {
+		return message
+	}
+	return strings.ReplaceAll(message, i.Cause, i.How+" "+rest)
 }

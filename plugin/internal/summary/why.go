@@ -87,6 +87,7 @@ func (w Why) Text() string {
 		incidents += each.text(w.group.Status.Recovery.Attempts, w.view.Width)
 	}
 	for _, e := range w.Events {
+		e.Message = w.namingCrashes(e.Message)
 		events += e.text(w.view.Width)
 	}
 	past := cmp.Or(incidents, "The fuse of this group has never burnt.")
@@ -113,6 +114,13 @@ func (w Why) Text() string {
 	return strings.Join(sections, "\n")
 }
 
+func (w Why) namingCrashes(message string) string {
+	for _, each := range w.group.Status.Incidents {
+		message = each.namingTheCrash(message)
+	}
+	return message
+}
+
 func (w Why) earlierRuns() string {
 	rows := [][]string{{"STARTED", "INCIDENTS", "SEE"}}
 	for _, run := range w.Earlier {
@@ -137,7 +145,7 @@ func (w Why) conditions(types ...string) string {
 	text := ""
 	for _, c := range w.group.Status.Conditions {
 		if slices.Contains(types, c.Type) && (c.Type != "Stalled" || c.Status == "True") {
-			text += terminal.Sentence(c.Reason+": "+c.Message, w.view.Width)
+			text += terminal.Sentence(c.Reason+": "+w.namingCrashes(c.Message), w.view.Width)
 		}
 	}
 	return text

@@ -2,6 +2,7 @@ package summary
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"slices"
 	"strings"
@@ -50,6 +51,60 @@ func TestIncidentBeginsWithWhatHappenedAndWhatFuseboxDid(t *testing.T) {
 		if got := NewWhy(group, nil, View{}).Text(); !strings.Contains(got, "epoch 2: "+c.want) {
 			t.Errorf("got %q, want %q", got, c.want)
 		}
+	}
+}
+
+func whyOf(t *testing.T, status string, events ...corev1.Event) string {
+	t.Helper()
+	var group Group
+	if err := json.Unmarshal([]byte(status), &group.Status); err != nil {
+		t.Fatal(err)
+	}
+	return NewWhy(group, events, View{}).Text()
+}
+
+func TestCrashThatItsOwnPodReportedIsCalledACrashAlsoInEvents(t *testing.T) {
+	const cause = "Signal a (rank 1 ended with exit code 1)"
+	const message = "The fuse burnt: " + cause + "."
+	for _, c := range []struct{ how, member, want string }{
+		{"Crashed", "a", "Crashed a"},
+		{"Killed", "a", "Killed a"},
+		{"Crashed", "b", "Signal a"},
+		{"Requested", "a", "Signal a"},
+	} {
+		status := fmt.Sprintf(`{"incidents": [{"cause": %q, "message": %q, "how": %q, "members": [{"name": %q}]}]}`,
+			cause, message, c.how, c.member)
+		got := whyOf(t, status, corev1.Event{Reason: "FuseBurnt", Message: message})
+		if strings.Count(got, "The fuse burnt: "+c.want+" (rank 1") != 2 {
+			t.Errorf("got %q, want %q in the incident and in the event", got, c.want)
+		}
+	}
+}
+
+func TestIncidentDoesNotSayThatNothingWasDoneBelowWhatFuseboxDid(t *testing.T) {
+	const restarted = `{"event": "CommandsStarted"}`
+	for _, c := range []struct{ timeline, next, repair, want string }{
+		{restarted, "Restart", "No repair was made.", "\nBurnt.\n"},
+		{"", "HandOver", "No repair was made. A rule matched.", "\nBurnt. A rule matched.\n"},
+		{"", "NewPod", "No repair was made (Paused).", "\nBurnt. A rule blocked the repair of the pod or its node (Paused).\n"},
+		{"", "NewPod", "The repair was Evict (Done).", "\nBurnt. The repair was Evict (Done).\n"},
+		{"", "", "No repair was made.", "\nBurnt. No repair was made.\n"},
+	} {
+		status := fmt.Sprintf(`{"incidents": [{"how": "Crashed", "message": "Burnt. %s", "timeline": [%s]}],
+			"recovery": {"attempts": [{"next": %q, "end": "Failed", "streak": 2}]}}`, c.repair, c.timeline, c.next)
+		if got := whyOf(t, status); !strings.Contains(got, c.want) {
+			t.Errorf("got %q, want %q", got, c.want)
+		}
+	}
+}
+
+func TestOperatorStillWritesTheSentenceThatWhyLeavesOut(t *testing.T) {
+	source, err := os.ReadFile("../../../operator/src/main/java/dev/fusebox/operator/status/IncidentComposer.java")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if sentence, _ := noRepair.LiteralPrefix(); !strings.Contains(string(source), `"`+sentence+`"`) {
+		t.Errorf("the operator does not write %q", sentence)
 	}
 }
 
