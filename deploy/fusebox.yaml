@@ -415,8 +415,8 @@ spec:
                   phiThresholdMilli: 8000
                   startupGraceSeconds: 30
                   timeoutMilliseconds: 1000
-                description: How members are watched. By default, a dead member is
-                  detected in about 0.6 s.
+                description: How members are watched. The defaults detect a failure
+                  within seconds, which suits a server.
                 properties:
                   application:
                     description: How each agent checks its application. Without it,
@@ -1037,8 +1037,8 @@ spec:
                   suspicionTimeoutMilliseconds: 250
                   timeoutMilliseconds: 1000
                   unresponsiveTimeoutMilliseconds: 2000
-                description: How members are watched. By default, a dead member is
-                  detected in about 0.6 s.
+                description: How members are watched. The defaults detect a failure
+                  within seconds, which suits a server.
                 properties:
                   application:
                     description: How each agent checks its application. Without it,
@@ -2123,8 +2123,8 @@ spec:
                             Move: the node is tainted, and the pod moves. Wait: the
                             programs are stopped, and the job waits for a person or
                             for Kubernetes'' own slow eviction. Notify: the members
-                            are told, and Fusebox restarts nothing. Report: only status
-                            and events show it. Unnoticed: nothing does. Unknown:
+                            are notified, and Fusebox restarts nothing. Report: only
+                            status and events show it. Unnoticed: nothing does. Unknown:
                             the operator cannot tell, as before the group''s first
                             pod.'
                           maxLength: 32

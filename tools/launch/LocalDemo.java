@@ -143,7 +143,7 @@ public final class LocalDemo {
         long last = told.stream().mapToLong(Notice::atNanos).max().orElse(killedNanos);
         System.out.printf(
                 Locale.ROOT,
-                "%d of %d survivors told, the last after %.0f ms%n",
+                "%d of %d survivors notified, the last after %.0f ms%n",
                 told.size(),
                 MEMBERS - 1,
                 (last - killedNanos) / 1e6);

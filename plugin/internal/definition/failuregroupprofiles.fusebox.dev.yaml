@@ -122,8 +122,8 @@ spec:
                   indirectProbes: 3
                   startupGraceSeconds: 30
                   onLinkFailure: "Tolerate"
-                description: "How members are watched. By default, a dead member is\
-                  \ detected in about 0.6 s."
+                description: "How members are watched. The defaults detect a failure\
+                  \ within seconds, which suits a server."
                 properties:
                   application:
                     description: "How each agent checks its application. Without it,\

@@ -88,8 +88,8 @@ spec:
                   unresponsiveTimeoutMilliseconds: 2000
                   startupGraceSeconds: 30
                   onLinkFailure: "Tolerate"
-                description: "How members are watched. By default, a dead member is\
-                  \ detected in about 0.6 s."
+                description: "How members are watched. The defaults detect a failure\
+                  \ within seconds, which suits a server."
                 properties:
                   application:
                     description: "How each agent checks its application. Without it,\
@@ -1182,7 +1182,7 @@ spec:
                             \ again. Move: the node is tainted, and the pod moves.\
                             \ Wait: the programs are stopped, and the job waits for\
                             \ a person or for Kubernetes' own slow eviction. Notify:\
-                            \ the members are told, and Fusebox restarts nothing.\
+                            \ the members are notified, and Fusebox restarts nothing.\
                             \ Report: only status and events show it. Unnoticed: nothing\
                             \ does. Unknown: the operator cannot tell, as before the\
                             \ group's first pod."

@@ -40,7 +40,8 @@ public final class FailureGroupSpec {
     public Integer minMembers = 2;
 
     @Default("{}")
-    @JsonPropertyDescription("How members are watched. By default, a dead member is detected in about 0.6 s.")
+    @JsonPropertyDescription(
+            "How members are watched. The defaults detect a failure within seconds, which suits a server.")
     public DetectionSpec detection = new DetectionSpec();
 
     @Default("\"Continue\"")

@@ -34,7 +34,7 @@ public final class ProtectionStatus {
 
         @Size(max = 32)
         @JsonPropertyDescription(
-                "Restart: all programs start again in the same pods. Replace: the pod is replaced, and the job runs again. Move: the node is tainted, and the pod moves. Wait: the programs are stopped, and the job waits for a person or for Kubernetes' own slow eviction. Notify: the members are told, and Fusebox restarts nothing. Report: only status and events show it. Unnoticed: nothing does. Unknown: the operator cannot tell, as before the group's first pod.")
+                "Restart: all programs start again in the same pods. Replace: the pod is replaced, and the job runs again. Move: the node is tainted, and the pod moves. Wait: the programs are stopped, and the job waits for a person or for Kubernetes' own slow eviction. Notify: the members are notified, and Fusebox restarts nothing. Report: only status and events show it. Unnoticed: nothing does. Unknown: the operator cannot tell, as before the group's first pod.")
         public String outcome;
 
         @Size(max = 63)

@@ -52,7 +52,7 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
             new Consequence(Outcome.UNNOTICED, "No pod has an agent, so Fusebox does nothing.", Suggestions.ADD_AGENT);
     private static final Consequence NO_BURN = new Consequence(
             Outcome.REPORT,
-            "Only the status shows it. The members are not told, and nothing restarts.",
+            "Only the status shows it. The members are not notified, and nothing restarts.",
             Suggestions.NOTIFY);
     private static final Consequence AWAITS_RESUME = new Consequence(
             Outcome.WAIT,
@@ -173,7 +173,7 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
     }
 
     private String notifiedSentence() {
-        return spec.groupReadiness() ? "The pods leave their Service. " : "The other members are told. ";
+        return spec.groupReadiness() ? "The pods leave their Service. " : "The other members are notified. ";
     }
 
     /** Returns what follows when a pod stops answering for good, because it is frozen or its node is lost. */

@@ -61,7 +61,7 @@ public record Outcome(
     /** The line that ends a demo. */
     public String line() {
         Percentiles millis = Percentiles.of(millis());
-        return "demo: " + notified() + " of " + survivors.size() + " survivors told"
+        return "demo: " + notified() + " of " + survivors.size() + " survivors notified"
                 + (millis.isEmpty() ? "" : ", p50 " + millis.at(50) + " ms, last " + millis.last() + " ms")
                 + ", status " + (statusMillis.isPresent() ? statusMillis.getAsLong() + " ms" : "none");
     }

@@ -18,7 +18,7 @@ class OutcomeTest {
                 notified(1, 880),
                 notified(1, 700));
 
-        assertThat(outcome.line()).isEqualTo("demo: 5 of 5 survivors told, p50 612 ms, last 880 ms, status 910 ms");
+        assertThat(outcome.line()).isEqualTo("demo: 5 of 5 survivors notified, p50 612 ms, last 880 ms, status 910 ms");
         assertThat(outcome.allNotifiedOnce()).isTrue();
     }
 
@@ -27,7 +27,7 @@ class OutcomeTest {
         Outcome outcome =
                 outcome(OptionalLong.empty(), notified(1, 600), new Outcome.Survivor("deaf", 0, OptionalLong.empty()));
 
-        assertThat(outcome.line()).isEqualTo("demo: 1 of 2 survivors told, p50 600 ms, last 600 ms, status none");
+        assertThat(outcome.line()).isEqualTo("demo: 1 of 2 survivors notified, p50 600 ms, last 600 ms, status none");
         assertThat(outcome.allNotifiedOnce()).isFalse();
     }
 
@@ -41,7 +41,7 @@ class OutcomeTest {
     @Test
     void runWithoutSurvivorsFails() {
         assertThat(outcome(OptionalLong.empty()).allNotifiedOnce()).isFalse();
-        assertThat(outcome(OptionalLong.empty()).line()).isEqualTo("demo: 0 of 0 survivors told, status none");
+        assertThat(outcome(OptionalLong.empty()).line()).isEqualTo("demo: 0 of 0 survivors notified, status none");
     }
 
     private static Outcome.Survivor notified(int notices, long millis) {
