@@ -50,6 +50,7 @@ nav:
   - start/install.md
   - start/tutorial.md
   - start/promises.md
+  - start/what-if.md
   - start/limits.md
   - start/comparison.md
 - Workloads:

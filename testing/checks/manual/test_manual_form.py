@@ -5,7 +5,7 @@ import re
 from itertools import pairwise
 
 from markdown_it import MarkdownIt
-from repository_text import LINK, PAGES, USER_PAGES, read, table_rows
+from repository_text import LINK, PAGES, USER_PAGES, find_all, read, section, table_rows
 
 MANUAL = [page for page in PAGES if re.match(r"README|CHANGELOG|SECURITY|docs/", page)]
 # Hexadecimal, with a digit and a letter, and not part of a longer name such as that of a pod, or a UID.
@@ -30,6 +30,25 @@ def test_all_code_is_fenced_and_names_its_language():
 def test_no_page_names_a_commit_hash():
     mistakes = [f"{page}: {commit}" for page in MANUAL for commit in sorted(set(COMMIT_HASH.findall(read(page))))]
     assert not mistakes, "\n".join(mistakes)
+
+
+def test_earlier_releases_are_named_only_where_a_reader_upgrades_or_compares(version: str) -> None:
+    earlier = find_all(r"^## (\d\S+)$", read("CHANGELOG.md")) - {version}
+    allowed = r"docs/(operate/upgrade|concepts/performance|start/comparison|reference/(public|failuregroup))\.md"
+    mistakes = [
+        f"{page}: {release}"
+        for page in USER_PAGES
+        for release in earlier & set(re.findall(r"(?<![\d.])\d+\.\d+\.\d+(?!\.?\d)", read(page)))
+        if not re.fullmatch(allowed, page)
+    ]
+    assert not mistakes, "\n".join(mistakes)
+
+
+def test_readme_has_the_hours_of_the_simulated_year_from_the_page_on_performance() -> None:
+    _, _, checker, both, alone = table_rows(section("README.md", "Jobs and model servers"))
+    year = read("docs/concepts/performance.md").partition("\n### A year of faults\n")[2]
+    hours = [row[1:4] for row in table_rows(year) if row[0].startswith("hours lost")]
+    assert hours[:2] == [[alone[column], both[column], checker[column]] for column in (1, 2)]
 
 
 def test_no_table_has_a_column_named_met_or_bound():

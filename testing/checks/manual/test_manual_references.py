@@ -72,6 +72,16 @@ def test_every_test_class_that_a_page_names_exists():
     assert not mistakes, "\n".join(mistakes)
 
 
+def test_every_test_that_the_page_on_faults_of_fusebox_names_exists() -> None:
+    spans = "\n".join(code_spans(read("docs/start/what-if.md")))
+    missing = []
+    for java_class, test in find_all(r"^(?:(\w+)#|(?=test_|Test[A-Z]))(\w+)$", spans):
+        sources = [name for name in FILES if re.search(rf"/({java_class}\.java|test_\w+\.py|\w+_test\.go)$", name)]
+        if not re.search(rf"\b(void|def|func) {test}\(", read(*sources)):
+            missing.append(test)
+    assert missing == []
+
+
 @pytest.mark.parametrize("page", ["ARCHITECTURE.md", "CONTRIBUTING.md"])
 def test_every_capitalised_name_on_a_map_of_the_code_is_a_class(page):
     names = {span for span in code_spans(read(page)) if re.fullmatch(r"(?:[A-Z][a-z]+)+", span)}
