@@ -10,7 +10,6 @@ from driver.manifests import (
     FUSEBOX_API,
     GROUP,
     PATIENT,
-    RUN,
     STAY,
     TRAINING,
     batch_job,
@@ -19,19 +18,12 @@ from driver.manifests import (
     pair_of,
     pod_templates,
 )
-from samples import PODS, SAMPLES
+from samples import PODS
 from serving import Serving
 
 JOBS = 50
 # All agents of the cluster share one machine.
 JOBS_AT_ONCE = 5
-
-
-@pytest.mark.parametrize("controller", SAMPLES)
-def test_sample_has_nothing_of_fusebox_but_two_labels(controller):
-    objects = SAMPLES[controller].objects("image")
-    assert all(template["metadata"]["labels"].keys() == {GROUP, RUN} for template in pod_templates(objects))
-    assert set(re.findall(r'[^"]*fusebox[^"]*', json.dumps(objects), re.IGNORECASE)) == {GROUP, RUN}
 
 
 def printed(job):

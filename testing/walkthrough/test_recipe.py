@@ -9,10 +9,6 @@ from page_blocks import RECIPE
 from walkthrough import Walkthrough
 
 
-def test_recipe_has_at_most_1500_words_with_its_manifest_and_outputs() -> None:
-    assert len(RECIPE.read_text(encoding="utf-8").split()) <= 1500
-
-
 @pytest.mark.usefixtures("empty_cluster", "injection", "built_plugin")
 def test_recipe_prints_what_it_shows_and_keeps_the_grant_of_another_team(cluster: Cluster) -> None:
     cluster.add_controllers("jobset")

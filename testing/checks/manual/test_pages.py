@@ -27,6 +27,10 @@ def test_lines_of_an_excerpt_stand_in_its_file_in_the_same_order(page):
             assert [line for line in block.text.splitlines() if line not in remaining] == []
 
 
+def test_recipe_has_at_most_1500_words_with_its_manifest_and_outputs():
+    assert len(RECIPE.read_text(encoding="utf-8").split()) <= 1500
+
+
 @pytest.mark.parametrize(
     ("one", "other", "equal"),
     [
