@@ -116,11 +116,68 @@ def test_only_the_runner_prints_the_line_with_the_counts(root):
 def test_only_a_failure_before_the_cluster_keeps_later_suites_from_running(runner, failing):
     stages = tiers.QUICK + tiers.REST
     fakes = {name: reporting(name, FAILED if name == failing else PASSED) for name in tiers.names(stages)}
-    tiers.run(runner, stages, fakes)
+    tiers.run(runner, stages, fakes, cores=2)
     if failing == "operator":
         assert runner.outcomes.keys() == fakes.keys()
     else:
         assert "suite installed: an earlier suite has failed" in runner.total.skipped
+
+
+@pytest.mark.parametrize(
+    ("suite", "cores", "most"),
+    [
+        ("long-servers", 1, 1),
+        ("long-servers", 2, 1),
+        ("long-servers", 4, 2),
+        ("long-upgrade", 2, 2),
+        ("long-upgrade", 8, 3),
+        ("operator", 1, 3),
+    ],
+)
+def test_only_the_release_limits_the_suites_side_by_side_to_the_cores(runner, tmp_path, suite, cores, most):
+    (stage,) = (each for each in tiers.REST + tiers.RELEASE if suite in tiers.names([each]))
+    # The first suites end only when `most` have started. Each suite counts those that run beside it.
+    command = f"""
+        mkdir -p running started; touch running/$0 started/$0; ls running | wc -l >>counts
+        until [ $(ls started | wc -l) -ge {most} ]; do sleep 0.01; done
+        ls running | wc -l >>counts; rm running/$0
+    """
+    busy = [name for name in tiers.names([stage]) if not suites.BY_NAME[name].is_idle]
+    fakes = {name: Suite(name, command, deadline_seconds=120, has_tests=False) for name in busy}
+    tiers.run(runner, [stage], fakes, cores)
+    assert not runner.total.failed
+    assert max(map(int, (tmp_path / "counts").read_text().split())) <= most
+
+
+@pytest.mark.parametrize("case", [PASSED, FAILED])
+def test_suite_that_takes_its_cluster_down_does_so_from_any_folder_and_keeps_its_result(runner, tmp_path, case):
+    (tmp_path / "fusebox").write_text(f'#!/bin/sh\necho "$*" >"{tmp_path}/calls"')
+    (tmp_path / "fusebox").chmod(0o755)
+    suite = reporting("a", case, exit_code=int(case == FAILED))
+    runner.run([suites.then_down(replace(suite, command=f"cd reports; {suite.command}"))])
+    assert (tmp_path / "calls").read_text() == "cluster down\n"
+    assert len(runner.total.failed) == (case == FAILED)
+
+
+def test_each_suite_that_starts_the_machines_cluster_says_so():
+    for suite in suites.BY_NAME.values():
+        if suites.NEW_CLUSTER in suite.command:
+            assert suite.replaces_cluster == ("cluster/apart" not in suite.command), suite.name
+
+
+def test_only_suites_of_the_release_keep_passes():
+    release = {name for name in tiers.names(tiers.RELEASE) if suites.BY_NAME[name].has_tests}
+    # That suite has one test.
+    assert {name for name, suite in suites.BY_NAME.items() if suite.keeps_passes} == release - {"long-fusebox-run"}
+
+
+def test_idle_suite_takes_no_place_from_the_others(runner):
+    def meeting(own, other):
+        command = f"touch {own}; until [ -f {other} ]; do sleep 0.01; done"
+        return Suite(own, command, deadline_seconds=120, has_tests=False)
+
+    runner.run([replace(meeting("a", "b"), is_idle=True)], [meeting("b", "a")], at_once=1)
+    assert not runner.total.failed
 
 
 @pytest.mark.parametrize(

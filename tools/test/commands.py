@@ -1,6 +1,7 @@
 """How a suite calls Maven, JUnit's launcher, go test or pytest, and how it selects the tests that have failed."""
 
 import os
+from dataclasses import replace
 from itertools import takewhile
 
 from results import Case
@@ -16,6 +17,8 @@ _SIMULATION = "-XX:+IgnoreUnrecognizedVMOptions -XX:MaxInlineLevel=3 -XX:InlineS
 _SIMULATION += " -XX:+UnlockExperimentalVMOptions -XX:+UseCompactObjectHeaders -XX:+UseTransparentHugePages"
 # In the quick tier, the seeds of a test run side by side only on the cores that the other lanes leave.
 _SPARE_CORES = f"-Djava.util.concurrent.ForkJoinPool.common.parallelism={max(0, (os.cpu_count() or 1) - 2)}"
+_COMPILE_KEPT_PASSES = '"$JAVA_HOME/bin/javac" -proc:none -cp "$(cat {module}/target/test-classpath)"'
+_COMPILE_KEPT_PASSES += ' -d "$REPORTS/classes" tools/test/junit/KeptPasses.java'
 
 
 def maven(name: str, options: str, stamps: str = "") -> Suite:
@@ -39,6 +42,8 @@ def junit(name: str, modules: str, needs: set[str], set_up: str = "", suffix: st
     tags = "long & !measurement" if _is_long(name) else "!long"
     # The warnings that unit tests provoke would look like failures in the progress lines.
     logs = '"--redirect-stdout=$REPORTS/$module/out" "--redirect-stderr=$REPORTS/$module/out"' * (suffix == "Test")
+    set_up += f"\n{_COMPILE_KEPT_PASSES.format(module=modules.split()[0])}" * _is_long(name)
+    kept_passes = ":$REPORTS/classes:$root/tools/test/junit" * _is_long(name)
     command = f"""
         tools/test/build {modules}
         {set_up}
@@ -53,7 +58,7 @@ def junit(name: str, modules: str, needs: set[str], set_up: str = "", suffix: st
             esac
             "$JAVA_HOME/bin/java" {_JVM} $tuning "-Dfusebox.root=$root" \
                 -Djunit.jupiter.execution.timeout.default={"4h" if _is_long(name) else "15m"} \
-                -cp "$PWD/target/test-classes:$PWD/target/classes:$(cat target/test-classpath)" \
+                -cp "$PWD/target/test-classes:$PWD/target/classes:$(cat target/test-classpath){kept_passes}" \
                 org.junit.platform.console.ConsoleLauncher execute --disable-banner --disable-ansi-colors \
                 --details=testfeed --scan-classpath=target/test-classes \
                 '--include-tag={tags}' "--reports-dir=$REPORTS/$module" {logs} "$@" || code=$(($? | code))
@@ -64,9 +69,8 @@ def junit(name: str, modules: str, needs: set[str], set_up: str = "", suffix: st
         echo "$(grep -a -A 20 ':: FAILED$' "$REPORTS/log")"
         exit "$code"
     """
-    return Suite(
-        name, command, frozenset(JAVA | needs), _junit_classes, _deadline(name), folders=tuple(modules.split())
-    )
+    suite = Suite(name, command, frozenset(JAVA | needs), _junit_classes, _deadline(name))
+    return replace(suite, folders=tuple(modules.split()), keeps_passes=_is_long(name))
 
 
 def go(name: str, module: str, needs: set[str], arguments: str = "./...") -> Suite:
@@ -79,17 +83,18 @@ def go(name: str, module: str, needs: set[str], arguments: str = "./...") -> Sui
     return Suite(name, command, frozenset({"go", *needs}), _go_functions)
 
 
-def pytest(name: str, folders: list[str], needs: set[str], options: str = "") -> Suite:
-    """Runs the files of these folders, but not those of the folders below them."""
+def pytest(name: str, folders: list[str], needs: set[str], options: str = "", keeps_passes: bool = False) -> Suite:
+    """Runs the files of these folders, but not those of the folders below them. A long suite always keeps passes."""
+    keeps_passes |= _is_long(name)
     tags = f"{'long' if _is_long(name) else 'not long'} and not measurement"
     files = " ".join(f"{folder}/test_*.py" for folder in folders)
+    options += " -p kept_passes" * keeps_passes
     command = f"""[ $# -gt 0 ] || set -- {files}
         tools/pytest --verbose -o console_output_style=times --config-file=pytest.ini -m '{tags}' \
             --junit-xml="$REPORTS/pytest.xml" {options} "$@"
     """
-    return Suite(
-        name, command, frozenset({"python3-venv", *needs}), _pytest_ids, _deadline(name), folders=tuple(folders)
-    )
+    suite = Suite(name, command, frozenset({"python3-venv", *needs}), _pytest_ids, _deadline(name))
+    return replace(suite, folders=tuple(folders), keeps_passes=keeps_passes)
 
 
 def _is_long(name: str) -> bool:

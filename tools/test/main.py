@@ -35,9 +35,9 @@ def read_options() -> argparse.Namespace:
     mode(
         "--release",
         action="store_true",
-        help="run the long suites that have not passed on this product code; takes hours",
+        help="run the long tests that have not passed on this product code; takes hours",
     )
-    mode("--failed", action="store_true", help="repeat the tests that failed when their suite last ran")
+    mode("--failed", action="store_true", help="run the tests that failed, and the suites that a run left undone")
     parser.add_argument("--list", action="store_true", help="print the chosen suites with their needs, and run none")
     parser.add_argument("--install", action="store_true", help="install missing Debian packages, as root")
     options = parser.parse_intermixed_args()
@@ -82,8 +82,13 @@ def use_race_detector(runner: Runner, options: argparse.Namespace) -> None:
         os.environ["FUSEBOX_GO_TEST_FLAG"] = "-race"
 
 
+def resumes(options: argparse.Namespace) -> bool:
+    """Whether passes of earlier runs count. They never do in CI."""
+    return not IN_CI and bool(options.failed or (options.release and not options.names))
+
+
 def run(runner: Runner, chosen: list[Suite], options: argparse.Namespace) -> None:
-    if options.release and not options.names:
+    if options.release and resumes(options):
         chosen = runner.not_yet_passed(chosen)
         if not any(suite.has_tests for suite in chosen):
             return
@@ -97,10 +102,12 @@ def run(runner: Runner, chosen: list[Suite], options: argparse.Namespace) -> Non
     if "java-lint" in by_name and by_name.keys() & {"images", "end-to-end", "installed"}:
         by_name["java-lint"] = suites.JAVA_LINT_WITH_IMAGES
     if in_turn:
+        runner.announce(able)
         runner.run(list(by_name.values()))
     elif not runner.total.failed:
-        tiers.run(runner, stages(options), by_name)
-    if any(suite.needs >= suites.CLUSTER and suite.name in runner.outcomes for suite in able):
+        runner.announce(able)
+        tiers.run(runner, stages(options), by_name, tiers.usable_cores())
+    if runner.has_replaced_cluster:
         down = subprocess.run([ROOT / "fusebox", "cluster", "down"], stdout=subprocess.DEVNULL, timeout=600)
         runner.total.failed += ["./fusebox cluster down: the reason is above"] if down.returncode else []
     if not able and not runner.total.failed:
@@ -117,10 +124,10 @@ def left_out() -> list[str]:
 
 def main() -> int:
     options = read_options()
-    runner = Runner(ROOT, ROOT / "target/test-reports")
+    runner = Runner(ROOT, ROOT / "target/test-reports", resumes=resumes(options))
     chosen = [suites.BY_NAME[name] for name in options.names or tiers.names(stages(options))]
     if options.failed and not (chosen := runner.failed_parts(chosen)):
-        print("target/test-reports records no failure, so there is nothing to repeat.")
+        print("target/test-reports records no failure and no undone suite, so there is nothing to repeat.")
     elif options.list:
         print("\n".join(f"{suite.name:22} {' '.join(sorted(suite.needs))}" for suite in chosen))
     else:

@@ -12,6 +12,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
 
+import passes
 import product
 import results
 from results import Case, Results
@@ -20,10 +21,8 @@ PROGRESS_SECONDS = 30
 STOP_SECONDS = 20
 LOG_LINES_SHOWN = 300
 NEEDS_IN_WORDS = {"jdk": "a JDK >= 21", "clone": "a git clone", "history": "the git history (git fetch --unshallow)"}
-# While a suite has failed or not finished, this file in its folder holds the arguments that repeat the failure.
+# While a suite has failed, not started or not finished, this file in its folder holds the arguments that repeat it.
 REPEAT = "repeat.json"
-# After a suite has passed as a whole, this file in its folder holds the fingerprint of the product's code.
-PASSED = "passed-on"
 # The runner holds the other end of the standard input, so a suite ends even if the runner gets SIGKILL.
 END_WITH_RUNNER = "exec 3<&0 </dev/null; { read -r _ <&3 || kill 0; } & exec 3<&-\n"
 
@@ -42,12 +41,24 @@ class Suite:
     arguments: tuple[str, ...] = ()
     # The Maven modules, or the folders of pytest's files, whose tests it runs.
     folders: tuple[str, ...] = ()
+    # Whether the command records each test that passes, as passes.py describes.
+    keeps_passes: bool = False
+    # Whether it takes down the machine's cluster and starts one of its own there.
+    replaces_cluster: bool = False
+    # Whether it takes only the processor time that other suites leave.
+    is_idle: bool = False
 
 
 class Runner:
-    def __init__(self, root: Path, folder: Path, progress_seconds: float = PROGRESS_SECONDS) -> None:
+    """With `resumes`, a suite that keeps passes leaves out its tests that have passed on this product code."""
+
+    def __init__(
+        self, root: Path, folder: Path, progress_seconds: float = PROGRESS_SECONDS, resumes: bool = False
+    ) -> None:
         self.total = Results()
         self.outcomes: dict[str, Results] = {}
+        self.has_replaced_cluster = False
+        self._resumes = resumes
         self._root = root
         self._folder = folder
         self._product = product.fingerprint(root)
@@ -69,7 +80,7 @@ class Runner:
         return [suite for suite in suites if not suite.needs & unmet]
 
     def failed_parts(self, suites: list[Suite]) -> list[Suite]:
-        """The suites that failed when they last ran, each narrowed to its failed tests if the reports name them."""
+        """The suites that failed or were left undone, each narrowed to its failed tests if the reports name them."""
         files = {suite: file for suite in suites if (file := self._folder / suite.name / REPEAT).exists()}
         return [replace(suite, arguments=tuple(json.loads(file.read_text()))) for suite, file in files.items()]
 
@@ -77,19 +88,34 @@ class Runner:
         """Leaves out the suites that have passed on this product code, and counts their tests. Builds always run."""
         remaining = []
         for suite in suites:
-            record = self._folder / suite.name / PASSED
-            if suite.has_tests and record.exists() and record.read_text() == self._product:
-                found = _results(suite, 0, record.with_name("log"))
+            reports = self._folder / suite.name
+            if suite.has_tests and passes.suite_has_passed(reports, self._product):
+                found = _results(suite, 0, reports / "log")
                 self.total.add(found)
                 self._say(suite, f"has passed on this product code, {found.passed} tests; name it to run it again")
             else:
                 remaining.append(suite)
         return remaining
 
-    def run(self, *lanes: list[Suite]) -> None:
-        """Runs the lanes at once, and the suites of a lane in turn."""
-        with ThreadPoolExecutor(len(lanes)) as pool:
-            for outcomes in pool.map(lambda lane: {suite.name: self._run_suite(suite) for suite in lane}, lanes):
+    def announce(self, suites: list[Suite]) -> None:
+        """Records the suites as undone before any starts, so that --failed finds them however the run ends."""
+        for suite in suites:
+            (self._folder / suite.name).mkdir(parents=True, exist_ok=True)
+            (self._folder / suite.name / REPEAT).write_text(json.dumps(suite.arguments))
+
+    def run(self, *lanes: list[Suite], at_once: int | None = None) -> None:
+        """Runs the lanes side by side, and the suites of a lane in turn.
+
+        With `at_once`, only so many suites run at a time, apart from idle ones. A lane queues anew for each suite.
+        """
+
+        def run_suite(suite: Suite) -> Results:
+            if at_once is None or suite.is_idle:
+                return self._run_suite(suite)
+            return places.submit(self._run_suite, suite).result()
+
+        with ThreadPoolExecutor(at_once) as places, ThreadPoolExecutor(len(lanes)) as pool:
+            for outcomes in pool.map(lambda lane: {suite.name: run_suite(suite) for suite in lane}, lanes):
                 self.outcomes |= outcomes
                 for found in outcomes.values():
                     self.total.add(found)
@@ -104,12 +130,13 @@ class Runner:
         if self._stopped:
             return Results(failed=[f"{suite.name}: not started, because the run was stopped"])
         reports = self._folder / suite.name
-        shutil.rmtree(reports, ignore_errors=True)
-        reports.mkdir(parents=True)
+        kept = self._prepare(suite, reports)
         (reports / REPEAT).write_text(json.dumps(suite.arguments))
+        if suite.replaces_cluster:
+            self.has_replaced_cluster = True
         began = time.monotonic()
         log = reports / "log"
-        self._say(suite, "started")
+        self._say(suite, "started" + f", without {kept} tests that have passed on this product code" * bool(kept))
         with log.open("wb") as output:
             process = subprocess.Popen(
                 ["sh", "-ec", END_WITH_RUNNER + suite.command, suite.name, *suite.arguments],
@@ -125,16 +152,28 @@ class Runner:
             code = self._wait(suite, process, log)
         self._running.discard(process)
         found = _results(suite, code, log)
+        if suite.keeps_passes and product.fingerprint(self._root) != self._product:
+            passes.forget(reports)
         if not found.failed:
             (reports / REPEAT).unlink()
             if not suite.arguments and product.fingerprint(self._root) == self._product:
-                (reports / PASSED).write_text(self._product)
+                passes.keep_suite(reports, self._product)
             self._say(suite, f"done in {time.monotonic() - began:.0f} s" + f", {found.passed} tests" * suite.has_tests)
             return found
         if len(found.cases) == len(found.failed):
             (reports / REPEAT).write_text(json.dumps(suite.select(found.cases)))
         self._say(suite, "\n".join([f"FAILED. The end of {log}:", *_lines(log)[-LOG_LINES_SHOWN:]]))
         return found
+
+    def _prepare(self, suite: Suite, reports: Path) -> int:
+        """Returns the number of tests whose pass the folder keeps."""
+        if suite.keeps_passes and self._resumes and passes.can_resume(reports, self._product):
+            return passes.resume(reports)
+        shutil.rmtree(reports, ignore_errors=True)
+        reports.mkdir(parents=True)
+        if suite.keeps_passes:
+            passes.begin(reports, self._product)
+        return 0
 
     def _wait(self, suite: Suite, process: subprocess.Popen[bytes], log: Path) -> int | None:
         """Returns the exit code, or None if the deadline passed."""

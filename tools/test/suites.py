@@ -31,15 +31,26 @@ def testing(folders: str) -> list[str]:
     return [f"testing/{folder}" for folder in folders.split()]
 
 
+def replacing_cluster(suite: Suite) -> Suite:
+    return replace(suite, replaces_cluster=True)
+
+
+def then_down(suite: Suite) -> Suite:
+    """The lane may wait for its next turn, and a cluster that stayed up would take processor time meanwhile."""
+    # The runner shows the end of the log, which should be the tests' own.
+    down = "checkout=$PWD; trap '\"$checkout/fusebox\" cluster down >/dev/null' EXIT"
+    return replace(suite, command=f"{down}; {suite.command}")
+
+
 def on_new_cluster(name: str, folders: str, needs: set[str] = INSTALLED, options: str = "", nodes: int = 3) -> Suite:
     suite = pytest(name, testing(folders), needs, options)
-    return replace(suite, command=f"{NEW_CLUSTER} --nodes={nodes}; {suite.command}")
+    return replacing_cluster(replace(suite, command=f"{NEW_CLUSTER} --nodes={nodes}; {suite.command}"))
 
 
 def apart(suite: Suite, downloads: str) -> Suite:
     """Gives a suite a cluster of its own. Nothing can be downloaded there, so the commands `downloads` run first."""
     inside = f'testing/cluster/apart {suite.name} sh -ec {shlex.quote(suite.command)} "$0" "$@"'
-    return replace(suite, command=f"{DOWNLOADS}; {downloads}; {inside}")
+    return replace(suite, command=f"{DOWNLOADS}; {downloads}; {inside}", replaces_cluster=False)
 
 
 def in_idle_time(suite: Suite) -> Suite:
@@ -47,7 +58,8 @@ def in_idle_time(suite: Suite) -> Suite:
 
     Linux may share that time among sessions first, and each suite has a session of its own.
     """
-    return replace(suite, command=f"renice -n 19 -p $$; echo 19 >/proc/self/autogroup || true; {suite.command}")
+    command = f"renice -n 19 -p $$; echo 19 >/proc/self/autogroup || true; {suite.command}"
+    return replace(suite, command=command, is_idle=True)
 
 
 def with_priority(suite: Suite) -> Suite:
@@ -82,10 +94,10 @@ _SUITES = [
         )
     ),
     Suite("build-kubernetes", "./fusebox cluster build --controllers jobset,lws", frozenset(CLUSTER), has_tests=False),
-    pytest("embedded-cluster", testing("cluster/test"), CLUSTER),
-    junit("operator", "operator", CLUSTER, NEW_CLUSTER),
+    replacing_cluster(pytest("embedded-cluster", testing("cluster/test"), CLUSTER, keeps_passes=True)),
+    replacing_cluster(junit("operator", "operator", CLUSTER, NEW_CLUSTER)),
     junit("control-plane", "testing/measure/load", CLUSTER),
-    junit("end-to-end", "testing/e2e", CLUSTER, WITH_IMAGES),
+    replacing_cluster(junit("end-to-end", "testing/e2e", CLUSTER, WITH_IMAGES)),
     on_new_cluster("installed", "checks/installed controllers controllers/servers training walkthrough"),
     on_new_cluster("unattended", "unattended unattended/oldest", nodes=8),
     on_new_cluster("upgrade", "upgrade", INSTALLED | HISTORY),
@@ -99,18 +111,22 @@ _SUITES = [
     pytest("long-browser", testing(PAGES), BROWSER),
     with_priority(pytest("long-clients", testing("compat checks/demo"), AGENT | BROWSER | HISTORY | {"curl"})),
     pytest("long-loopback", testing("training/loopback"), AGENT | {"curl", "openmpi-bin"}),
-    pytest("long-embedded-cluster", testing("cluster/test"), CLUSTER),
-    junit("long-end-to-end", "testing/e2e", CLUSTER, WITH_IMAGES),
-    on_new_cluster("long-installed", "checks/installed walkthrough", INSTALLED | HISTORY),
-    pytest(
-        "long-quickstart", testing("quickstart"), CLUSTER | {"buildah", "debootstrap", "docker-registry", "micromamba"}
+    replacing_cluster(pytest("long-embedded-cluster", testing("cluster/test"), CLUSTER)),
+    then_down(replacing_cluster(junit("long-end-to-end", "testing/e2e", CLUSTER, WITH_IMAGES))),
+    then_down(on_new_cluster("long-installed", "checks/installed walkthrough", INSTALLED | HISTORY)),
+    replacing_cluster(
+        pytest(
+            "long-quickstart",
+            testing("quickstart"),
+            CLUSTER | {"buildah", "debootstrap", "docker-registry", "micromamba"},
+        )
     ),
     # Jobs without Fusebox are only measured there.
     apart(
         on_new_cluster("long-controllers", "controllers", options="--fusebox=with"),
         f"{BUILD_CLUSTER} --controllers all; tools/promtool",
     ),
-    on_new_cluster("long-servers", "controllers/servers", options="--fusebox=with"),
+    then_down(on_new_cluster("long-servers", "controllers/servers", options="--fusebox=with")),
     # Each kind of fault, drain and hiccup comes once or twice. The default numbers make a soak.
     apart(
         on_new_cluster("long-training", "training", INSTALLED | HISTORY, "--faults=18 --drains=1 --hiccups=1"),
@@ -120,7 +136,7 @@ _SUITES = [
         on_new_cluster("long-unattended", "unattended", options="--night-faults=7", nodes=11),
         f"{BUILD_CLUSTER} --controllers jobset,lws,trainjob,pytorchjob",
     ),
-    pytest("long-oldest-kubernetes", testing("unattended/oldest"), INSTALLED | {"micromamba"}),
+    replacing_cluster(pytest("long-oldest-kubernetes", testing("unattended/oldest"), INSTALLED | {"micromamba"})),
     apart(
         on_new_cluster("long-upgrade", "upgrade", INSTALLED | HISTORY),
         f"{BUILD_CLUSTER}; {BUILD_RELEASES}; tools/test/build testing/compat",

@@ -1,5 +1,6 @@
 """Which suites each tier has, and which of them run side by side. testing/README.md describes the tiers."""
 
+import os
 from dataclasses import dataclass
 
 from runner import Runner, Suite
@@ -15,6 +16,8 @@ class Stage:
     lanes: list[str]
     # Whether a failure ends the run after this stage.
     is_gate: bool = False
+    # With a number, no more suites run at a time than the machine has such shares, but always one.
+    cores_per_suite: int | None = None
 
 
 QUICK = [
@@ -37,16 +40,17 @@ REST = [
 RELEASE = [
     # A build beside the tests would starve their agents, and one of the cluster holds the lock that each fault needs.
     Stage(["build-images build-releases downloads", "build-controllers"], is_gate=True),
+    # Eleven nodes with their jobs, and servers with short timeouts, starve on two cores beside any other suite.
+    Stage(["long-unattended", "long-servers"], cores_per_suite=2),
     Stage(
         [
-            # Servers have short timeouts, so they come last, when the machine is calmer.
             "long-browser long-installed embedded-cluster long-embedded-cluster long-oldest-kubernetes"
-            " long-end-to-end long-quickstart long-servers",
-            # Unattended jobs need most of the machine, so they run while the other lanes mostly wait.
-            "long-unattended long-controllers long-training",
+            " long-end-to-end long-quickstart",
+            "long-controllers long-training",
             "long-modules long-fusebox-run long-loopback long-clients long-upgrade",
             "long-seeds",
-        ]
+        ],
+        cores_per_suite=1,
     ),
 ]
 
@@ -55,9 +59,15 @@ def names(stages: list[Stage]) -> list[str]:
     return [name for stage in stages for lane in stage.lanes for name in lane.split()]
 
 
-def run(runner: Runner, stages: list[Stage], chosen: dict[str, Suite]) -> None:
+def usable_cores() -> int:
+    """On Linux, taskset and a container's cpuset can allow fewer than the machine has."""
+    return len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
+
+
+def run(runner: Runner, stages: list[Stage], chosen: dict[str, Suite], cores: int) -> None:
     for stage in stages:
-        runner.run(*([chosen[name] for name in lane.split() if name in chosen] for lane in stage.lanes))
+        lanes = ([chosen[name] for name in lane.split() if name in chosen] for lane in stage.lanes)
+        runner.run(*lanes, at_once=max(1, cores // stage.cores_per_suite) if stage.cores_per_suite else None)
         if stage.is_gate and runner.total.failed:
             later = [name for name in chosen if name not in runner.outcomes]
             runner.total.skipped += [f"suite {name}: an earlier suite has failed" for name in later]
