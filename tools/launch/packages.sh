@@ -33,6 +33,7 @@ is_present() {
     containernetworking-plugins) [ -x /usr/lib/cni/bridge ] ;;
     libc6-dev) echo '#include <stdlib.h>' | gcc -E - ;;
     openmpi-bin) command -v mpirun ;;
+    user-mode-linux) command -v linux.uml ;;
     binutils) command -v objcopy ;;
     util-linux) command -v flock ;;
     libc-bin) command -v ldd ;;

@@ -108,6 +108,7 @@ _SUITES = [
     junit("long-modules", "core agent operator", set(), suffix="Test"),
     in_idle_time(junit("long-seeds", "lab lab/world", set(), suffix="Test")),
     go("long-fusebox-run", "run", AGENT, "-run=BesideBusyLoops ./cmd/fusebox-run -long"),
+    go("long-cgroup-v2", "run", AGENT | {"user-mode-linux", "iproute2"}, "-tags=long -run=CgroupV2 ./cmd/fusebox-run"),
     pytest("long-browser", testing(PAGES), BROWSER),
     with_priority(pytest("long-clients", testing("compat checks/demo"), AGENT | BROWSER | HISTORY | {"curl"})),
     pytest("long-loopback", testing("training/loopback"), AGENT | {"curl", "openmpi-bin"}),

@@ -47,7 +47,7 @@ RELEASE = [
             "long-browser long-installed embedded-cluster long-embedded-cluster long-oldest-kubernetes"
             " long-end-to-end long-quickstart",
             "long-controllers long-training",
-            "long-modules long-fusebox-run long-loopback long-clients long-upgrade",
+            "long-modules long-fusebox-run long-cgroup-v2 long-loopback long-clients long-upgrade",
             "long-seeds",
         ],
         cores_per_suite=1,

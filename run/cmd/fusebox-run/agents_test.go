@@ -26,6 +26,8 @@ type realGroup struct {
 	detection map[string]any
 	// peerPort is the same for all agents. The next three ports are those of their local APIs.
 	peerPort int
+	// beforeStart, if set, may change the command of a member's agent.
+	beforeStart func(i int, agent *exec.Cmd)
 }
 
 func startRealGroup(t *testing.T, fate string) *realGroup {
@@ -33,18 +35,25 @@ func startRealGroup(t *testing.T, fate string) *realGroup {
 }
 
 func startRealGroupWith(t *testing.T, fate string, detection map[string]any) *realGroup {
-	g := &realGroup{
+	return newRealGroup(t, fate, detection).startAgents()
+}
+
+func newRealGroup(t *testing.T, fate string, detection map[string]any) *realGroup {
+	return &realGroup{
 		t: t, folder: t.TempDir(), fate: fate, agents: make([]*exec.Cmd, 3),
 		peerPort: testenv.ReservePorts(t, 4), detection: detection,
 	}
+}
+
+func (g *realGroup) startAgents() *realGroup {
 	g.writeRoster(1)
 	for i := range g.agents {
 		g.start(i)
 	}
 	// In a pod, too, the application starts after the agent.
 	for i := range g.agents {
-		testenv.Eventually(t, "the agent answers", func() bool {
-			_, err := g.client(i).Groups(t.Context())
+		testenv.Eventually(g.t, "the agent answers", func() bool {
+			_, err := g.client(i).Groups(g.t.Context())
 			return err == nil
 		})
 	}
@@ -66,6 +75,9 @@ func (g *realGroup) start(i int) {
 		"--local-port", fmt.Sprint(g.localPort(i)), "--health-port", "0")
 	command.Stderr = out
 	command.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	if g.beforeStart != nil {
+		g.beforeStart(i, command)
+	}
 	if err := command.Start(); err != nil {
 		g.t.Fatal(err)
 	}

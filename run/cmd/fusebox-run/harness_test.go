@@ -21,6 +21,8 @@ const (
 	checkout = "../../.."
 	// buildTimeoutSeconds allows for a first build, which downloads the agent's libraries.
 	buildTimeoutSeconds = "1800"
+	// builtVariable names a folder that already has the programs, for tests in a guest that is too slow to build them.
+	builtVariable = "FUSEBOX_TEST_BUILT"
 )
 
 // shipped is the path of fusebox-run, built as for the image. program is the one that the tests run, and has the race
@@ -29,6 +31,12 @@ var shipped, program string
 
 func TestMain(m *testing.M) {
 	testenv.ResetIgnoredSignals()
+	if built := os.Getenv(builtVariable); built != "" {
+		shipped = filepath.Join(built, "fusebox-run")
+		program = shipped
+		buildAgent = func() (string, error) { return filepath.Join(built, "agent"), nil }
+		os.Exit(m.Run())
+	}
 	folder, err := os.MkdirTemp("", "fusebox-run")
 	if err != nil {
 		panic(err)

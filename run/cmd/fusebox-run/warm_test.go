@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -57,6 +58,8 @@ type warmSetup struct {
 	early bool
 	// byAnnotation is whether the options of --warm come from the annotation fusebox.dev/run-options.
 	byAnnotation bool
+	// beforeStart, if set, may change the command of fusebox-run.
+	beforeStart func(*exec.Cmd)
 }
 
 func startWarm(t *testing.T, setup warmSetup) *warmJob {
@@ -103,6 +106,9 @@ func startWarm(t *testing.T, setup warmSetup) *warmJob {
 			t.Log(j.logText())
 		}
 	})
+	if setup.beforeStart != nil {
+		setup.beforeStart(j.Cmd)
+	}
 	j.start(t)
 	t.Cleanup(j.killAll)
 	return j

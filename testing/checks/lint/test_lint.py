@@ -138,4 +138,4 @@ def test_go_files_are_formatted_with_gofmt():
 
 @pytest.mark.parametrize("module", ["run", "plugin"])
 def test_go_module_passes_go_vet(module):
-    run(ROOT / "tools/go", "vet", "./...", cwd=ROOT / module)
+    run(ROOT / "tools/go", "vet", "-tags=long,guest", "./...", cwd=ROOT / module)
