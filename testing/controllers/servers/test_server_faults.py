@@ -115,21 +115,19 @@ class TestServerFaults:
             meet_all(", no operator")
         assert missed == []
 
+    # Two cores answer five requests a second for only one real vLLM, so the servers take turns.
+    @pytest.mark.parametrize("name", ["no label", "first label"])
     def test_frozen_or_cut_off_worker_costs_few_requests_and_its_replica_returns_with_its_first_answer(
-        self, bench, start
+        self, bench, start, name
     ):
-        servers, missed = start("no label", "first label"), []
+        ((job, (_, server)),) = start(name).items()
+        missed = []
         for fault in "freeze", "cut":
-
-            def meet(job, fault=fault):
-                name, server = servers[job]
-                failed, answered, returned = server.outage_of_worker(fault)
-                result = f"{failed} failed, answers after {answered:.1f} s, in its Service after {returned:.1f} s"
-                bench.report(job, f"{name}, {fault}", f"{result}, load {os.getloadavg()[0]:.0f}")
-                if job.fusebox and (failed > MOST_FAILED_REQUESTS or returned > answered + RETURN_SECONDS):
-                    missed.append(f"{fault}: {result}")
-
-            bench.each(servers, meet)
+            failed, answered, returned = server.outage_of_worker(fault)
+            result = f"{failed} failed, answers after {answered:.1f} s, in its Service after {returned:.1f} s"
+            bench.report(job, f"{name}, {fault}", f"{result}, load {os.getloadavg()[0]:.0f}")
+            if job.fusebox and (failed > MOST_FAILED_REQUESTS or returned > answered + RETURN_SECONDS):
+                missed.append(f"{fault}: {result}")
         assert missed == []
 
 
