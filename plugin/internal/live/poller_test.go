@@ -20,8 +20,10 @@ func TestAllOpenPagesTogetherPoll64AgentsAtABoundedRate(t *testing.T) {
 		for _, polls := range api.polls {
 			requests += polls
 		}
-		expect(t, "agents", len(api.polls), 64)
 		expect(t, "at most 64 requests a second", requests <= 640, true)
+		// The groups' pods are listed in any order, so the first choice of agents may differ from the lasting one.
+		api.advance(10 * time.Second)
+		expect(t, "agents", len(api.polls), 64)
 		expect(t, "views of the small group", len(readers[3].Next().Views["ml/c"]), 6)
 		expectNotice(t, feed, facts.ViewsSampled)
 
