@@ -86,14 +86,14 @@ public final class RemediationSpec {
 
     @Default("false")
     @JsonPropertyDescription(
-            "Allows podAction while Kubernetes sees a healthy pod, if three quarters of the observers, on at least two other nodes, confirm the failure for 30 s.")
+            "Allows podAction while Kubernetes sees a healthy pod, if three quarters of the observers, on at least two other nodes, confirm the failure for 30 s, and the operator has not heard the pod for as long.")
     public Boolean actOnPeersOnly = false;
 
     @Min(0)
     @Max(1_000)
     @Default("5")
     @JsonPropertyDescription(
-            "Number of repairs allowed in windowSeconds. After that, the group is Stalled until the annotation fusebox.dev/resume has a new value. Each agent also counts its own restarts against it. 0 to 1000.")
+            "Number of repairs allowed in windowSeconds. After that, the group is Stalled until the annotation fusebox.dev/resume has a new value; with replace, it only waits for the window to pass. Each agent also counts its own restarts against it. 0 to 1000.")
     public Integer maxActions = 5;
 
     @Min(1)
@@ -118,7 +118,7 @@ public final class RemediationSpec {
     @Max(86_400)
     @Default("30")
     @JsonPropertyDescription(
-            "How long a node must be healthy before the operator removes its own cordon or taint. 0 to 86400 s.")
+            "How long a node must be healthy before the operator removes its own cordon or taint. It doubles each time that the node relapses, at most six times. 0 to 86400 s.")
     public Integer healthyDelaySeconds = 30;
 
     @Size(max = 16)
