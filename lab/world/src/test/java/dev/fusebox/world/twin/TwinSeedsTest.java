@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TwinSeedsTest {
     /** CI runs one seed for each first fault, and all that are marked here. */
     private static final Map<Integer, KnownFault> UNDER_UNATTENDED =
-            Map.of(90858, KnownFault.LATE_RESTART_WITHOUT_OPERATOR);
+            Map.of(28, KnownFault.LATE_RESTART_WITHOUT_OPERATOR, 90858, KnownFault.LATE_RESTART_WITHOUT_OPERATOR);
 
     private static final Map<Integer, KnownFault> UNDER_TRAINING = Map.of(
             6,
