@@ -45,10 +45,10 @@ def test_earlier_releases_are_named_only_where_a_reader_upgrades_or_compares(ver
 
 
 def test_readme_has_the_hours_of_the_simulated_year_from_the_page_on_performance() -> None:
-    _, _, checker, both, alone = table_rows(section("README.md", "Jobs and model servers"))
+    _, _, *setups = table_rows(section("README.md", "Jobs and model servers"))
     year = read("docs/concepts/performance.md").partition("\n### A year of faults\n")[2]
-    hours = [row[1:4] for row in table_rows(year) if row[0].startswith("hours lost")]
-    assert hours[:2] == [[alone[column], both[column], checker[column]] for column in (1, 2)]
+    hours = [row[1:] for row in table_rows(year) if row[0].startswith("hours lost")]
+    assert hours[:2] == [[setup[column] for setup in setups] for column in (1, 2)]
 
 
 def test_no_table_has_a_column_named_met_or_bound():
