@@ -386,7 +386,8 @@ spec:
                     default: false
                     description: "Allows podAction while Kubernetes sees a healthy\
                       \ pod, if three quarters of the observers, on at least two other\
-                      \ nodes, confirm the failure for 30 s."
+                      \ nodes, confirm the failure for 30 s, and the operator has\
+                      \ not heard the pod for as long."
                     type: "boolean"
                   forceDelete:
                     description: "If true, a pod that terminates on a dead node is\
@@ -398,15 +399,17 @@ spec:
                   healthyDelaySeconds:
                     default: 30
                     description: "How long a node must be healthy before the operator\
-                      \ removes its own cordon or taint. 0 to 86400 s."
+                      \ removes its own cordon or taint. It doubles each time that\
+                      \ the node relapses, at most six times. 0 to 86400 s."
                     maximum: 86400.0
                     minimum: 0.0
                     type: "integer"
                   maxActions:
                     description: "Number of repairs allowed in windowSeconds. After\
                       \ that, the group is Stalled until the annotation fusebox.dev/resume\
-                      \ has a new value. Each agent also counts its own restarts against\
-                      \ it. 0 to 1000."
+                      \ has a new value; with replace, it only waits for the window\
+                      \ to pass. Each agent also counts its own restarts against it.\
+                      \ 0 to 1000."
                     maximum: 1000.0
                     minimum: 0.0
                     type: "integer"
