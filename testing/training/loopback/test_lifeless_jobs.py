@@ -25,11 +25,11 @@ DECLARED = ["raised_timeout", "only_sends_raised_timeout", "barrier_timeout"]
 
 
 @pytest.fixture
-def watched(job_folder, fusebox_run, agent_home, request):
+def watched(job_folder, fusebox_run, agent_home, torch_environment):
     with own_network() as is_allowed, LocalAgents(job_folder, STORE_HOST) as local:
         if not is_allowed:
             pytest.skip("it needs the right to make a network namespace")
-        yield LifelessJob(local, fusebox_run, agent_home, request.getfixturevalue("torch_environment"))
+        yield LifelessJob(local, fusebox_run, agent_home, torch_environment)
 
 
 @pytest.fixture(scope="session")
