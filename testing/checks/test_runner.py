@@ -167,8 +167,8 @@ def test_each_suite_that_starts_the_machines_cluster_says_so():
 
 def test_only_suites_of_the_release_keep_passes():
     release = {name for name in tiers.names(tiers.RELEASE) if suites.BY_NAME[name].has_tests}
-    # That suite has one test.
-    assert {name for name, suite in suites.BY_NAME.items() if suite.keeps_passes} == release - {"long-fusebox-run"}
+    with_one_test = {"long-fusebox-run", "long-cgroup-v2"}
+    assert {name for name, suite in suites.BY_NAME.items() if suite.keeps_passes} == release - with_one_test
 
 
 def test_idle_suite_takes_no_place_from_the_others(runner):
