@@ -7,7 +7,7 @@ import signal
 import subprocess
 import time
 from collections.abc import Callable
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import ThreadPoolExecutor, wait
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -114,8 +114,15 @@ class Runner:
                 return self._run_suite(suite)
             return places.submit(self._run_suite, suite).result()
 
+        def run_lane(lane: list[Suite]) -> dict[str, Results]:
+            return {suite.name: run_suite(suite) for suite in lane}
+
         with ThreadPoolExecutor(at_once) as places, ThreadPoolExecutor(len(lanes)) as pool:
-            for outcomes in pool.map(lambda lane: {suite.name: run_suite(suite) for suite in lane}, lanes):
+            running = [pool.submit(run_lane, lane) for lane in lanes]
+            # If a signal arrives just before this wait or in another thread, its handler runs only when the wait ends.
+            while wait(running, timeout=1).not_done:
+                pass
+            for outcomes in (lane.result() for lane in running):
                 self.outcomes |= outcomes
                 for found in outcomes.values():
                     self.total.add(found)
