@@ -15,6 +15,7 @@ func startSaver(t *testing.T, endpoint string) (r *invocation, out string) {
 	r = prepare(t, endpoint, "--save-within=10m", "--grace=0s", "--restarts=0", "sh", "-c",
 		`trap : TERM; python3 -c "$0" >>`+out+`; exit 0`, `
 import os, signal, time
+signal.alarm(600)
 signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM])
 print("epoch", os.environ["FUSEBOX_EPOCH"], os.environ["TORCH_ELASTIC_SHUTDOWN_TIMEOUT"], flush=True)
 signal.sigwait([signal.SIGTERM])
