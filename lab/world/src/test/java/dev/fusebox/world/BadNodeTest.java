@@ -63,6 +63,26 @@ class BadNodeTest extends UnattendedScenario {
         expectAfter(0, "held n0", "evicted m0");
     }
 
+    @ParameterizedTest
+    @ValueSource(doubles = {0.01, 0.35})
+    void drainsCountAgainstNoNodeAlthoughThePeersFailBeforeTheOperatorSeesThem(double peersFailAfterSeconds) {
+        start(UnattendedJob.Shape.of(SimOwner.STATEFUL_SET, 3), 6);
+        world.timing.watchSeconds = 5;
+        for (int drain = 0; drain < 6; drain++) {
+            pod(2).evict();
+            await(() -> job.runningCommands() < 3, 10);
+            world.run(peersFailAfterSeconds);
+            List.of(0, 1).forEach(index -> job.crash(pod(index), Crash.LOST_PEER));
+            expectRecoveryWithin(120);
+            world.run(10);
+        }
+
+        expectAfter(0);
+        assertThat(world.nodes.stream().flatMap(SimNode::taints))
+                .as(world::timeline)
+                .isEmpty();
+    }
+
     @Test
     void oneCrashOfEachPodMovesNothing() {
         start();

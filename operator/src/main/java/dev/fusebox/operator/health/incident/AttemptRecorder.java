@@ -10,6 +10,7 @@ import dev.fusebox.operator.roster.NodeRecord;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.CommandError;
 import dev.fusebox.proto.v1.FirstError;
+import dev.fusebox.proto.v1.SupervisorReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -85,13 +86,15 @@ public final class AttemptRecorder {
     }
 
     private boolean isSupervised(PodFact pod) {
-        return pod.command().supervised()
-                || epoch.reports()
-                        .agentStates()
-                        .supervisors(pod.uid())
-                        .of(epoch.spec().key())
-                        .findAny()
-                        .isPresent();
+        return pod.command().supervised() || supervisors(pod.uid()).findAny().isPresent();
+    }
+
+    private boolean hasExited(String uid) {
+        return supervisors(uid).anyMatch(report -> report.getState() == SupervisorReport.State.ENDED);
+    }
+
+    private Stream<SupervisorReport> supervisors(String uid) {
+        return epoch.reports().agentStates().supervisors(uid).of(epoch.spec().key());
     }
 
     private Attempts record(Attempts attempts, OpenIncident incident, Evaluation now) {
@@ -152,7 +155,7 @@ public final class AttemptRecorder {
         if (!hung && LinkEnds.explains(incident.evidence)) {
             return new Suspects(
                     NodeRecord.What.BROKEN_LINK,
-                    LinkEnds.of(incident.evidence).stream()
+                    LinkEnds.of(incident.evidence, this::hasExited).stream()
                             .flatMap(uid -> onePodForEachNode(List.of(uid), incident, now).stream())
                             .toList());
         }

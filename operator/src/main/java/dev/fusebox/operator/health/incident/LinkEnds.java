@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -26,11 +27,16 @@ final class LinkEnds {
     /**
      * Returns the UIDs of at most two pods, one of which has the dead link. When errors name their peers, these are the
      * pods that all such connections have in common. Otherwise they are the pods with the first errors, unless there
-     * are more than two, as when all ranks time out. When a member is silent or has been declared failed, it is the
-     * peer that the others have lost, and no link is suspected.
+     * are more than two, as when all ranks time out. When a member is silent, has been declared failed, or has exited
+     * without an error, it is the peer that the others have lost, and no link is suspected.
+     *
+     * @param hasExited tells by UID whether a member's supervisor has exited. In a drain, that can show before the
+     *     pod's deletion does
      */
-    static List<String> of(EpochEvidence evidence) {
-        if (!evidence.verdicts.isEmpty() || !evidence.members.keySet().stream().allMatch(evidence::hasReported)) {
+    static List<String> of(EpochEvidence evidence, Predicate<String> hasExited) {
+        Predicate<String> isLostPeer =
+                uid -> !evidence.hasReported(uid) || (hasExited.test(uid) && !evidence.reports.containsKey(uid));
+        if (!evidence.verdicts.isEmpty() || evidence.members.keySet().stream().anyMatch(isLostPeer)) {
             return List.of();
         }
         Collection<CommandReport> all = evidence.reports.values();

@@ -111,7 +111,10 @@ public record GroupPods(
         return selected.stream().allMatch(pod -> pod.diagnosis(Kind.GATED).isPresent());
     }
 
-    /** Returns the UIDs of the pods that Fusebox must not restart: they or their nodes have opted out, or their controller does it. */
+    /**
+     * Returns the UIDs of the pods that Fusebox must not restart: they or their nodes have opted out, or their
+     * controller does it.
+     */
     public Set<String> withoutRestart(Predicate<String> isExcludedNode) {
         return PodUids.uids(all.stream()
                 .filter(pod -> pod.excluded()

@@ -27,7 +27,8 @@ final class SchedulingReader {
 
     /**
      * Only the runtime's message shows that the pod's template is at fault: its memory limit is too low, its command or
-     * working directory is wrong, or its image needs a newer driver. A failed mount is not listed, because a node that has lost a file of its driver causes the same message as a wrong subPath.
+     * working directory is wrong, or its image needs a newer driver. A failed mount is not listed, because a
+     * node that has lost a file of its driver causes the same message as a wrong subPath.
      */
     private static final Set<String> OWN_FAULTS =
             Set.of("OOM", "exec: \"", "chdir to cwd", "unsatisfied condition: cuda");

@@ -41,6 +41,10 @@ class LinkEndsTest {
                 traits));
     }
 
+    private List<String> ends(String... exited) {
+        return LinkEnds.of(evidence, List.of(exited)::contains);
+    }
+
     private void loses(String uid, String peer, long atMillis) {
         fails(uid, Symptom.LOST_PEER, peer.isEmpty() ? "" : "address-of-" + peer, atMillis);
     }
@@ -59,7 +63,7 @@ class LinkEndsTest {
         loses("a", "b", 0);
         loses("c", UNNAMED, 0);
 
-        assertThat(LinkEnds.of(evidence)).containsExactly("a", "b");
+        assertThat(ends()).containsExactly("a", "b");
     }
 
     @Test
@@ -68,7 +72,7 @@ class LinkEndsTest {
         loses("b", UNNAMED, 0);
         evidence.verdicts.put("c", new PodLoss("c", "c", PodLoss.Kind.DECLARED_FAILED, VerdictKind.UNREACHABLE, "", 0));
 
-        assertThat(LinkEnds.of(evidence)).isEmpty();
+        assertThat(ends()).isEmpty();
     }
 
     @Test
@@ -77,7 +81,16 @@ class LinkEndsTest {
         loses("b", UNNAMED, 0);
         evidence.burns.remove("c");
 
-        assertThat(LinkEnds.of(evidence)).isEmpty();
+        assertThat(ends()).isEmpty();
+    }
+
+    @Test
+    void noLinkIsSuspectedWhenAMemberHasExitedWithoutAnError() {
+        loses("a", UNNAMED, 0);
+        loses("b", UNNAMED, 0);
+
+        assertThat(ends("c")).isEmpty();
+        assertThat(ends("a")).containsExactly("a", "b");
     }
 
     @Test
@@ -85,7 +98,7 @@ class LinkEndsTest {
         loses("a", "b", 0);
         loses("b", "c", 1_999);
 
-        assertThat(LinkEnds.of(evidence)).containsExactly("b");
+        assertThat(ends()).containsExactly("b");
     }
 
     @Test
@@ -93,7 +106,7 @@ class LinkEndsTest {
         loses("a", "b", 0);
         loses("c", "d", 0);
 
-        assertThat(LinkEnds.of(evidence)).isEmpty();
+        assertThat(ends()).isEmpty();
     }
 
     @Test
@@ -101,17 +114,17 @@ class LinkEndsTest {
         loses("a", "b", 2_000);
         loses("c", "d", 0);
 
-        assertThat(LinkEnds.of(evidence)).containsExactly("c", "d");
+        assertThat(ends()).containsExactly("c", "d");
     }
 
     @Test
     void errorsWithoutAddressesPointToTheirPodsUnlessThereAreMoreThanTwo() {
         loses("a", UNNAMED, 0);
         loses("b", UNNAMED, 100);
-        assertThat(LinkEnds.of(evidence)).containsExactly("a", "b");
+        assertThat(ends()).containsExactly("a", "b");
 
         loses("c", UNNAMED, 200);
-        assertThat(LinkEnds.of(evidence)).isEmpty();
+        assertThat(ends()).isEmpty();
     }
 
     @Test
@@ -120,6 +133,6 @@ class LinkEndsTest {
         loses("a", "d", 0);
         loses("b", "a-stranger", 0);
 
-        assertThat(LinkEnds.of(evidence)).containsExactly("a", "b");
+        assertThat(ends()).containsExactly("a", "b");
     }
 }
