@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Throwables;
 import dev.fusebox.operator.rules.Limits;
 import dev.fusebox.world.cluster.Release;
+import dev.fusebox.world.cluster.SimNode;
 import dev.fusebox.world.cluster.SimOwner;
 import dev.fusebox.world.cluster.SimPod;
 import dev.fusebox.world.cluster.UnattendedJob;
@@ -134,7 +135,7 @@ final class UnattendedSeed {
             world.log(world.nodes.size() + " nodes in " + zones + " zones");
             world.nodes.forEach(node -> node.setZone("z" + world.nodes.indexOf(node) % zones));
             try {
-                return play(world, start(world, shape), faults, shape.graceSeconds());
+                return play(world, start(world, shape), faults, shape);
             } catch (RuntimeException | AssertionError thrown) {
                 world.log(Throwables.getStackTraceAsString(thrown));
                 return new Outcome(seed, faults, List.of("the run threw: " + thrown), Optional.empty(), false, 0);
@@ -197,7 +198,9 @@ final class UnattendedSeed {
         return job;
     }
 
-    private Outcome play(World world, UnattendedJob job, String faults, int graceSeconds) {
+    private Outcome play(World world, UnattendedJob job, String faults, UnattendedJob.Shape shape) {
+        int graceSeconds = shape.graceSeconds();
+        int usedNodes = shape.pods() / shape.podsPerNode();
         double begunAt = world.now();
         SimPod first = pick(job.group.pods());
         if (random.nextInt(4) > 0) {
@@ -223,9 +226,12 @@ final class UnattendedSeed {
         }
         world.run(calmAt);
         double endAt = world.now() + TIMERS_SECONDS + graceSeconds;
-        long spares = world.nodes.stream()
+        long empty = world.nodes.stream()
                 .filter(node -> node.takesPods() && node.pods().isEmpty())
                 .count();
+        // When a fault has just taken nodes, their pods have yet to fill the empty ones.
+        long spares =
+                Math.clamp(world.nodes.stream().filter(SimNode::reachesApi).count() - usedNodes, 0, empty);
         int roomSeconds =
                 ROOM_SECONDS * (int) Math.max(0, Collections.frequency(lasting, LastingFault.UNKILLABLE) - spares);
         // A long grace may pass for each of three faults.
