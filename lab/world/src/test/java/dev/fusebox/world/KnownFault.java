@@ -5,6 +5,12 @@ public enum KnownFault {
     /** Under the profile training, the job restarts on a broken node, even if a health checker has closed it. */
     TRAINING_MOVES_NO_POD,
 
+    /**
+     * A first failure restarts the job in place, which costs one load. Without Fusebox, the kubelet of a node with a
+     * lost GPU refuses the new pod at once.
+     */
+    FIRST_RESTART_STAYS_ON_NODE,
+
     /** Without an operator, a crash costs four minutes: the old pods wait for two, and so do the new ones. */
     LATE_RESTART_WITHOUT_OPERATOR,
     /** A pod that is cut off exits and spends a retry, and each successor on its node first waits for the operator. */

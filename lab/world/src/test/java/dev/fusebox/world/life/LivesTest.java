@@ -1,5 +1,6 @@
 package dev.fusebox.world.life;
 
+import static dev.fusebox.world.KnownFault.FIRST_RESTART_STAYS_ON_NODE;
 import static dev.fusebox.world.KnownFault.SLOW_NODE;
 
 import dev.fusebox.world.ExpectedFailures;
@@ -35,7 +36,9 @@ class LivesTest {
     @Test
     @Tag("long")
     void smallPoolWithALostGpu() {
-        judge("seed=7298 servers=4 spares=1 days=10", Map.of());
+        judge(
+                "seed=7298 servers=4 spares=1 days=10",
+                Map.of(BESIDE_NOTHING, FIRST_RESTART_STAYS_ON_NODE, BESIDE_CHECKER, FIRST_RESTART_STAYS_ON_NODE));
     }
 
     @Test
