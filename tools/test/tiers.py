@@ -40,18 +40,18 @@ REST = [
 RELEASE = [
     # A build beside the tests would starve their agents, and one of the cluster holds the lock that each fault needs.
     Stage(["build-images build-releases downloads", "build-controllers"], is_gate=True),
-    # Eleven nodes with their jobs, and servers with short timeouts, starve on two cores beside any other suite.
-    Stage(["long-unattended", "long-servers"], cores_per_suite=2),
     Stage(
         [
-            "long-browser long-installed embedded-cluster long-embedded-cluster long-oldest-kubernetes"
-            " long-end-to-end long-quickstart",
-            "long-controllers long-training",
-            "long-modules long-fusebox-run long-cgroup-v2 long-loopback long-clients long-upgrade",
+            "long-upgrade long-fusebox-run long-cgroup-v2 long-loopback long-clients long-modules",
+            "long-training long-controllers",
+            "embedded-cluster long-embedded-cluster long-oldest-kubernetes long-end-to-end long-quickstart"
+            " long-installed long-browser",
             "long-seeds",
         ],
         cores_per_suite=1,
     ),
+    # Eleven nodes with their jobs, and servers with short timeouts, starve on two cores beside any other suite.
+    Stage(["long-unattended", "long-servers"], cores_per_suite=2),
 ]
 
 
