@@ -145,7 +145,7 @@ JOBS = {
         ),
         "Waits",
         {"serves": 1},
-        says=("Ready: All 1 members",),
+        says=("Ready: The only member is healthy",),
     ),
     "world size that counts devices": Shape(
         job(pod(container("echo size $WORLD_SIZE", env=variables(WORLD_SIZE="16")))), "Completes", {"size 16": 2}
