@@ -169,6 +169,26 @@ class ReplacementRestraintTest extends UnattendedScenario {
         assertThat(actions("evicted")).as(world::timeline).hasSizeLessThanOrEqualTo(2);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {3, 6})
+    void groupStaysStalledThroughFurtherReplacementsUntilItsJobRunsAgain(int nodes) {
+        start(UnattendedJob.Shape.of(SimOwner.STATEFUL_SET, 3), nodes);
+        job.workload.onScheduled.add(pod -> pod.setPeersBlocked(true));
+        inject(LastingFault.POD_FROZEN, 0);
+        await(this::isStalled, 900);
+
+        assertThat(world.runUntil(() -> !isStalled(), 1_200))
+                .as(world::timeline)
+                .isFalse();
+        assertThat(actions("evicted")).hasSizeGreaterThan(2);
+
+        job.workload.onScheduled.add(pod -> pod.setPeersBlocked(false));
+        expectRecoveryWithin(2 * HOUR);
+        world.run(5);
+        job.crash(pod(1), Crash.EXIT);
+        assertThat(world.runUntil(this::isStalled, 60)).as(world::timeline).isFalse();
+    }
+
     @Test
     void runningPodWhoseAgentHasNeverAnsweredStays() {
         start();

@@ -3,8 +3,12 @@ package dev.fusebox.operator.rules;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -99,6 +103,19 @@ public record RepairHistory(String resume, List<Entry> actions, boolean exhauste
                         .filter(id -> id.kind() == kind && id.rank().equals(rank))
                         .isPresent())
                 .findFirst();
+    }
+
+    /** Returns the largest number of lost pods that were replaced for one rank after that time. */
+    public int mostReplacementsOfOneRank(Instant since) {
+        Map<String, Set<String>> podsByRank = new HashMap<>();
+        for (Entry entry : actions) {
+            entry.removal()
+                    .filter(id -> id.kind() == RemovalId.Kind.REPLACE && entry.at.isAfter(since))
+                    .ifPresent(id -> podsByRank
+                            .computeIfAbsent(id.rank(), rank -> new HashSet<>())
+                            .add(entry.uid));
+        }
+        return podsByRank.values().stream().mapToInt(Set::size).max().orElse(0);
     }
 
     /** Returns the history with one more action, and without those that no rule looks at any more. */

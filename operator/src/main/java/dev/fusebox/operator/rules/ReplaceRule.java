@@ -15,7 +15,7 @@ import java.util.List;
  */
 public final class ReplaceRule {
     /** How many replacements in a row a lost pod gets before the back-off begins. */
-    private static final int ROUNDS_WITHOUT_PAUSE = 2;
+    public static final int ROUNDS_WITHOUT_PAUSE = 2;
 
     private static final int LONGEST_PAUSE_SECONDS = 3_600;
 

@@ -53,6 +53,8 @@ public record Stalls(Source source, Optional<Stall> first) {
         LIFELESS_RESTART,
         /** The workload creates no further pod until its first one is Ready. */
         HELD_UP_PODS,
+        /** One rank has had several new pods, and the job still does not run. */
+        USELESS_REPLACEMENTS,
         /** The commands under {@code fusebox-run} have waited too long to start, for any other reason. */
         LONG_WAIT,
         /** A member's application takes too long to start. */

@@ -58,10 +58,7 @@ record JobContact(
                 heard,
                 2 * heard.size() < live.size(),
                 live.stream().filter(silences::isSilent).count() > Math.max(2, live.size() / 2),
-                seen.repairs()
-                        .made()
-                        .orElseGet(() -> RepairHistory.empty(seen.spec()))
-                        .current(seen.spec(), seen.wall()));
+                seen.recentRepairs());
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodDiagnosis;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.rules.RepairHistory;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -78,6 +79,11 @@ public record Observation(
 
     boolean lacksRoom() {
         return podsWithoutRoom().findAny().isPresent();
+    }
+
+    /** Returns the group's repairs that count now, which are none after a resume. */
+    RepairHistory recentRepairs() {
+        return repairs.made().orElseGet(() -> RepairHistory.empty(spec)).current(spec, wall);
     }
 
     boolean isIntact() {

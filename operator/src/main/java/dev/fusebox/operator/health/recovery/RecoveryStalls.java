@@ -3,7 +3,9 @@ package dev.fusebox.operator.health.recovery;
 import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.rules.ReplaceRule;
 import dev.fusebox.proto.v1.RunAdvice;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -65,6 +67,13 @@ public final class RecoveryStalls {
                                 "The job made progress before its restart, but has been lifeless since, and has not got going for ten minutes. Fusebox leaves it running."
                                         + " It may wait for a lock file of its last start: delete its pods, and look for such files on its volumes."))
                 .with(
+                        Stalls.Source.USELESS_REPLACEMENTS,
+                        () -> stallIf(
+                                replacementsHaveNotHelped(state.attempts(), seen),
+                                Stall.Kind.REPLACEMENTS_CANNOT_START,
+                                "Several new pods of one rank have not helped. The commands keep waiting for " + awaited
+                                        + ". Read the events and logs of these pods."))
+                .with(
                         Stalls.Source.LONG_WAIT,
                         () -> stallIf(
                                 !seen.isIntact()
@@ -72,6 +81,25 @@ public final class RecoveryStalls {
                                 Stall.Kind.MEMBERS_CANNOT_START,
                                 "No epoch has formed for ten minutes. The commands keep waiting for " + awaited
                                         + ". Check these pods, or delete them."));
+    }
+
+    /**
+     * Returns whether one rank has had more replacements since the job's last run than it gets without a pause. That
+     * pause is a stall of its own, which would otherwise end with each new pod while the job stays down. An epoch that
+     * ended within a second is no run.
+     */
+    private static boolean replacementsHaveNotHelped(Attempts attempts, Observation seen) {
+        if (seen.isIntact()
+                || seen.livePods().stream().noneMatch(pod -> pod.command().supervised())) {
+            return false;
+        }
+        Instant lastRun = attempts.runs()
+                .map(Attempts.Entry::attempt)
+                .filter(attempt -> attempt.run().seconds() > 0)
+                .map(Attempt::at)
+                .findFirst()
+                .orElse(Instant.MIN);
+        return seen.recentRepairs().mostReplacementsOfOneRank(lastRun) > ReplaceRule.ROUNDS_WITHOUT_PAUSE;
     }
 
     /**
