@@ -4,9 +4,11 @@ A failure counts against its node for all jobs, so cases that share nodes take t
 """
 
 import signal
+import threading
 import time
 from collections import Counter
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 
 import lasting_faults as faults
@@ -83,16 +85,28 @@ def one_agent_crashes(bed: Testbed) -> None:
 
 def _crash_agents(bed: Testbed, name: str, count: int) -> None:
     """The agents of that many ranks are killed at each start, also in replacements, as if their image crashed."""
+    uids: list[str] = []
+    over = threading.Event()
+
+    def find_pods() -> None:
+        uids[:] = [pod["metadata"]["uid"] for pod in job.driver.pods() if pod["metadata"]["name"] in job.pods[:count]]
 
     def crash() -> None:
-        for pod in job.driver.pods():
-            if pod["metadata"]["name"] in job.pods[:count]:
-                send(signal.SIGKILL, processes_in(pod["metadata"]["uid"], "java"))
+        # An agent that lives for half a second can join an epoch, and the job then runs again.
+        while not over.wait(0.2):
+            for uid in uids.copy():
+                send(signal.SIGKILL, processes_in(uid, "java"))
 
     # Two pods in a row are lost on a node, which is then closed.
     with bed.bad_node_turn, bed.running(name, Workload("StatefulSet", PAIR_NODES)) as (job,):
         bed.note(name)
-        _assert_stalls(bed, job, name, crash)
+        with ThreadPoolExecutor(1) as pool:
+            crashes = pool.submit(crash)
+            try:
+                _assert_stalls(bed, job, name, find_pods)
+            finally:
+                over.set()
+        crashes.result()
 
 
 def _assert_stalls(bed: Testbed, job: UnattendedJob, name: str, keep_broken: Callable[[], None]) -> None:
