@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"syscall"
 	"testing"
 
 	"fusebox.dev/run/internal/agent"
@@ -103,6 +104,25 @@ func TestFailureOfARankEndsAScriptThatWouldHideIt(t *testing.T) {
 			t.Run(lines, func(t *testing.T) {
 				if _, code := runRank(t, "--fail-with-rank", script, lines); code != want {
 					t.Errorf("%s: exit code %d, wanted %d", script, code, want)
+				}
+			})
+		}
+	}
+}
+
+func TestFailureCountsWhenTheScriptEndsBeforeFuseboxRunHasReadAnythingFromTheRank(t *testing.T) {
+	// When fusebox-run continues, it finds the script's exit and the rank's connection at once, in either order.
+	for range 10 {
+		for lines, want := range map[string]int{"_exit(3)": 3, "die()": 137} {
+			t.Run(lines, func(t *testing.T) {
+				t.Parallel()
+				r := startRank(t, agent.Advice{}, "--fail-with-rank", "kill -STOP $PPID; "+losesExitCode, lines)
+				testenv.Eventually(t, "the script has ended", func() bool {
+					return r.out.Len() > 0 && len(processesIn(r.Dir)) == 1
+				})
+				r.Process.Signal(syscall.SIGCONT)
+				if code := r.exitCode(t); code != want {
+					t.Errorf("exit code %d, wanted %d", code, want)
 				}
 			})
 		}

@@ -1,9 +1,11 @@
 package rankwatch
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io/fs"
 	"net"
 	"os"
 	"slices"
@@ -21,7 +23,9 @@ const (
 	// modeBeforeExit is the mode of a rank's file until exit() replaces it by its status.
 	modeBeforeExit = 0o400
 	// lastWordsTime is how long the end of a command waits for the messages of ranks that have ended before it.
-	lastWordsTime = 200 * time.Millisecond
+	lastWordsTime = time.Second
+	// fileSuffix ends the name of the file that a rank makes when it joins, and that follow removes.
+	fileSuffix = ".runs"
 )
 
 // The states that life.py reports.
@@ -74,6 +78,7 @@ type Lives struct {
 type Run struct {
 	// Command is the pid of the command's first process.
 	Command  atomic.Int32
+	folder   string
 	first    chan Failure
 	open     atomic.Int32
 	mutex    sync.Mutex
@@ -82,7 +87,7 @@ type Run struct {
 
 // BeginRun is called before each start of the command.
 func (l *Lives) BeginRun() *Run {
-	run := &Run{first: make(chan Failure, 1)}
+	run := &Run{folder: l.folder, first: make(chan Failure, 1)}
 	l.run.Store(run)
 	return run
 }
@@ -107,9 +112,25 @@ func (r *Run) Failures() []Failure {
 
 // AwaitLastWords returns when the end of every rank is judged, or soon if one lives on.
 func (r *Run) AwaitLastWords() {
-	for began := time.Now(); r != nil && r.open.Load() > 0 && time.Since(began) < lastWordsTime; {
-		time.Sleep(time.Millisecond)
+	if r == nil {
+		return
 	}
+	ctx, done := context.WithTimeout(context.Background(), lastWordsTime)
+	// On a stuck disk, reading the folder blocks, so the caller does not read it itself.
+	go func() {
+		for ctx.Err() == nil && r.hasUnjudgedRank() {
+			time.Sleep(time.Millisecond)
+		}
+		done()
+	}()
+	<-ctx.Done()
+}
+
+// hasUnjudgedRank also knows of a rank whose connection is not yet accepted, by its file. follow counts a connection
+// before it removes the file, so the files are read first.
+func (r *Run) hasUnjudgedRank() bool {
+	files, _ := fs.Glob(os.DirFS(r.folder), "*"+fileSuffix)
+	return len(files) > 0 || r.open.Load() > 0
 }
 
 func (r *Run) add(failure Failure) {
@@ -154,7 +175,7 @@ func (l *Lives) follow(_ int, conn net.Conn) {
 			conn.Write(answer)
 		}
 	}
-	end, path := process.EndOf(rank.PID), fmt.Sprintf("%s/%d.runs", l.folder, rank.PID)
+	end, path := process.EndOf(rank.PID), fmt.Sprintf("%s/%d%s", l.folder, rank.PID, fileSuffix)
 	record, err := os.Stat(path)
 	if os.Remove(path); err != nil {
 		// Its torchrun has removed the file, and starts the rank again.
