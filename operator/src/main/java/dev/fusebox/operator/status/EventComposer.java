@@ -120,8 +120,9 @@ public final class EventComposer {
                         "Later reports change the cause of the burn in epoch " + newest.epoch + ": " + newest.cause
                                 + ".")));
         if (newLife && after.fuse == FuseState.Intact && after.epoch > 1) {
-            events.add(new GroupEvent(
-                    false, "GroupReformed", "The group is intact again, with " + after.members.healthy + " members."));
+            String healthy =
+                    after.members.healthy + (after.members.healthy == 1 ? " healthy member" : " healthy members");
+            events.add(new GroupEvent(false, "GroupReformed", "The group is intact again, with " + healthy + "."));
         }
         began(old, after, ConditionReason.LINKS_HEALTHY, c -> c.getStatus().equals("False"))
                 .ifPresent(c -> events.add(new GroupEvent(true, "LinkDegraded", c.getMessage())));

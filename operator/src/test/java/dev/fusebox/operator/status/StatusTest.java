@@ -229,6 +229,16 @@ class StatusTest {
     }
 
     @Test
+    void eventOfAReformedGroupSaysThatItCountsOnlyHealthyMembers() {
+        FailureGroupStatus forming = first(state(2, Fuse.FORMING, List.of(A, B), List.of()));
+        FailureGroupStatus reformed = first(state(2, Fuse.INTACT, List.of(A, B), List.of()));
+        reformed.members.healthy = 1;
+        assertThat(EventComposer.between(Optional.of(forming), reformed))
+                .extracting(GroupEvent::message)
+                .containsExactly("The group is intact again, with 1 healthy member.");
+    }
+
+    @Test
     void burnThatIsOverBeforeTheStatusIsWrittenStillEmitsItsEvents() {
         FailureGroupStatus before = first(state(1, Fuse.INTACT, List.of(A, B), List.of()));
         GroupState again = Groups.after(Groups.burntIn(1), state(2, Fuse.INTACT, List.of(A, B), List.of()));
