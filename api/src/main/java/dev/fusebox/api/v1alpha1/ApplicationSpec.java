@@ -31,14 +31,14 @@ public final class ApplicationSpec {
     public Port grpc;
 
     @JsonPropertyDescription(
-            "After its first POST /v1/progress, the application must send one in every period. Write it as progress: {}.")
+            "After its first POST /v1/progress, a period without one is a failed check. Write it as progress: {}.")
     public Progress progress;
 
     @Min(100)
     @Max(3_600_000)
     @Default("1000")
-    @JsonPropertyDescription(
-            "Time from the end of one check to the next, or the longest between two progress calls. 100 to 3600000 ms.")
+    @JsonPropertyDescription("Time from the end of one check to the next, or the period in which a progress call is"
+            + " due. 100 to 3600000 ms.")
     public Integer periodMilliseconds = 1_000;
 
     @Min(10)

@@ -59,7 +59,8 @@ public final class DetectionSpec {
     @Max(60000)
     @Default("250")
     @JsonPropertyDescription("How long a quorum of observers must miss a member before it is declared failed; at least"
-            + " 1500 ms on a bad link. 50 to 60000 ms.")
+            + " 1500 ms on a bad link. It grows, up to 16 s, for a member that answered right after such a verdict. 50"
+            + " to 60000 ms.")
     public Integer suspicionTimeoutMilliseconds = 250;
 
     @Min(0)
@@ -86,8 +87,8 @@ public final class DetectionSpec {
     @JsonPropertyDescription("Whether the fuse burns if only some observers cannot reach a member.")
     public OnLinkFailure onLinkFailure = OnLinkFailure.Tolerate;
 
-    @JsonPropertyDescription(
-            "How each agent checks its application. Without it, only the lifeline shows that an application has failed.")
+    @JsonPropertyDescription("How each agent checks its application. Without it, the lifeline or a container's restart"
+            + " can still show a failure.")
     public ApplicationSpec application;
 
     @JsonPropertyDescription(

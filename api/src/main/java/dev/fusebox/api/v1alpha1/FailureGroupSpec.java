@@ -36,9 +36,9 @@ public final class FailureGroupSpec {
     @Max(1000)
     @Default("2")
     @JsonPropertyDescription("Number of ready members that an epoch needs to begin. Above 2, that many are also enough"
-            + " for the condition Ready; at 2, it needs every selected pod, and a workload that wants one replica"
-            + " forms an epoch alone, unless it uses fusebox-run. A created group without fusebox-run subtracts its"
-            + " succeeded pods. 2 to 1000.")
+            + " for the condition Ready; at 2, it needs every selected pod, and a StatefulSet or Deployment that wants"
+            + " one replica forms an epoch alone, unless it uses fusebox-run. A created group without fusebox-run"
+            + " subtracts its succeeded pods. 2 to 1000.")
     public Integer minMembers = 2;
 
     @Default("{}")
@@ -48,17 +48,17 @@ public final class FailureGroupSpec {
 
     @Default("\"Continue\"")
     @JsonPropertyDescription("Whether a planned leave (drain, scale-down, deletion) burns the fuse. Under Continue, it"
-            + " still burns if fusebox-run needs that pod's unfinished rank.")
+            + " still burns if fusebox-run needs that pod's unfinished rank. Under fate None, it never burns.")
     public OnLeave onLeave = OnLeave.Continue;
 
     @Default("\"Notify\"")
-    @JsonPropertyDescription("What happens to the other members when one fails. None only reports. Notify notifies"
-            + " every application. RestartContainers also restarts each survivor's containers in place. RestartPods"
-            + " also evicts the survivors one by one before the next epoch, respecting PodDisruptionBudgets; that"
-            + " costs one of maxActions, and is given up after 90 s without progress. It skips opted-out, JobSet and"
-            + " LeaderWorkerSet pods. Both need remediation.mode Enforce, no pauseRequests and budget left, or they"
-            + " act as Notify. A restart in place runs init containers again, and under restartPolicy OnFailure counts"
-            + " against a Job's backoffLimit once per container.")
+    @JsonPropertyDescription("What happens to the other members when one fails. None only reports, and the fuse burns"
+            + " only if an epoch fails to form. Notify notifies every application. RestartContainers also restarts each"
+            + " survivor's containers in place. RestartPods also evicts the survivors one by one before the next epoch,"
+            + " respecting PodDisruptionBudgets; that costs one of maxActions, and is given up after 90 s without"
+            + " progress. Both skip opted-out, JobSet and LeaderWorkerSet pods, and need remediation.mode Enforce, no"
+            + " pauseRequests and budget left, or they act as Notify. A restart in place runs init containers again,"
+            + " and under restartPolicy OnFailure counts against a Job's backoffLimit once per container.")
     public GroupFate fate = GroupFate.Notify;
 
     @Default("\"Automatic\"")

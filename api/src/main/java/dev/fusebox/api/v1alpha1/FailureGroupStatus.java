@@ -45,8 +45,8 @@ public final class FailureGroupStatus {
 
     @Min(0)
     @Max(9_007_199_254_740_991L)
-    @JsonPropertyDescription(
-            "The lowest step that the members' applications report. Updated every 30 s; absent unless the fuse is intact.")
+    @JsonPropertyDescription("The lowest step that the members' applications report. Updated every 30 s; absent unless"
+            + " the fuse is intact. An ended group keeps its last value.")
     public Long step;
 
     @JsonPropertyDescription("Present while a hang is reported, with or without a named pod.")
@@ -71,7 +71,8 @@ public final class FailureGroupStatus {
     public List<SuspectStatus> suspects = new ArrayList<>();
 
     @Size(max = 10)
-    @JsonPropertyDescription("The five newest burns, newest first, except those from a stop of the whole job.")
+    @JsonPropertyDescription("The five newest burns, newest first. Under reform Automatic, those from a stop of the"
+            + " whole job are left out.")
     public List<IncidentStatus> incidents = new ArrayList<>();
 
     @JsonPropertyDescription("Only written by version 0.1.0: the repair that was about to begin.")
@@ -88,8 +89,8 @@ public final class FailureGroupStatus {
             "What is wrong, most urgent first: present trouble, then gaps in the set-up. At most 16; absent if nothing is.")
     public List<ProblemStatus> problems;
 
-    @JsonPropertyDescription(
-            "What each kind of fault would do. If it is present, problems is complete. Both are left out while an older replica of the operator may run.")
+    @JsonPropertyDescription("What each kind of fault would do. If it is present, problems is complete. Both may be"
+            + " left out while an older replica of the operator may run.")
     public ProtectionStatus protection;
 
     @Size(max = 16)
@@ -134,7 +135,8 @@ public final class FailureGroupStatus {
 
         @Min(0)
         @Max(100_000)
-        @JsonPropertyDescription("Members that take part in this epoch, have not failed and are not starting.")
+        @JsonPropertyDescription("Members that take part in this epoch, are connected to the operator, have not failed"
+                + " and are not starting.")
         public Integer healthy;
 
         @Min(0)

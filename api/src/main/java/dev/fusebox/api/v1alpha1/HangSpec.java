@@ -19,8 +19,9 @@ public final class HangSpec {
     @Min(1)
     @Max(86400)
     @JsonPropertyDescription("Burns the fuse this long after the last progress, if a member was reported, the job is"
-            + " past its start and the group is not paused. Choose more than the job's longest pause. Without any of"
-            + " the three limits, hangs are only reported. 1 to 86400 s.")
+            + " past its start and the group is not paused. If the ranks point to that member more than 5 s into the"
+            + " pause, the time counts from then. Choose more than the job's longest pause. Without any of the three"
+            + " limits, hangs are only reported. 1 to 86400 s.")
     public Integer burnAfterSeconds;
 
     // Has no default, because operators up to 0.2.0 exit when they read a field that they do not know.
@@ -33,7 +34,9 @@ public final class HangSpec {
 
     @Min(0)
     @Max(86400)
-    @JsonPropertyDescription(
-            "Burns the fuse once some rank waits and the job has shown no sign of life for this long, unless the group is paused. A pause that visibly works may take any time. Needs fusebox-run --watch-ranks. The limit grows with the job's own silent pauses. 1 to 86400 s, or 0 for never.")
+    @JsonPropertyDescription("Burns the fuse once some rank waits and the job has shown no sign of life for this long,"
+            + " unless the job is starting or the group is paused. A pause that visibly works may take any time. Needs"
+            + " fusebox-run --watch-ranks. The limit grows with the job's own silent pauses, and with a raised"
+            + " collective timeout. 1 to 86400 s, or 0 for never.")
     public Integer burnWhenLifelessAfterSeconds;
 }

@@ -25,8 +25,8 @@ public final class HangStatus {
     public Long seconds;
 
     @Size(max = 16)
-    @JsonPropertyDescription(
-            "The ranks that the others wait for, from fusebox-run --watch-ranks. At most 16. Left out while an older replica of the operator may run.")
+    @JsonPropertyDescription("The ranks that the others wait for, from fusebox-run --watch-ranks. At most 16. They may"
+            + " be left out during an upgrade of the operator.")
     public List<HungProcess> processes;
 
     @Size(max = 1024)

@@ -72,7 +72,7 @@ public final class IncidentStatus {
 
     @Min(0)
     @Max(1_000)
-    @JsonPropertyDescription("Members that notified their application. Newest incident only.")
+    @JsonPropertyDescription("Members that reported the burn to the operator. Newest incident only.")
     public Integer notifiedMembers;
 
     @Min(0)

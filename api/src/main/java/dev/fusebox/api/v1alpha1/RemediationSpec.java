@@ -44,44 +44,50 @@ public final class RemediationSpec {
             "If true, a pod that terminates on a dead node is deleted by force after the fence time, so that its controller replaces it. For clusters without fencing: if the node is only cut off, a program without fusebox-run can then run twice. Has no effect with podAction None. Off if absent.")
     public Boolean forceDelete;
 
-    @JsonPropertyDescription("If true, a group under fusebox-run, or a replica under serving, gets a new pod for each"
-            + " lost one. A job also leaves a node on which one pod keeps failing, whatever podAction and nodeAction"
-            + " say. In mode Enforce, unless fate is None, a command is killed 30 s after its pod's last contact;"
-            + " longer detection timeouts raise that time. Off if absent.")
+    @JsonPropertyDescription("If true, a group under fusebox-run, or a LeaderWorkerSet's replica under serving, gets a"
+            + " new pod for each lost one. A job also leaves a node on which one pod keeps failing, whatever podAction"
+            + " and nodeAction say, if the chart allows the taint. In mode Enforce, unless fate is None, a command is"
+            + " killed 30 s after its pod's last contact; longer detection timeouts raise that time. Off if absent.")
     public Boolean replace;
 
     @Min(60)
     @Max(604_800)
-    @JsonPropertyDescription(
-            "How long a job under fusebox-run that has worked may keep failing without progress. Until then it restarts with growing pauses, and after that Fusebox hands it over to its controller. Applies in every mode. 60 to 604800 s; 3300 if absent.")
+    @JsonPropertyDescription("How long a job under fusebox-run that has once run for ten minutes may keep failing"
+            + " without progress. It restarts with growing pauses, and is then handed over to its controller. Other"
+            + " rules, such as a fatal exit code or --restarts, can change that time. Applies in every mode. 60 to"
+            + " 604800 s; 3300 if absent.")
     public Integer maxSecondsWithoutProgress;
 
     @Default("\"None\"")
-    @JsonPropertyDescription(
-            "The repair of a failed node. RemediationTemplate creates an object from remediationTemplate, for a fencing operator. Needs the chart's nodeActions.enabled.")
+    @JsonPropertyDescription("The repair of a failed node. RemediationTemplate creates an object from"
+            + " remediationTemplate, for a fencing operator. Needs the chart's nodeActions.enabled, except for Taint"
+            + " with replace in unattended.namespaces.")
     public NodeAction nodeAction = NodeAction.None;
 
     @Min(0)
     @Max(3_600)
     @Default("30")
-    @JsonPropertyDescription("How long the kubelet gets to restart a failed pod's containers before Fusebox acts."
-            + " Starts over with each container start, and begins only when a startup probe has no time left. The"
-            + " kubelet's back-off is waited for until the third restart, unless the node is broken. 0 to 3600 s.")
+    @JsonPropertyDescription("How long the kubelet gets to restart a failed pod's containers before podAction applies;"
+            + " nodeAction and replace do not wait for it. It starts over with each container start. Unless the node is"
+            + " broken, Fusebox also waits for a startup probe, and for the kubelet's back-off until the third restart."
+            + " 0 to 3600 s.")
     public Integer patienceSeconds = 30;
 
     @JsonPropertyDescription("The template for nodeAction RemediationTemplate.")
     public TemplateReference remediationTemplate;
 
     @Size(max = 16)
-    @JsonPropertyDescription(
-            "Node conditions by which other tools report a fault, such as GpuXidError or KernelDeadlock. When a member fails on a node that has one, podAction Restart evicts it, and nodeAction applies even to a Ready node if the chart's nodeActions.namespaces names this namespace. At most 16.")
+    @JsonPropertyDescription("Node conditions by which other tools report a fault, such as GpuXidError or"
+            + " KernelDeadlock. When a member fails on a node that has one, podAction Restart evicts it, and nodeAction"
+            + " applies even to a Ready node if the chart's nodeActions.namespaces names this namespace. Under replace,"
+            + " a job's pod also leaves such a node. At most 16.")
     public List<NodeCondition> nodeConditions;
 
     @Default("\"25%\"")
-    @JsonPropertyDescription("No repair begins while more members are unhealthy, except those of replace and that of"
-            + " an unready member which has hung for ten minutes beside a healthy one. Starting members do not count."
-            + " Those of one node count as one, unless every node has some. 1 to 1000, or 1% to 100% of the members,"
-            + " rounded down and at least 1.")
+    @JsonPropertyDescription("No repair begins while more members are unhealthy, except those of replace and that of an"
+            + " unready, running member which has reported its own failure for ten minutes beside a healthy one."
+            + " Starting members do not count. Those of one node count as one, unless every node has some. 1 to 1000,"
+            + " or 1% to 100% of the members, rounded down and at least 1.")
     public IntOrString maxUnhealthy = new IntOrString("25%");
 
     @Min(0)
@@ -92,8 +98,9 @@ public final class RemediationSpec {
     public Integer restartDelayMilliseconds = 0;
 
     @Default("false")
-    @JsonPropertyDescription(
-            "Allows podAction, except Delete, while Kubernetes sees a healthy pod, if three quarters of the observers, on at least two other nodes, confirm the failure for 30 s, and the operator has not heard the pod for as long.")
+    @JsonPropertyDescription("Allows podAction, except Delete, while Kubernetes sees a healthy pod, if three quarters"
+            + " of the members asked, one each on two to five other nodes, confirm the failure for 30 s, and the"
+            + " operator has not heard the pod for as long.")
     public Boolean actOnPeersOnly = false;
 
     @Min(0)
@@ -112,7 +119,8 @@ public final class RemediationSpec {
     @Min(0)
     @Max(86_400)
     @Default("60")
-    @JsonPropertyDescription("Shortest time between two repairs of this group. 0 to 86400 s.")
+    @JsonPropertyDescription(
+            "Shortest time between two repairs of this group. It does not delay fate RestartContainers. 0 to 86400 s.")
     public Integer minIntervalSeconds = 60;
 
     @Min(0)
@@ -125,8 +133,10 @@ public final class RemediationSpec {
     @Min(0)
     @Max(86_400)
     @Default("30")
-    @JsonPropertyDescription(
-            "How long a node must be healthy before the operator removes its own cordon or taint, unless the node is opted out or under maintenance. The wait doubles with each relapse, at most six times. 0 to 86400 s.")
+    @JsonPropertyDescription("How long a node must be healthy before the operator removes its own cordon or taint,"
+            + " unless the node is opted out or under maintenance. The wait doubles with each relapse, at most six"
+            + " times. The taints of replace and of unattended.namespaces also have time limits of their own. 0 to"
+            + " 86400 s.")
     public Integer healthyDelaySeconds = 30;
 
     @Size(max = 16)

@@ -10,7 +10,8 @@ import io.fabric8.generator.annotation.Size;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class RunTimeStatus {
     @Size(max = 40)
-    @JsonPropertyDescription("When the present run had its first intact epoch; absent between runs.")
+    @JsonPropertyDescription("When the present run had its first intact epoch, or went on after the loss of all pods;"
+            + " absent between runs.")
     public String since;
 
     @Min(0)

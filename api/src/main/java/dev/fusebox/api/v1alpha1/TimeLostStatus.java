@@ -86,8 +86,8 @@ public final class TimeLostStatus {
         @JsonPropertyDescription("True if the next step ends it.")
         public Boolean awaitsStep;
 
-        @JsonPropertyDescription(
-                "True if progress of watched ranks or traffic ends it. If neither is true, the next intact epoch does.")
+        @JsonPropertyDescription("True if progress of watched ranks or traffic ends it, or else 30 minutes in which the"
+                + " job may work unseen. If neither this nor awaitsStep is true, the next intact epoch ends it.")
         public Boolean awaitsProgress;
     }
 
