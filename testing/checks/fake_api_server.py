@@ -16,7 +16,7 @@ from fake_api_objects import KINDS, Object, Refusal, as_table, discovery, dry_ru
 
 RESOURCE_PATH = re.compile(
     r"/(?:api|apis/[^/]+)/v\w+(?:/namespaces/(?P<namespace>[^/]+))?/(?P<resource>\w+)"
-    r"(?:/(?P<name>[^/:]+)(?::7118/proxy(?P<proxy>/.*))?)?"
+    r"(?:/(?P<name>[^/:]+)(?::\d+/proxy(?P<proxy>/.*))?)?"
 )
 
 

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"context"
+	"strconv"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -53,10 +54,10 @@ func (c *Client) Raw(ctx context.Context, path string) ([]byte, error) {
 }
 
 // AskAgent reads a path of an agent's health port through the API server. A frozen agent never answers, so the wait is short.
-func (c *Client) AskAgent(ctx context.Context, namespace, pod, path string) ([]byte, error) {
+func (c *Client) AskAgent(ctx context.Context, namespace, pod string, port int32, path string) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
-	return c.agents.Pods(namespace).ProxyGet("", pod, "7118", path, nil).DoRaw(ctx)
+	return c.agents.Pods(namespace).ProxyGet("", pod, strconv.Itoa(int(port)), path, nil).DoRaw(ctx)
 }
 
 // PatchPauses sends a patch that changes a group's pauses.

@@ -19,7 +19,7 @@ func TestRedirectFromAnAgentIsNotFollowed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := client.AskAgent(t.Context(), "ml", "a", "v1/view"); err == nil {
+	if _, err := client.AskAgent(t.Context(), "ml", "a", 7118, "v1/view"); err == nil {
 		t.Error("the redirect was followed")
 	}
 }

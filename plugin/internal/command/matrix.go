@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"regexp"
@@ -8,11 +9,15 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/util/workqueue"
 
 	"fusebox.dev/plugin/internal/cluster"
+	"fusebox.dev/plugin/internal/facts"
 	"fusebox.dev/plugin/internal/summary"
 	"fusebox.dev/plugin/internal/terminal"
 )
@@ -56,7 +61,7 @@ func newMatrix(s *session) *cobra.Command {
 		}
 		rows := make([]matrixRow, len(pods))
 		workqueue.ParallelizeUntil(ctx, concurrentAgents, len(pods), func(i int) {
-			rows[i] = askAgent(ctx, selected.client, group, pods[i].GetName())
+			rows[i] = askAgent(ctx, selected.client, group, &pods[i])
 		})
 		if ctx.Err() != nil {
 			return ctx.Err()
@@ -68,8 +73,14 @@ func newMatrix(s *session) *cobra.Command {
 	})
 }
 
-func askAgent(ctx context.Context, client *cluster.Client, group *summary.Group, pod string) matrixRow {
-	metrics, err := client.AskAgent(ctx, group.Namespace, pod, "metrics")
+func askAgent(ctx context.Context, client *cluster.Client, group *summary.Group, object *unstructured.Unstructured) matrixRow {
+	pod := object.GetName()
+	var typed corev1.Pod
+	if runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, &typed) != nil {
+		return matrixRow{Pod: pod, Error: "the pod cannot be read"}
+	}
+	port := cmp.Or(facts.NewPod(&typed).HealthPort, facts.DefaultHealthPort)
+	metrics, err := client.AskAgent(ctx, group.Namespace, pod, port, "metrics")
 	if apierrors.IsForbidden(err) {
 		return matrixRow{Pod: pod, Error: "your account may not get pods/proxy"}
 	} else if err != nil {
@@ -83,7 +94,7 @@ func askAgent(ctx context.Context, client *cluster.Client, group *summary.Group,
 		}
 	}
 	row := matrixRow{Pod: pod, Sees: sees}
-	row.observerView, row.viewFault = askView(ctx, client, group, pod)
+	row.observerView, row.viewFault = askView(ctx, client, group, pod, port)
 	return row
 }
 

@@ -30,14 +30,14 @@ type subject struct {
 }
 
 // askView returns the agent's view of the group, which is empty unless it is a member, or else why there is no view.
-func askView(ctx context.Context, client *cluster.Client, group *summary.Group, pod string) (observerView, string) {
+func askView(ctx context.Context, client *cluster.Client, group *summary.Group, pod string, port int32) (observerView, string) {
 	var view struct {
 		Groups []struct {
 			Group string
 			observerView
 		}
 	}
-	body, err := client.AskAgent(ctx, group.Namespace, pod, "v1/view")
+	body, err := client.AskAgent(ctx, group.Namespace, pod, port, "v1/view")
 	switch {
 	case apierrors.IsNotFound(err):
 		return observerView{}, "its agent is older than 0.3.0; replace the pod"

@@ -7,9 +7,10 @@ import (
 )
 
 const (
-	agentContainer    = "fusebox-agent"
-	healthPortName    = "fusebox-health"
-	defaultHealthPort = 7118
+	agentContainer = "fusebox-agent"
+	healthPortName = "fusebox-health"
+	// DefaultHealthPort is where an agent answers unless its container names another port.
+	DefaultHealthPort = 7118
 )
 
 // Pod is a pod that a group selects.
@@ -46,5 +47,5 @@ func healthPort(pod *corev1.Pod) int32 {
 			return port.ContainerPort
 		}
 	}
-	return defaultHealthPort
+	return DefaultHealthPort
 }

@@ -103,6 +103,15 @@ def test_matrix_keeps_the_counts_of_an_agent_without_a_view_and_says_why(program
     assert f"the phi that web-0 sees is left out: its agent {reason}" in done.stderr
 
 
+def test_matrix_asks_the_health_port_that_the_agents_container_names(fake):
+    agent = {"name": "fusebox-agent", "ports": [{"name": "fusebox-health", "containerPort": 7200}]}
+    fake.add("pods", "a/pod", spec={"initContainers": [agent]}, status={"phase": "Running"})
+    fake.state["metrics"]["a/pod"] = ""
+    fake.rows("matrix", "a/first")
+    asked = {path.split("?")[0].split("/pods/")[1] for _, path in fake.requests if "/proxy/" in path}
+    assert asked == {"pod:7200/proxy/metrics", "pod:7200/proxy/v1/view"}
+
+
 def test_matrix_prints_no_control_character_of_a_view(program):
     add_observer(program, "web-0", ("web-1\nforged\33[2J", 1, "Healthy\33", "Direct\r"))
     assert program.rows("matrix", "a/first")[3] == "web-1 forged[2J web-0 1.00 Healthy Direct"
