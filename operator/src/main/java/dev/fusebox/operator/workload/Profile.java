@@ -82,9 +82,8 @@ public record Profile(JsonNode spec, Unattended unattended) {
 
     /** Returns whether its groups get a field that release 0.3.0 does not know. */
     boolean hasNewField() {
-        return asksForReplacements()
-                || isBasedOn(UNATTENDED)
-                || spec.at("/detection/hang").has(LIFELESS);
+        boolean mayReplace = unattended != Unattended.NOT_GRANTED && (asksForReplacements() || isBasedOn(UNATTENDED));
+        return mayReplace || spec.at("/detection/hang").has(LIFELESS);
     }
 
     boolean asksForReplacements() {

@@ -27,11 +27,11 @@ public record ProfileGate(
     }
 
     private Profile gateReplacements(Profile profile, List<ExistingGroup> groups) {
-        if (profile.unattended() == Unattended.ACTIVE && !granted) {
-            return profile.withheld(Unattended.NOT_GRANTED);
-        }
-        boolean mustWait = profile.hasNewField()
+        Profile allowed = profile.unattended() == Unattended.ACTIVE && !granted
+                ? profile.withheld(Unattended.NOT_GRANTED)
+                : profile;
+        boolean mustWait = allowed.hasNewField()
                 && !replicasKnowReplace.get().orElseGet(() -> groups.stream().anyMatch(ExistingGroup::hasNewField));
-        return mustWait ? profile.withheld(Unattended.AWAITS_UPGRADE) : profile;
+        return mustWait ? profile.withheld(Unattended.AWAITS_UPGRADE) : allowed;
     }
 }

@@ -125,6 +125,19 @@ class UnattendedProfileTest {
     }
 
     @Test
+    void ownLifelessLimitWaitsForTheUpgradeAlsoWithoutTheGrant() {
+        ml.granted = false;
+        ml.replicasKnowReplace = Optional.of(false);
+        workloads.customProfile("extends: unattended, detection: {hang: {burnWhenLifelessAfterSeconds: 60}}");
+        start(CUSTOM);
+        assertThat(lifelessSeconds()).isZero();
+        ml.replicasKnowReplace = Optional.of(true);
+        ml.run(3);
+        assertThat(lifelessSeconds()).isEqualTo(60);
+        assertThat(policy().unattended()).isEqualTo(Unattended.NOT_GRANTED);
+    }
+
+    @Test
     void lifelessLimitThatARollbackHasDroppedReturns() {
         start(UNATTENDED);
         ml.editGroup("spec: {remediation: {replace: null}, detection: {hang: {burnWhenLifelessAfterSeconds: null}}}");
