@@ -21,7 +21,7 @@ import java.util.function.ToLongFunction;
  * probe; an accepted connection counts as contact. Not thread-safe.
  */
 final class SelfIsolationDetector {
-    /** A member that hears too few peers for this long has an outage itself. */
+    /** A member that hears too few peers for this long, although a heartbeat is overdue, has an outage itself. */
     private static final long OUTAGE_NANOS = Nanos.ofMillis(1_500);
 
     private static final int PROBE_PARTS = 4;
@@ -114,11 +114,12 @@ final class SelfIsolationDetector {
      * cannot hear a subject come back. Otherwise the outages of two members would add up to a verdict.
      */
     void discountOwnOutage(DetectionSettings detection, long nowNanos) {
-        if (detection.suspicionTimeoutNanos() <= OUTAGE_NANOS) {
+        long outageNanos = Math.max(OUTAGE_NANOS, detection.intervalNanos() * 3 / 2);
+        if (detection.suspicionTimeoutNanos() <= outageNanos) {
             return;
         }
         long silenceNanos = silenceNanos(nowNanos);
-        if (inOutage != (silenceNanos > OUTAGE_NANOS)) {
+        if (inOutage != (silenceNanos > outageNanos)) {
             inOutage = !inOutage;
             verdicts.countSilenceFrom(inOutage ? nowNanos - silenceNanos : nowNanos, monitors);
         }
