@@ -105,6 +105,19 @@ class ShortFenceTest {
         expectNextEpochBetween(61, 80);
     }
 
+    @ParameterizedTest
+    @CsvSource({"PhiAccrual, 3000, 30", "PhiAccrual, 10000, 50", "HeartbeatPath, 10000, 50", "GossipCounter, 4000, 30"})
+    void islandWithSlowHeartbeatsEndsItsCommandsBeforeTheNextEpoch(String detector, int interval, int leaseSeconds) {
+        add(SimOwner.JOB, 6, 1, 2)
+                .group
+                .edit("'detection':{'detector':'%s','heartbeatIntervalMilliseconds':%d}".formatted(detector, interval));
+        warmUp();
+        world.run(120);
+        isolate(jobs.getFirst().group.pods().subList(0, 4));
+
+        expectNextEpochBetween(2 * leaseSeconds + 1, 4 * leaseSeconds);
+    }
+
     @Test
     void bothHalvesOfASplitKeepTheirTimeToSaveWhileTheyHearTheOperator() {
         List<SimPod> pods = start(4);

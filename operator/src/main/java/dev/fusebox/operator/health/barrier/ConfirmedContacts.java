@@ -83,7 +83,7 @@ public final class ConfirmedContacts {
             return 0;
         }
         int timeout = (int) (FenceTime.of(detection, 0).nanos() / 1_000_000);
-        return Math.max(SHORTEST_LEASE_MILLISECONDS, Math.max(timeout, detection.getRefusedTimeoutMilliseconds()));
+        return Math.max(SHORTEST_LEASE_MILLISECONDS, timeout);
     }
 
     /** Returns how long after its last confirmed contact a command with this hard lease has been killed. */

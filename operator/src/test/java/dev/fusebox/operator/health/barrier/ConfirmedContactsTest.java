@@ -35,18 +35,21 @@ class ConfirmedContactsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "4000, 0, 0, 0, 30000",
-        "45000, 0, 0, 0, 45000",
-        "4000, 25000, 15000, 0, 40000",
-        "4000, 0, 0, 50000, 50000"
+        "4000, 0, 0, 0, 200, 30000",
+        "45000, 0, 0, 0, 200, 45000",
+        "4000, 25000, 15000, 0, 200, 40000",
+        "4000, 0, 0, 50000, 200, 50000",
+        "4000, 0, 10000, 0, 10000, 50000",
+        "4000, 0, 40000, 0, 2000, 42700"
     })
     void hardLeaseIsThirtySecondsOrTheLongestTimeout(
-            int unresponsive, int fixed, int suspicion, int refused, int lease) {
+            int unresponsive, int fixed, int suspicion, int refused, int interval, int lease) {
         TestingFence job = new TestingFence().replace(Mode.ENFORCE);
         job.spec.detection(detection(unresponsive)
                 .setTimeoutMilliseconds(fixed)
                 .setSuspicionTimeoutMilliseconds(suspicion)
                 .setRefusedTimeoutMilliseconds(refused)
+                .setHeartbeatIntervalMilliseconds(interval)
                 .build());
         job.attach(A, supervisor(State.WAITING)).beginEpoch(1).evaluate();
         assertThat(job.toStore().map(StoredFence::hardLeaseMilliseconds)).contains(lease);
