@@ -94,7 +94,7 @@ func (o *Options) setLimit(hasRestarts bool, environment func(string) string, lo
 // keepsItsRestarts returns whether torchrun goes on restarting its own workers. An option on its command line wins
 // over the variable. A torchrun that gives up closes its rendezvous, and etcd would keep it closed for the next start.
 func keepsItsRestarts(line string, environment func(string) string) bool {
-	return regexp.MustCompile(`--max[-_]restarts|--rdzv[-_]backend[= ]etcd`).MatchString(line) ||
+	return regexp.MustCompile(`--max[-_]restarts|--rdzv[-_]backend[= ]["']?etcd`).MatchString(line) ||
 		strings.HasPrefix(environment("PET_RDZV_BACKEND"), "etcd")
 }
 

@@ -48,6 +48,7 @@ func TestRestartsOfTorchrunAreTakenOverWithTheirNumber(t *testing.T) {
 		{"--restarts 0", "100", "torchrun", 0, 1, true},
 		{"", "100", "torchrun --max-restarts=2", 3, 0, false},
 		{"", "100", "torchrun --rdzv-backend etcd-v2", 3, 0, false},
+		{"", "100", `torchrun --rdzv-backend="etcd-v2"`, 3, 0, false},
 		{"--give-up-after=9", "", "torchrun", 3, 10, false},
 	} {
 		o, _ := wrapped(t, c.annotation, c.theirs, c.command)
