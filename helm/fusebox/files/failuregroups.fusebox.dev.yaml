@@ -93,7 +93,7 @@ spec:
                 properties:
                   application:
                     description: "How each agent checks its application. Without it,\
-                      \ only the lifeline shows that an application has failed."
+                      \ the lifeline or a container's restart can still show a failure."
                     properties:
                       failureThreshold:
                         default: 3
@@ -137,14 +137,14 @@ spec:
                       periodMilliseconds:
                         default: 1000
                         description: "Time from the end of one check to the next,\
-                          \ or the longest between two progress calls. 100 to 3600000\
-                          \ ms."
+                          \ or the period in which a progress call is due. 100 to\
+                          \ 3600000 ms."
                         maximum: 3600000.0
                         minimum: 100.0
                         type: "integer"
                       progress:
-                        description: "After its first POST /v1/progress, the application\
-                          \ must send one in every period. Write it as progress: {}."
+                        description: "After its first POST /v1/progress, a period\
+                          \ without one is a failed check. Write it as progress: {}."
                         type: "object"
                       tcpSocket:
                         description: "Connects to 127.0.0.1; an accepted connection\
@@ -192,9 +192,11 @@ spec:
                       burnAfterSeconds:
                         description: "Burns the fuse this long after the last progress,\
                           \ if a member was reported, the job is past its start and\
-                          \ the group is not paused. Choose more than the job's longest\
-                          \ pause. Without any of the three limits, hangs are only\
-                          \ reported. 1 to 86400 s."
+                          \ the group is not paused. If the ranks point to that member\
+                          \ more than 5 s into the pause, the time counts from then.\
+                          \ Choose more than the job's longest pause. Without any\
+                          \ of the three limits, hangs are only reported. 1 to 86400\
+                          \ s."
                         maximum: 86400.0
                         minimum: 1.0
                         type: "integer"
@@ -210,9 +212,10 @@ spec:
                       burnWhenLifelessAfterSeconds:
                         description: "Burns the fuse once some rank waits and the\
                           \ job has shown no sign of life for this long, unless the\
-                          \ group is paused. A pause that visibly works may take any\
-                          \ time. Needs fusebox-run --watch-ranks. The limit grows\
-                          \ with the job's own silent pauses. 1 to 86400 s, or 0 for\
+                          \ job is starting or the group is paused. A pause that visibly\
+                          \ works may take any time. Needs fusebox-run --watch-ranks.\
+                          \ The limit grows with the job's own silent pauses, and\
+                          \ with a raised collective timeout. 1 to 86400 s, or 0 for\
                           \ never."
                         maximum: 86400.0
                         minimum: 0.0
@@ -282,7 +285,8 @@ spec:
                     default: 250
                     description: "How long a quorum of observers must miss a member\
                       \ before it is declared failed; at least 1500 ms on a bad link.\
-                      \ 50 to 60000 ms."
+                      \ It grows, up to 16 s, for a member that answered right after\
+                      \ such a verdict. 50 to 60000 ms."
                     maximum: 60000.0
                     minimum: 50.0
                     type: "integer"
@@ -317,15 +321,16 @@ spec:
               fate:
                 default: "Notify"
                 description: "What happens to the other members when one fails. None\
-                  \ only reports. Notify notifies every application. RestartContainers\
-                  \ also restarts each survivor's containers in place. RestartPods\
-                  \ also evicts the survivors one by one before the next epoch, respecting\
-                  \ PodDisruptionBudgets; that costs one of maxActions, and is given\
-                  \ up after 90 s without progress. It skips opted-out, JobSet and\
-                  \ LeaderWorkerSet pods. Both need remediation.mode Enforce, no pauseRequests\
-                  \ and budget left, or they act as Notify. A restart in place runs\
-                  \ init containers again, and under restartPolicy OnFailure counts\
-                  \ against a Job's backoffLimit once per container."
+                  \ only reports, and the fuse burns only if an epoch fails to form.\
+                  \ Notify notifies every application. RestartContainers also restarts\
+                  \ each survivor's containers in place. RestartPods also evicts the\
+                  \ survivors one by one before the next epoch, respecting PodDisruptionBudgets;\
+                  \ that costs one of maxActions, and is given up after 90 s without\
+                  \ progress. Both skip opted-out, JobSet and LeaderWorkerSet pods,\
+                  \ and need remediation.mode Enforce, no pauseRequests and budget\
+                  \ left, or they act as Notify. A restart in place runs init containers\
+                  \ again, and under restartPolicy OnFailure counts against a Job's\
+                  \ backoffLimit once per container."
                 enum:
                 - "None"
                 - "Notify"
@@ -336,9 +341,10 @@ spec:
                 default: 2
                 description: "Number of ready members that an epoch needs to begin.\
                   \ Above 2, that many are also enough for the condition Ready; at\
-                  \ 2, it needs every selected pod, and a workload that wants one\
-                  \ replica forms an epoch alone, unless it uses fusebox-run. A created\
-                  \ group without fusebox-run subtracts its succeeded pods. 2 to 1000."
+                  \ 2, it needs every selected pod, and a StatefulSet or Deployment\
+                  \ that wants one replica forms an epoch alone, unless it uses fusebox-run.\
+                  \ A created group without fusebox-run subtracts its succeeded pods.\
+                  \ 2 to 1000."
                 maximum: 1000.0
                 minimum: 2.0
                 type: "integer"
@@ -346,7 +352,7 @@ spec:
                 default: "Continue"
                 description: "Whether a planned leave (drain, scale-down, deletion)\
                   \ burns the fuse. Under Continue, it still burns if fusebox-run\
-                  \ needs that pod's unfinished rank."
+                  \ needs that pod's unfinished rank. Under fate None, it never burns."
                 enum:
                 - "Burn"
                 - "Continue"
@@ -381,9 +387,9 @@ spec:
                   actOnPeersOnly:
                     default: false
                     description: "Allows podAction, except Delete, while Kubernetes\
-                      \ sees a healthy pod, if three quarters of the observers, on\
-                      \ at least two other nodes, confirm the failure for 30 s, and\
-                      \ the operator has not heard the pod for as long."
+                      \ sees a healthy pod, if three quarters of the members asked,\
+                      \ one each on two to five other nodes, confirm the failure for\
+                      \ 30 s, and the operator has not heard the pod for as long."
                     type: "boolean"
                   forceDelete:
                     description: "If true, a pod that terminates on a dead node is\
@@ -397,7 +403,8 @@ spec:
                     description: "How long a node must be healthy before the operator\
                       \ removes its own cordon or taint, unless the node is opted\
                       \ out or under maintenance. The wait doubles with each relapse,\
-                      \ at most six times. 0 to 86400 s."
+                      \ at most six times. The taints of replace and of unattended.namespaces\
+                      \ also have time limits of their own. 0 to 86400 s."
                     maximum: 86400.0
                     minimum: 0.0
                     type: "integer"
@@ -412,11 +419,12 @@ spec:
                     minimum: 0.0
                     type: "integer"
                   maxSecondsWithoutProgress:
-                    description: "How long a job under fusebox-run that has worked\
-                      \ may keep failing without progress. Until then it restarts\
-                      \ with growing pauses, and after that Fusebox hands it over\
-                      \ to its controller. Applies in every mode. 60 to 604800 s;\
-                      \ 3300 if absent."
+                    description: "How long a job under fusebox-run that has once run\
+                      \ for ten minutes may keep failing without progress. It restarts\
+                      \ with growing pauses, and is then handed over to its controller.\
+                      \ Other rules, such as a fatal exit code or --restarts, can\
+                      \ change that time. Applies in every mode. 60 to 604800 s; 3300\
+                      \ if absent."
                     maximum: 604800.0
                     minimum: 60.0
                     type: "integer"
@@ -426,11 +434,11 @@ spec:
                     - type: "string"
                     default: "25%"
                     description: "No repair begins while more members are unhealthy,\
-                      \ except those of replace and that of an unready member which\
-                      \ has hung for ten minutes beside a healthy one. Starting members\
-                      \ do not count. Those of one node count as one, unless every\
-                      \ node has some. 1 to 1000, or 1% to 100% of the members, rounded\
-                      \ down and at least 1."
+                      \ except those of replace and that of an unready, running member\
+                      \ which has reported its own failure for ten minutes beside\
+                      \ a healthy one. Starting members do not count. Those of one\
+                      \ node count as one, unless every node has some. 1 to 1000,\
+                      \ or 1% to 100% of the members, rounded down and at least 1."
                     maxLength: 4
                     maximum: 1000.0
                     minimum: 1.0
@@ -439,7 +447,7 @@ spec:
                   minIntervalSeconds:
                     default: 60
                     description: "Shortest time between two repairs of this group.\
-                      \ 0 to 86400 s."
+                      \ It does not delay fate RestartContainers. 0 to 86400 s."
                     maximum: 86400.0
                     minimum: 0.0
                     type: "integer"
@@ -456,7 +464,8 @@ spec:
                     default: "None"
                     description: "The repair of a failed node. RemediationTemplate\
                       \ creates an object from remediationTemplate, for a fencing\
-                      \ operator. Needs the chart's nodeActions.enabled."
+                      \ operator. Needs the chart's nodeActions.enabled, except for\
+                      \ Taint with replace in unattended.namespaces."
                     enum:
                     - "Cordon"
                     - "None"
@@ -468,7 +477,8 @@ spec:
                       \ such as GpuXidError or KernelDeadlock. When a member fails\
                       \ on a node that has one, podAction Restart evicts it, and nodeAction\
                       \ applies even to a Ready node if the chart's nodeActions.namespaces\
-                      \ names this namespace. At most 16."
+                      \ names this namespace. Under replace, a job's pod also leaves\
+                      \ such a node. At most 16."
                     items:
                       properties:
                         status:
@@ -490,10 +500,11 @@ spec:
                   patienceSeconds:
                     default: 30
                     description: "How long the kubelet gets to restart a failed pod's\
-                      \ containers before Fusebox acts. Starts over with each container\
-                      \ start, and begins only when a startup probe has no time left.\
-                      \ The kubelet's back-off is waited for until the third restart,\
-                      \ unless the node is broken. 0 to 3600 s."
+                      \ containers before podAction applies; nodeAction and replace\
+                      \ do not wait for it. It starts over with each container start.\
+                      \ Unless the node is broken, Fusebox also waits for a startup\
+                      \ probe, and for the kubelet's back-off until the third restart.\
+                      \ 0 to 3600 s."
                     maximum: 3600.0
                     minimum: 0.0
                     type: "integer"
@@ -552,12 +563,13 @@ spec:
                     - "name"
                     type: "object"
                   replace:
-                    description: "If true, a group under fusebox-run, or a replica\
-                      \ under serving, gets a new pod for each lost one. A job also\
-                      \ leaves a node on which one pod keeps failing, whatever podAction\
-                      \ and nodeAction say. In mode Enforce, unless fate is None,\
-                      \ a command is killed 30 s after its pod's last contact; longer\
-                      \ detection timeouts raise that time. Off if absent."
+                    description: "If true, a group under fusebox-run, or a LeaderWorkerSet's\
+                      \ replica under serving, gets a new pod for each lost one. A\
+                      \ job also leaves a node on which one pod keeps failing, whatever\
+                      \ podAction and nodeAction say, if the chart allows the taint.\
+                      \ In mode Enforce, unless fate is None, a command is killed\
+                      \ 30 s after its pod's last contact; longer detection timeouts\
+                      \ raise that time. Off if absent."
                     type: "boolean"
                   restartDelayMilliseconds:
                     default: 0
@@ -776,8 +788,8 @@ spec:
                     type: "array"
                   processes:
                     description: "The ranks that the others wait for, from fusebox-run\
-                      \ --watch-ranks. At most 16. Left out while an older replica\
-                      \ of the operator may run."
+                      \ --watch-ranks. At most 16. They may be left out during an\
+                      \ upgrade of the operator."
                     items:
                       properties:
                         location:
@@ -813,8 +825,8 @@ spec:
                     type: "string"
                 type: "object"
               incidents:
-                description: "The five newest burns, newest first, except those from\
-                  \ a stop of the whole job."
+                description: "The five newest burns, newest first. Under reform Automatic,\
+                  \ those from a stop of the whole job are left out."
                 items:
                   properties:
                     action:
@@ -849,8 +861,10 @@ spec:
                           maxLength: 1024
                           type: "string"
                         exitCode:
-                          description: "The command's exit code; absent if the fuse\
-                            \ burnt before the command had ended."
+                          description: "The command's exit code, or the one that counts\
+                            \ for its failed rank. It is absent if it is 0, or if\
+                            \ something else burnt the fuse before the command had\
+                            \ ended."
                           maximum: 255.0
                           minimum: 1.0
                           type: "integer"
@@ -911,8 +925,8 @@ spec:
                       maxLength: 640
                       type: "string"
                     notifiedMembers:
-                      description: "Members that notified their application. Newest\
-                        \ incident only."
+                      description: "Members that reported the burn to the operator.\
+                        \ Newest incident only."
                       maximum: 1000.0
                       minimum: 0.0
                       type: "integer"
@@ -1096,8 +1110,8 @@ spec:
                 description: "Numbers of members by state."
                 properties:
                   healthy:
-                    description: "Members that take part in this epoch, have not failed\
-                      \ and are not starting."
+                    description: "Members that take part in this epoch, are connected\
+                      \ to the operator, have not failed and are not starting."
                     maximum: 100000.0
                     minimum: 0.0
                     type: "integer"
@@ -1159,7 +1173,7 @@ spec:
                 type: "array"
               protection:
                 description: "What each kind of fault would do. If it is present,\
-                  \ problems is complete. Both are left out while an older replica\
+                  \ problems is complete. Both may be left out while an older replica\
                   \ of the operator may run."
                 properties:
                   agentVersions:
@@ -1387,14 +1401,15 @@ spec:
                     minimum: 0.0
                     type: "integer"
                   since:
-                    description: "When the present run had its first intact epoch;\
-                      \ absent between runs."
+                    description: "When the present run had its first intact epoch,\
+                      \ or went on after the loss of all pods; absent between runs."
                     maxLength: 40
                     type: "string"
                 type: "object"
               step:
                 description: "The lowest step that the members' applications report.\
-                  \ Updated every 30 s; absent unless the fuse is intact."
+                  \ Updated every 30 s; absent unless the fuse is intact. An ended\
+                  \ group keeps its last value."
                 maximum: 9.007199254740991E15
                 minimum: 0.0
                 type: "integer"
@@ -1586,7 +1601,9 @@ spec:
                     properties:
                       awaitsProgress:
                         description: "True if progress of watched ranks or traffic\
-                          \ ends it. If neither is true, the next intact epoch does."
+                          \ ends it, or else 30 minutes in which the job may work\
+                          \ unseen. If neither this nor awaitsStep is true, the next\
+                          \ intact epoch ends it."
                         type: "boolean"
                       awaitsStep:
                         description: "True if the next step ends it."
@@ -1613,7 +1630,9 @@ spec:
                     properties:
                       awaitsProgress:
                         description: "True if progress of watched ranks or traffic\
-                          \ ends it. If neither is true, the next intact epoch does."
+                          \ ends it, or else 30 minutes in which the job may work\
+                          \ unseen. If neither this nor awaitsStep is true, the next\
+                          \ intact epoch ends it."
                         type: "boolean"
                       awaitsStep:
                         description: "True if the next step ends it."

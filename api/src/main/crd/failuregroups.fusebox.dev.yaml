@@ -861,8 +861,10 @@ spec:
                           maxLength: 1024
                           type: "string"
                         exitCode:
-                          description: "The command's exit code; absent if the fuse\
-                            \ burnt before the command had ended."
+                          description: "The command's exit code, or the one that counts\
+                            \ for its failed rank. It is absent if it is 0, or if\
+                            \ something else burnt the fuse before the command had\
+                            \ ended."
                           maximum: 255.0
                           minimum: 1.0
                           type: "integer"

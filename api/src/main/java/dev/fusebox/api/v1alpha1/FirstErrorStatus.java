@@ -15,7 +15,8 @@ public final class FirstErrorStatus {
 
     @Min(1)
     @Max(255)
-    @JsonPropertyDescription("The command's exit code; absent if the fuse burnt before the command had ended.")
+    @JsonPropertyDescription("The command's exit code, or the one that counts for its failed rank. It is absent"
+            + " if it is 0, or if something else burnt the fuse before the command had ended.")
     public Integer exitCode;
 
     @Min(0)
