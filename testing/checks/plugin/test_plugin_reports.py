@@ -103,13 +103,16 @@ def test_matrix_keeps_the_counts_of_an_agent_without_a_view_and_says_why(program
     assert f"the phi that web-0 sees is left out: its agent {reason}" in done.stderr
 
 
-def test_matrix_asks_the_health_port_that_the_agents_container_names(fake):
-    agent = {"name": "fusebox-agent", "ports": [{"name": "fusebox-health", "containerPort": 7200}]}
-    fake.add("pods", "a/pod", spec={"initContainers": [agent]}, status={"phase": "Running"})
+@pytest.mark.parametrize("kind", ["initContainers", "containers"])
+def test_matrix_asks_the_health_port_that_the_agents_container_names(fake, kind):
+    ports = [{"containerPort": 7946}, {"name": "fusebox-health", "containerPort": 7200}]
+    spec = {"containers": [{"name": "app"}], "restartPolicy": "Never"}
+    spec.setdefault(kind, []).append({"name": "fusebox-agent", "ports": ports})
+    fake.add("pods", "a/pod", spec=spec, status={"phase": "Running"})
     fake.state["metrics"]["a/pod"] = ""
     fake.rows("matrix", "a/first")
-    asked = {path.split("?")[0].split("/pods/")[1] for _, path in fake.requests if "/proxy/" in path}
-    assert asked == {"pod:7200/proxy/metrics", "pod:7200/proxy/v1/view"}
+    asked = {path.split("/pods/")[1].split("/")[0] for _, path in fake.requests if "/proxy/" in path}
+    assert asked == {"pod:7200"}
 
 
 def test_matrix_prints_no_control_character_of_a_view(program):
