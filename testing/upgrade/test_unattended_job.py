@@ -156,6 +156,8 @@ def test_fence_attempts_bad_node_and_kept_group_of_0_5_0_outlast_an_upgrade_and_
     # The new leader replaces a pod of the release, after the first minute in which it would release no node either.
     # A second failure on a node would close it, and so would a frozen pod that outlasts the Job's grown back-off. The
     # job would then find no room, and reopen the bad node too.
+    # The operator may write the crash into the node's record after the job runs again.
+    job.until("the record of the crash", lambda: node_marks.record(node_marks.read(train.ranks[other].node)))
     node_marks.clear(train.ranks[other].node)
     train.freeze_until_replaced(other)
     node_marks.clear(train.ranks[other].node)
