@@ -16,8 +16,8 @@ import picocli.CommandLine.Option;
         name = "./fusebox demo",
         sortOptions = false,
         mixinStandardHelpOptions = false,
-        description = "Breaks a member of a group, and shows who was told, and when. The last line sums it"
-                + " up; the exit code is 0 if every survivor was told. Without options the members are"
+        description = "Breaks a member of a group, and shows who was notified, and when. The last line sums it"
+                + " up; the exit code is 0 if every survivor was notified. Without options the members are"
                 + " processes of this machine; --web shows them in a browser, with buttons that break one."
                 + " Any other option means a real Kubernetes on this machine, with"
                 + " Fusebox and a sample group.")
@@ -94,8 +94,8 @@ public final class Demo implements Runnable {
                 optional(csv).map(Path::of));
         Series series = new Series(plan, new EmbeddedCluster(checkout), new Progress(System.nanoTime(), System.err));
         if (!series.run(System.out)) {
-            throw new CommandFailure("not every survivor was told exactly once; logs: kubectl -n fusebox-demo logs -l"
-                    + " app=trainer --all-containers");
+            throw new CommandFailure("not every survivor was notified exactly once; logs: kubectl -n fusebox-demo"
+                    + " logs -l app=trainer --all-containers");
         }
     }
 

@@ -13,7 +13,7 @@ import java.util.OptionalLong;
  * @param stalledToo whether the latencies include runs in which an agent stalled, as all do on busy nodes
  */
 record Table(List<Outcome> outcomes, boolean stalledToo) {
-    private static final String ROW = "%-6s %5s %10s %11s %8s %8s %8s %11s %12s %11s%n";
+    private static final String ROW = "%-6s %5s %13s %11s %8s %8s %8s %11s %12s %11s%n";
 
     String text() {
         StringBuilder text = new StringBuilder(String.format(
@@ -21,7 +21,7 @@ record Table(List<Outcome> outcomes, boolean stalledToo) {
                 ROW,
                 "fault",
                 "runs",
-                "told once",
+                "notified once",
                 "with stall",
                 "p50 ms",
                 "p90 ms",

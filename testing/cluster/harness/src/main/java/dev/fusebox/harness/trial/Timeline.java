@@ -31,7 +31,7 @@ public final class Timeline {
         addFirst(logs, group, epoch, LoggedNotice.FAILED, "has the verdict about");
         for (SampleLog log : logs) {
             for (LoggedNotice notice : log.all(LoggedNotice.BURNT, group, epoch)) {
-                add(notice.atNanos(), log.pod() + " told: fuse of epoch " + epoch + " burnt" + because(notice));
+                add(notice.atNanos(), log.pod() + " notified: fuse of epoch " + epoch + " burnt" + because(notice));
             }
         }
     }

@@ -27,9 +27,9 @@ class TimelineTest {
         assertThat(timeline.text()).isEqualToNormalizingNewlines("""
                              +0.0 ms  fault
                            +400.0 ms  b suspects x
-                           +630.0 ms  b told: fuse of epoch 3 burnt (Signal)
+                           +630.0 ms  b notified: fuse of epoch 3 burnt (Signal)
                            +640.0 ms  a has the verdict about x: Unreachable
-                           +650.0 ms  a told: fuse of epoch 3 burnt (Unreachable x)
+                           +650.0 ms  a notified: fuse of epoch 3 burnt (Unreachable x)
                            +910.0 ms  status: FuseIntact False
                         """);
     }
