@@ -55,7 +55,7 @@ func (c *Client) listAndWatch(ctx context.Context, scope Scope, send func(Update
 	ctx, cancel := context.WithTimeout(ctx, watchDuration)
 	defer cancel()
 	var options metav1.ListOptions
-	if scope.Name != "" && scope.Several == nil {
+	if scope.Name != "" && !scope.IsWorkload {
 		options.FieldSelector = "metadata.name=" + scope.Name
 	}
 	resource := c.Dynamic.Resource(GroupResource).Namespace(scope.ListNamespace())
@@ -73,7 +73,7 @@ func (c *Client) listAndWatch(ctx context.Context, scope Scope, send func(Update
 	defer watcher.Stop()
 	for groups := list.Items; ; {
 		groups = slices.DeleteFunc(groups, func(group unstructured.Unstructured) bool {
-			return scope.Several != nil && !slices.Contains(scope.Several, group.GetName())
+			return scope.IsWorkload && !scope.belongsToWorkload(&group)
 		})
 		send(Update{Groups: slices.SortedFunc(slices.Values(groups), byName)})
 		event := <-watcher.ResultChan()
@@ -86,6 +86,15 @@ func (c *Client) listAndWatch(ctx context.Context, scope Scope, send func(Update
 			groups = append(groups, *changed)
 		}
 	}
+}
+
+// belongsToWorkload says whether Find has found the group, or the operator has since created it for the workload.
+func (s Scope) belongsToWorkload(group *unstructured.Unstructured) bool {
+	found := s.Several
+	if found == nil {
+		found = []string{s.Name}
+	}
+	return slices.Contains(found, group.GetName()) || !HasEnded(group) && len(workloadsIn(s.Workload, group, nil)) > 0
 }
 
 func byName(a, b unstructured.Unstructured) int {

@@ -42,6 +42,8 @@ type Scope struct {
 	OnlyWorkload bool
 	// Several has the names of the groups, if Find found more than one for a job.
 	Several []string
+	// IsWorkload is true if Find has read the name as that of a job or pod.
+	IsWorkload bool
 	// All is true if the command covers all namespaces.
 	All bool
 }
@@ -73,7 +75,7 @@ func (c *Client) Find(ctx context.Context, scope *Scope) (Match, error) {
 	if err != nil {
 		return found, err
 	}
-	scope.Namespace = scope.Workload.Namespace
+	scope.Namespace, scope.IsWorkload = scope.Workload.Namespace, true
 	if len(found.Groups) == 1 {
 		scope.Name = found.Groups[0].GetName()
 	} else {

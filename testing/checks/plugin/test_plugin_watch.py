@@ -82,6 +82,21 @@ def test_watch_of_a_job_follows_all_its_groups_and_no_other(program):
         assert next_fuses(process) == {"first": None, "second": "Burnt"}
 
 
+@pytest.mark.parametrize("replicas", [["first"], ["first", "second"]], ids=["one group", "two groups"])
+def test_watch_of_a_job_shows_the_group_of_a_new_replica_but_not_that_of_an_ended_run(program, replicas):
+    owned = {"fusebox.dev/owner": "leaderworkerset.x-k8s.io/v1 LeaderWorkerSet serve uid"}
+    for name in replicas:
+        program.groups()[f"a/{name}"]["metadata"]["annotations"] = owned
+    old = program.add("failuregroups", "a/old")
+    old["metadata"]["annotations"] = owned | {"fusebox.dev/ended": "2026-01-01T00:00:00Z"}
+    with watching(program, "lws/serve", "-n", "a", "-o", "json") as process:
+        assert list(next_fuses(process)) == replicas
+        added = program.add("failuregroups", "a/third")
+        added["metadata"]["annotations"] = owned
+        program.changed("failuregroups", added)
+        assert list(next_fuses(process)) == [*replicas, "third"]
+
+
 def test_watch_of_all_namespaces_prints_a_line_when_a_node_gets_or_loses_a_record(program):
     node = program.add("nodes", "gpu-7")
     with watching(program, "-o", "json") as process:
