@@ -404,9 +404,11 @@ spec:
                     type: "boolean"
                   forceDelete:
                     description: "If true, a pod that terminates on a dead node is\
-                      \ deleted by force after the fence time, so that its controller\
-                      \ replaces it. For clusters without fencing: if the node is\
-                      \ only cut off, a program without fusebox-run can then run twice.\
+                      \ deleted by force, so that its controller replaces it. The\
+                      \ peers must confirm the failure, which takes a group of more\
+                      \ than two pods, and the fence time must pass. For clusters\
+                      \ without fencing: if the node is only cut off, the program\
+                      \ can then run twice, in some cases even under fusebox-run.\
                       \ Has no effect with podAction None. Off if absent."
                     type: "boolean"
                   healthyDelaySeconds:

@@ -393,9 +393,11 @@ spec:
                     type: "boolean"
                   forceDelete:
                     description: "If true, a pod that terminates on a dead node is\
-                      \ deleted by force after the fence time, so that its controller\
-                      \ replaces it. For clusters without fencing: if the node is\
-                      \ only cut off, a program without fusebox-run can then run twice.\
+                      \ deleted by force, so that its controller replaces it. The\
+                      \ peers must confirm the failure, which takes a group of more\
+                      \ than two pods, and the fence time must pass. For clusters\
+                      \ without fencing: if the node is only cut off, the program\
+                      \ can then run twice, in some cases even under fusebox-run.\
                       \ Has no effect with podAction None. Off if absent."
                     type: "boolean"
                   healthyDelaySeconds:
@@ -1163,9 +1165,10 @@ spec:
                       maxLength: 512
                       type: "string"
                     severity:
-                      description: "Error: the job is in trouble now, or its labels\
-                        \ or profile ask for something that will not happen. Warning:\
-                        \ anything else, such as a start, a guess or a weakness."
+                      description: "Error: the job is in trouble now, or its labels,\
+                        \ profile or spec ask for something that cannot work as set\
+                        \ up. Warning: anything else, such as a start, a guess or\
+                        \ a weakness, which can still block a repair."
                       maxLength: 16
                       type: "string"
                   type: "object"

@@ -13,7 +13,7 @@ public final class ProblemStatus {
 
     @Size(max = 16)
     @JsonPropertyDescription(
-            "Error: the job is in trouble now, or its labels or profile ask for something that will not happen. Warning: anything else, such as a start, a guess or a weakness.")
+            "Error: the job is in trouble now, or its labels, profile or spec ask for something that cannot work as set up. Warning: anything else, such as a start, a guess or a weakness, which can still block a repair.")
     public String severity;
 
     @Size(max = 63)

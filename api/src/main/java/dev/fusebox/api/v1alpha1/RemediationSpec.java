@@ -41,7 +41,7 @@ public final class RemediationSpec {
 
     // Has no default, because operators up to 0.2.0 exit when they read a field that they do not know.
     @JsonPropertyDescription(
-            "If true, a pod that terminates on a dead node is deleted by force after the fence time, so that its controller replaces it. For clusters without fencing: if the node is only cut off, a program without fusebox-run can then run twice. Has no effect with podAction None. Off if absent.")
+            "If true, a pod that terminates on a dead node is deleted by force, so that its controller replaces it. The peers must confirm the failure, which takes a group of more than two pods, and the fence time must pass. For clusters without fencing: if the node is only cut off, the program can then run twice, in some cases even under fusebox-run. Has no effect with podAction None. Off if absent.")
     public Boolean forceDelete;
 
     @JsonPropertyDescription("If true, a group under fusebox-run, or a LeaderWorkerSet's replica under serving, gets a"
