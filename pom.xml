@@ -35,7 +35,7 @@
 
   <properties>
     <!-- The version of Fusebox. tools/generate copies it to the files that cannot read it from here. -->
-    <revision>0.6.0</revision>
+    <revision>0.7.0</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>21</maven.compiler.release>

@@ -18,7 +18,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
 ---
 # The sidecar of this release, as a patch for a workload's pod template. The operator does not read this ConfigMap.
 apiVersion: v1
@@ -30,7 +30,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
 data:
   # What kubectl fusebox inject needs besides the patches below.
   inject.yaml: |
@@ -87,7 +87,7 @@ data:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            image: fusebox/agent:0.6.0
+            image: fusebox/agent:0.7.0
             imagePullPolicy: Never
             lifecycle:
               preStop:
@@ -198,7 +198,7 @@ data:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            image: fusebox/agent:0.6.0
+            image: fusebox/agent:0.7.0
             imagePullPolicy: Never
             lifecycle:
               preStop:
@@ -291,7 +291,7 @@ data:
           initContainers:
           # A native sidecar: it starts before the application and stops after it.
           - name: fusebox-agent
-            image: fusebox/agent:0.6.0
+            image: fusebox/agent:0.7.0
             imagePullPolicy: Never
             restartPolicy: Always
             # Kubernetes >= 1.36: the agent's exit code 88 makes the kubelet restart all containers of this pod in place,
@@ -374,7 +374,7 @@ metadata:
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: 0.6.0
+    app.kubernetes.io/version: 0.7.0
   name: failuregroupprofiles.fusebox.dev
 spec:
   group: fusebox.dev
@@ -977,7 +977,7 @@ metadata:
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: 0.6.0
+    app.kubernetes.io/version: 0.7.0
   name: failuregroups.fusebox.dev
 spec:
   group: fusebox.dev
@@ -2643,7 +2643,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
 rules:
 - apiGroups: [fusebox.dev]
   resources: [failuregroups]
@@ -2706,7 +2706,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
 rules:
 # Verifies the agents' tokens.
 - apiGroups: [authentication.k8s.io]
@@ -2725,7 +2725,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
 rules:
 - apiGroups: [""]
   resources: [nodes]
@@ -2745,7 +2745,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
 - apiGroups: [fusebox.dev]
@@ -2760,7 +2760,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
@@ -2776,7 +2776,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -2794,7 +2794,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -2812,7 +2812,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -2831,7 +2831,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
 rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
@@ -2858,7 +2858,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
 rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
@@ -2873,7 +2873,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -2892,7 +2892,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -2911,7 +2911,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
 spec:
   selector:
     app.kubernetes.io/name: fusebox-operator
@@ -2930,7 +2930,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
 spec:
   replicas: 2
   strategy:
@@ -2946,7 +2946,7 @@ spec:
         app.kubernetes.io/name: fusebox-operator
         app.kubernetes.io/instance: fusebox
         app.kubernetes.io/part-of: fusebox
-        app.kubernetes.io/version: "0.6.0"
+        app.kubernetes.io/version: "0.7.0"
       annotations:
         kubectl.kubernetes.io/default-container: operator
         prometheus.io/scrape: "true"
@@ -2957,7 +2957,7 @@ spec:
       terminationGracePeriodSeconds: 15
       containers:
       - name: operator
-        image: fusebox/operator:0.6.0
+        image: fusebox/operator:0.7.0
         imagePullPolicy: Never
         args:
         - --trust-domain=cluster.local
@@ -3030,7 +3030,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
 spec:
   priorityLevelConfiguration: {name: leader-election}
   matchingPrecedence: 200
@@ -3055,7 +3055,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
 spec:
   failurePolicy: Ignore
   matchConstraints:
@@ -3161,7 +3161,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
 spec:
   policyName: fusebox-operator-fusebox-system-warnings
   validationActions: [Warn]

@@ -13,7 +13,7 @@ spec:
       initContainers:
       # A native sidecar: it starts before the application and stops after it.
       - name: fusebox-agent
-        image: fusebox/agent:0.6.0
+        image: fusebox/agent:0.7.0
         imagePullPolicy: Never
         restartPolicy: Always
         # Kubernetes >= 1.36: the agent's exit code 88 makes the kubelet restart all containers of this pod in place,

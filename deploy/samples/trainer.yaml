@@ -54,7 +54,7 @@ spec:
             app: trainer
       containers:
       - name: app
-        image: fusebox/sample:0.6.0
+        image: fusebox/sample:0.7.0
         imagePullPolicy: Never
         env:
         - {name: FUSEBOX_ENDPOINT, value: "http://127.0.0.1:7117"}
@@ -75,7 +75,7 @@ spec:
       initContainers:
       # A native sidecar: it starts before the application and stops after it.
       - name: fusebox-agent
-        image: fusebox/agent:0.6.0
+        image: fusebox/agent:0.7.0
         imagePullPolicy: Never
         restartPolicy: Always
         args:

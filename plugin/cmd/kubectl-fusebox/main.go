@@ -16,7 +16,7 @@ import (
 )
 
 // tools/generate writes the version.
-var version = "0.6.0"
+var version = "0.7.0"
 
 func main() {
 	// The commands report each error once, so the log of client-go would only repeat them.

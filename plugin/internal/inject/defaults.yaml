@@ -8,9 +8,9 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: fusebox-0.6.0
+    helm.sh/chart: fusebox-0.7.0
 data:
   inject.yaml: |
     groupsByLabel: true
@@ -65,7 +65,7 @@ data:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            image: fusebox/agent:0.6.0
+            image: fusebox/agent:0.7.0
             imagePullPolicy: Never
             lifecycle:
               preStop:
@@ -169,7 +169,7 @@ data:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            image: fusebox/agent:0.6.0
+            image: fusebox/agent:0.7.0
             imagePullPolicy: Never
             lifecycle:
               preStop:
@@ -254,7 +254,7 @@ data:
         spec:
           initContainers:
           - name: fusebox-agent
-            image: fusebox/agent:0.6.0
+            image: fusebox/agent:0.7.0
             imagePullPolicy: Never
             restartPolicy: Always
             args:

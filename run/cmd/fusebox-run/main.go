@@ -25,7 +25,7 @@ import (
 )
 
 // version is written by tools/generate, so that a plain go install has it too.
-var version = "0.6.0"
+var version = "0.7.0"
 
 // The command is killed when the thread that started it ends. Only the main thread lives as long as the process.
 func init() { runtime.LockOSThread() }

@@ -17,7 +17,7 @@ from fusebox.events import Event, Events
 from fusebox.groups import Group, Member
 from fusebox.lifeline import Lifeline
 
-__version__ = "0.6.0"
+__version__ = "0.7.0"
 
 __all__ = [
     "Agent",
