@@ -13,7 +13,6 @@ from release_support import images_in, objects_in, run
         ("helm/fusebox/Chart.yaml", r"^appVersion: (.*)"),
         ("client/python/pyproject.toml", r'^version = "(.*)"'),
         ("client/python/src/fusebox/__init__.py", r'^__version__ = "(.*)"'),
-        ("deploy/kubectl-fusebox", r"^version=(.*)"),
         ("run/cmd/fusebox-run/main.go", r'^var version = "(.*)"'),
         ("plugin/cmd/kubectl-fusebox/main.go", r'^var version = "(.*)"'),
         ("CHANGELOG.md", r"^## (.*)"),

@@ -107,7 +107,6 @@ CASES = {case.__name__: case for case in (blocked_rank, crash_and_pause, own_loc
 
 
 @pytest.mark.timeout(0)  # The fixtures may build the controllers, and each wait has its own deadline.
-@pytest.mark.usefixtures("built_plugin")
 class TestHangs:
     @pytest.mark.measurement
     def test_hung_job_restarts_within_ten_seconds_of_its_limit_and_grace(self, bed, torch_environment):

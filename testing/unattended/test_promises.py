@@ -32,12 +32,11 @@ def node_count():
 
 
 @pytest.fixture(scope="class")
-def outcomes(request, root, injection, torch_environment, kubectl_fusebox, cluster, installed_for_unattended):
+def outcomes(request, root, injection, torch_environment, cluster, installed_for_unattended):
     """A future for each selected case."""
     chosen = [item.callspec.params["case"] for item in request.session.items if item.cls is request.cls]
     bed = Testbed(cluster, empty_folder(root / "target/jobs/promises"), print)
-    with pytest.MonkeyPatch.context() as patch, closing(bed), ThreadPoolExecutor(len(CASES)) as pool:
-        patch.setattr(cluster, "plugin", kubectl_fusebox.parent)
+    with closing(bed), ThreadPoolExecutor(len(CASES)) as pool:
 
         def begin(case):
             parts = case(bed, torch_environment)

@@ -8,7 +8,7 @@ from driver.manifests import FUSEBOX_API, GROUP, PATIENT, one
 from release_changes import change_release, roll_back
 from released_clients import PROGRAMS
 
-pytestmark = pytest.mark.usefixtures("injection", "built_plugin")
+pytestmark = pytest.mark.usefixtures("injection")
 # The profile evicts pods.
 RIGHTS = "--set=podActions.enabled=true"
 

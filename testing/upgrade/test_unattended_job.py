@@ -11,7 +11,7 @@ from release_changes import change_release, roll_back
 from released_clients import PROGRAMS
 
 # The first run on a machine builds the release.
-pytestmark = [pytest.mark.usefixtures("injection", "built_plugin"), pytest.mark.timeout(3600)]
+pytestmark = [pytest.mark.usefixtures("injection"), pytest.mark.timeout(3600)]
 
 
 class Workload:

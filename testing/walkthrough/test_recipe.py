@@ -9,7 +9,7 @@ from page_blocks import RECIPE
 from walkthrough import Walkthrough
 
 
-@pytest.mark.usefixtures("empty_cluster", "injection", "built_plugin")
+@pytest.mark.usefixtures("empty_cluster", "injection")
 def test_recipe_prints_what_it_shows_and_keeps_the_grant_of_another_team(cluster: Cluster) -> None:
     cluster.add_controllers("jobset")
     cluster.control("pytorch")

@@ -45,7 +45,7 @@ def collect(folder: Path, version: str, registry: Registry | None, multi_arch: b
     step("collecting the images, the chart, the manifests and the Java client")
     for archive in image_archives("image") + (image_archives("multi-arch") if multi_arch else []):
         shutil.copy(archive, folder)
-    for name in ("LICENSE", "CHANGELOG.md", "deploy/kubectl-fusebox"):
+    for name in ("LICENSE", "CHANGELOG.md"):
         shutil.copy(ROOT / name, folder)
     (folder / NOTICES).write_text(third_party_notices(), encoding="utf-8")
     output_of(ROOT / "tools/helm", "package", "helm/fusebox", "--destination", folder)

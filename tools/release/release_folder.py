@@ -16,7 +16,7 @@ def earlier_release(folder: Path) -> set[str]:
         return set()
     lines = (folder / CHECKSUMS).read_text(encoding="utf-8", errors="replace").splitlines()
     names = {line.partition("  ")[2] for line in lines}
-    return names | {CHECKSUMS} if {"fusebox.yaml", "kubectl-fusebox"} <= names else set()
+    return names | {CHECKSUMS} if {"fusebox.yaml", "sidecar-snippet.yaml"} <= names else set()
 
 
 def check_usable(folder: Path) -> None:

@@ -75,9 +75,8 @@ def test_fusebox_run_is_built_for_the_architecture_in_its_name(release, architec
     assert (header[:4], header[18]) == (b"\x7fELF", elf_machine)
 
 
-def test_fusebox_run_and_plugin_print_the_version(release, version):
+def test_fusebox_run_prints_the_version(release, version):
     assert run(release / f"fusebox-run-linux-{ARCHITECTURE}", "--version").stdout.split()[-1] == version
-    assert run(release / "kubectl-fusebox", "version", cwd=release).stdout.split()[-1] == version
 
 
 def test_krew_manifest_names_an_archive_with_the_plugin_and_all_its_licences(release, root, version, tmp_path):

@@ -41,7 +41,7 @@ def registry_host(tmp_path_factory):
 def pushed(root, image_archives, helm, registry_host, tmp_path_factory):
     """A release that was pushed under a path. Its folder held an earlier release before."""
     folder = tmp_path_factory.mktemp("My Downloads")
-    earlier = ["fusebox.yaml", "kubectl-fusebox", "fusebox-0.0.1.tgz"]
+    earlier = ["fusebox.yaml", "sidecar-snippet.yaml", "fusebox-0.0.1.tgz"]
     for name in earlier:
         (folder / name).write_text("earlier")
     (folder / "SHA256SUMS").write_text(run("sha256sum", *earlier, cwd=folder).stdout)

@@ -11,7 +11,7 @@ from driver.cluster import ONE_OPERATOR
 from driver.host import processes_in, send
 from driver.manifests import FUSEBOX_API, IMAGE, headless_service, manifest
 
-pytestmark = pytest.mark.usefixtures("injection", "built_plugin")
+pytestmark = pytest.mark.usefixtures("injection")
 SETUPS = ROOT / "testing/checks/plugin/faulty-setups"
 DEVICE = "nvidia.com/gpu"
 

@@ -22,7 +22,7 @@ def reasons(group: Json) -> list[str]:
     return [condition["reason"] for condition in group.get("status", {}).get("conditions", [])]
 
 
-@pytest.mark.usefixtures("injection", "built_plugin")
+@pytest.mark.usefixtures("injection")
 def test_failed_job_that_was_deleted_at_once_still_gives_its_first_error(installed: Cluster, job_folder: Path) -> None:
     with Job(installed, "night", job_folder, unattended=True) as job:
         job.apply([night(FAILING)])

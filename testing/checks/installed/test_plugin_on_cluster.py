@@ -1,4 +1,4 @@
-"""Program and script on a real cluster, as an account that has the role edit in the namespace ml and no other right."""
+"""The plugin on a real cluster, as an account that has the role edit in the namespace ml and no other right."""
 
 import contextlib
 import json
@@ -92,8 +92,8 @@ def create_objects(cluster):
 
 
 @pytest.fixture(scope="class")
-def account(cluster, installed, request, tmp_path_factory):
-    """The tenant's kubeconfig. The operator is stopped, so the status stays as the test writes it."""
+def tenant(cluster, installed, request, tmp_path_factory):
+    """The cluster under the tenant's account. The operator is stopped, so the status stays as the test writes it."""
     cleanup = contextlib.ExitStack()
     request.addfinalizer(cleanup.close)
     cleanup.enter_context(cluster.operator_stopped())
@@ -110,12 +110,7 @@ def account(cluster, installed, request, tmp_path_factory):
     file = tmp_path_factory.mktemp("tenant") / "kubeconfig"
     file.write_text(json.dumps(config))
     until("the tenant's rights", lambda: Cluster(file).run("kubectl", "auth", "can-i", "patch", "fgrp").returncode == 0)
-    return file
-
-
-@pytest.fixture(params=["program", "script"])
-def tenant(request, account, kubectl_fusebox):
-    return Cluster(account, kubectl_fusebox.parent) if request.param == "program" else Cluster(account)
+    return Cluster(file)
 
 
 class TestTenant:

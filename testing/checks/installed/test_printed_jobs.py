@@ -4,7 +4,7 @@ import pytest
 import yaml
 from printed_page import Page, until_prints
 
-pytestmark = [pytest.mark.long, pytest.mark.usefixtures("built_plugin")]
+pytestmark = pytest.mark.long
 
 RANK = "-l job-name=train,batch.kubernetes.io/job-completion-index="
 LOG = f"kubectl -n ml logs {RANK}0 -c train --tail=-1"

@@ -20,10 +20,10 @@ def test_image_archive_loads_into_the_nodes_under_its_default_name(release, clus
     assert cluster.control("load", release / f"{name}-image.tar").endswith(f"fusebox/{name}:{version}\n")
 
 
-def test_chart_archive_installs_becomes_ready_and_passes_the_plugins_check(install_chart, release, cluster):
+def test_chart_archive_installs_becomes_ready_and_passes_the_plugins_check(install_chart, cluster):
     install_chart("--wait", TIMEOUT)
     assert cluster.get(SYSTEM, "deployment/fusebox-operator")["status"]["readyReplicas"] == 1
-    assert "operator" in cluster.output(release / "kubectl-fusebox", "check")
+    assert "operator" in cluster.kubectl("fusebox", "check")
 
 
 def test_operator_is_not_pulled_by_default_when_the_node_lacks_its_image(install_chart, cluster):

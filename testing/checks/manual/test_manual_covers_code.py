@@ -22,7 +22,6 @@ from repository_text import (
 )
 
 AGENT_PAGE = "docs/reference/agent.md"
-PLUGIN = "deploy/kubectl-fusebox"
 ENUM_CONSTANT = r"^    ([A-Z_]+),?$"
 OPTION = r"`--([a-z-]+)"
 # Names below fusebox.dev/ that are no labels, annotations or taints for users.
@@ -84,7 +83,6 @@ def test_developer_page_lists_exactly_the_options_of_the_operator():
 
 def test_pages_for_users_name_exactly_the_commands_of_the_plugin():
     commands = find_all(r'Use: +"([a-z]+)[ "]', read("plugin/internal/command/*.go")) | {"completion"}
-    assert find_all(r"^  ([a-z]+)\)", read(PLUGIN).rpartition("\ncase $command in")[2]) < commands
     text = read(*USER_PAGES)
     printed = "\n".join([*code_spans(text), *code_lines(text)])
     assert find_all(r"^(?:\$ )?kubectl fusebox ([a-z]+)", printed) == commands
@@ -92,7 +90,7 @@ def test_pages_for_users_name_exactly_the_commands_of_the_plugin():
 
 def test_plugin_page_lists_exactly_the_labels_and_annotations_of_the_code():
     label = r"(?<!secrets/)fusebox\.dev/([a-z-]+)"
-    labels = find_all(label, read(OPERATOR + "**/*.java", "helm/fusebox/templates/*", PLUGIN)) - INTERNAL_NAMES
+    labels = find_all(label, read(OPERATOR + "**/*.java", "helm/fusebox/templates/*")) - INTERNAL_NAMES
     assert find_all(label, read("docs/reference/kubectl.md")) == labels
 
 

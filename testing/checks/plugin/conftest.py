@@ -1,4 +1,4 @@
-"""The plugin in front of a fake API server. A case with `fake` runs twice: with the program, and with the script."""
+"""The plugin in front of a fake API server."""
 
 import os
 import shutil
@@ -53,17 +53,5 @@ def kubectl(monkeypatch):
 
 @pytest.fixture
 def program(kubectl_fusebox, tmp_path):
-    """For what the script does not have."""
     with FakeCluster(kubectl_fusebox, tmp_path) as cluster:
         yield cluster
-
-
-@pytest.fixture
-def script(root, kubectl, tmp_path):
-    with FakeCluster(root / "deploy/kubectl-fusebox", tmp_path) as cluster:
-        yield cluster
-
-
-@pytest.fixture(params=["program", "script"])
-def fake(request):
-    return request.getfixturevalue(request.param)

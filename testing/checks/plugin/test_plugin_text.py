@@ -22,18 +22,17 @@ def fill(cluster, text):
     cluster.add("events", "a/event", involvedObject={"kind": "FailureGroup", "name": "first"}, reason="R", message=text)
 
 
-@pytest.mark.parametrize(("command", "fields"), [("status", 2), ("why", 9), ("matrix", 1)])
-def test_each_field_is_printed_whole_and_without_control_characters(fake, command, fields):
-    fill(fake, HOSTILE)
-    output = fake.output(command, "a/first")
+@pytest.mark.parametrize(("command", "fields"), [("status", 3), ("why", 9), ("matrix", 1)])
+def test_each_field_is_printed_whole_and_without_control_characters(program, command, fields):
+    fill(program, HOSTILE)
+    output = program.output(command, "a/first")
     assert not CONTROL.search(output)
-    # The script's status leaves out broken links.
-    assert output.count(SHOWN) == fields + (command == "status" and fake.plugin.parent.name != "deploy")
+    assert output.count(SHOWN) == fields
 
 
-def test_pause_stores_its_reason_as_text(fake):
-    fake.output("pause", "a/first", "--reason", HOSTILE)
-    assert fake.pauses()["a/first"] == [SHOWN]
+def test_pause_stores_its_reason_as_text(program):
+    program.output("pause", "a/first", "--reason", HOSTILE)
+    assert program.pauses()["a/first"] == [SHOWN]
 
 
 @pytest.mark.parametrize("command", ["status", "why", "matrix"])

@@ -40,10 +40,10 @@ class Fault(NamedTuple):
 
 
 class Cluster:
-    """Commands run in the checkout. `plugin` is the folder of kubectl-fusebox, by default that of the script."""
+    """Commands run in the checkout, and kubectl finds the plugin that `start` builds."""
 
-    def __init__(self, kubeconfig: Path = KUBECONFIG, plugin: Path = ROOT / "deploy") -> None:
-        self.kubeconfig, self.plugin = kubeconfig, plugin
+    def __init__(self, kubeconfig: Path = KUBECONFIG) -> None:
+        self.kubeconfig = kubeconfig
         # The time and description of each fault and healing.
         self.faults: list[tuple[float, str]] = []
         # The namespaces of the chart's unattended.namespaces that no job has taken yet.
@@ -53,7 +53,7 @@ class Cluster:
     @property
     def environment(self) -> dict[str, str]:
         programs = [f"{found.binaries}/bin"] if (found := record.read()) else []
-        path = os.pathsep.join([str(self.plugin), *programs, os.environ["PATH"]])
+        path = os.pathsep.join([str(ROOT / "plugin/target"), *programs, os.environ["PATH"]])
         return os.environ | {"KUBECONFIG": str(self.kubeconfig), "PATH": path}
 
     def run(self, *command: str | Path, stdin: str = "") -> subprocess.CompletedProcess[str]:
@@ -76,11 +76,12 @@ class Cluster:
         return found.node_count if (found := record.read()) else 3
 
     def start(self, nodes: int = 0) -> "Cluster":
-        """Starts or repairs the cluster, and loads the images of this checkout and BusyBox.
+        """Starts or repairs the cluster, builds the plugin, and loads the images of this checkout and BusyBox.
 
         With `nodes`, a cluster of another size is taken down first.
         """
         tool("tools/launch/build-images")
+        tool("plugin/build")
         if nodes and nodes != self.node_count():
             self.control("down")
         tool("fusebox", "cluster", "up", f"--nodes={nodes or self.node_count()}")

@@ -81,12 +81,6 @@ def injection(cluster: Cluster) -> None:
 
 
 @pytest.fixture
-def built_plugin(cluster: Cluster, kubectl_fusebox: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Lets kubectl find the plugin that the manual installs, and not the shell script."""
-    monkeypatch.setattr(cluster, "plugin", kubectl_fusebox.parent)
-
-
-@pytest.fixture
 def job_folder(request: pytest.FixtureRequest) -> Path:
     """Holds a case's logs until it runs again."""
     return empty_folder(ROOT / "target/jobs" / re.sub(r"\W+", "-", request.node.name).strip("-"))

@@ -156,7 +156,6 @@ class TestVllm:
         assert under_way.result()
         bench.report(job, "both labels, update: the request has finished", time.time() - since)
 
-    @pytest.mark.usefixtures("built_plugin")
     def test_idle_or_briefly_slow_server_causes_no_report_alert_or_restart(self, vllm, bench, tmp_path, promtool):
         servers = {}
         for name in "first label", "both labels":

@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Order;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class GitOpsIT {
     private static final String NAMESPACE = "e2e-gitops";
     private static final String TIMEOUT_OPTION = "--timeout=200s";
+    private static final Duration BUILD = Duration.ofMinutes(30);
 
     private final ClusterAccess access;
     private final Path sample;
@@ -68,7 +71,8 @@ class GitOpsIT {
 
     @Test
     void pauseSurvivesKubectlApplyAndItsExplicitRemovalEmitsAnEvent(@TempDir Path folder) throws IOException {
-        String plugin = access.root().resolve("deploy/kubectl-fusebox").toString();
+        String build = access.root().resolve("plugin/build").toString();
+        String plugin = new Command(List.of(build), Map.of()).run(BUILD).strip();
         run("kubectl", "apply", "--filename=" + sample);
         run("kubectl", "wait", "fgrp/trainer", "--for=condition=MembersInjected=Unknown", TIMEOUT_OPTION);
         run(plugin, "pause", "trainer", "--reason=resumed");
