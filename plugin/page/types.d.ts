@@ -1,4 +1,4 @@
-// What a server sends to the page. Any field of a status may be absent, as under an older operator.
+// What a server sends to the page. Any field of a status may be absent, as in a kept group that an earlier release stored.
 
 /** One event of the stream, or the whole content of a report. An absent key means "unchanged". */
 interface Message {
@@ -78,7 +78,7 @@ interface Status {
   step?: number;
   members?: { selected?: number; healthy?: number };
   conditions?: Condition[];
-  /** Most urgent first. For an operator before 0.4.0, the plugin derives the list from the conditions. */
+  /** Most urgent first. */
   problems?: Problem[];
   incidents?: Incident[];
   suspects?: Suspect[];

@@ -46,7 +46,7 @@ func NewReport(facts Facts, width int) Report {
 	}
 	for _, group := range facts.Groups {
 		r.addForecast(group.Name, r.protectionOf(group))
-		for _, each := range group.Problems() {
+		for _, each := range group.Status.Problems {
 			r.addGroupProblem(group.Name, each)
 		}
 	}
@@ -86,12 +86,8 @@ func (r *Report) protectionOf(group summary.Group) summary.Protection {
 	if group.Status.Protection != nil {
 		return *group.Status.Protection
 	}
-	why := "What each fault would do, and most mistakes in the set-up: the group's status does not say. " +
-		"That needs release 0.4.0 in all replicas of the operator, and in the CustomResourceDefinition."
-	if len(group.Status.Conditions) == 0 {
-		why = "What each fault would do: the operator has not written the group's status. " +
-			"If that lasts, check that it runs and watches this namespace."
-	}
+	const why = "What each fault would do: the operator has not written that into the group's status. " +
+		"If that lasts, check that it runs and watches this namespace."
 	if !slices.Contains(r.Unknown, why) {
 		r.Unknown = append(r.Unknown, why)
 	}

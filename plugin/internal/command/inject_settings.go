@@ -29,7 +29,7 @@ func (c *injectCommand) newInjector(ctx context.Context, objects []manifest.Obje
 		return nil, err
 	}
 	if (c.group != "" || c.run != "") && !settings.GroupsByLabel() {
-		return nil, errors.New("--group and --run need a chart from 0.3.0 on, with groupsByLabel.enabled; run helm upgrade")
+		return nil, errors.New("--group and --run need groups by label, which the chart has switched off; set its value groupsByLabel.enabled")
 	}
 	if c.image != "" {
 		settings.SetImage(c.image)

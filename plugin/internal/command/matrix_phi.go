@@ -7,8 +7,6 @@ import (
 	"fmt"
 	"slices"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-
 	"fusebox.dev/plugin/internal/cluster"
 	"fusebox.dev/plugin/internal/summary"
 	"fusebox.dev/plugin/internal/terminal"
@@ -38,10 +36,7 @@ func askView(ctx context.Context, client *cluster.Client, group *summary.Group, 
 		}
 	}
 	body, err := client.AskAgent(ctx, group.Namespace, pod, port, "v1/view")
-	switch {
-	case apierrors.IsNotFound(err):
-		return observerView{}, "its agent is older than 0.3.0; replace the pod"
-	case err != nil || json.Unmarshal(body, &view) != nil:
+	if err != nil || json.Unmarshal(body, &view) != nil {
 		return observerView{}, "its agent gave no view; try again"
 	}
 	for _, each := range view.Groups {

@@ -32,16 +32,6 @@ func TestGroupKeepsUnknownStatusFieldsButNoAnnotationsOrChecks(t *testing.T) {
 	}
 }
 
-func TestGroupGetsAListOfProblemsOnlyFromAnOperatorThatWritesNone(t *testing.T) {
-	const stalled = `"conditions": [{"type": "Stalled", "status": "True", "reason": "PDBBlocked"}]`
-	for status, want := range map[string]bool{stalled: true, stalled + `, "protection": {}`: false} {
-		got, _ := json.Marshal(parseGroup(t, `{"status": {`+status+`}}`))
-		if strings.Contains(string(got), `"problems":[{"reason":"PDBBlocked","severity":"Error"`) != want {
-			t.Errorf("got %s", got)
-		}
-	}
-}
-
 func TestGroupNamesBlamedMembersAndWitnessesDespiteAFieldOfAnotherType(t *testing.T) {
 	group := parseGroup(t, `{"status": {"hang": {"pods": ["hung"]},
 		"incidents": [{"id": 2, "members": [{"name": "newest"}]}, {"members": [{"name": "older"}]}],

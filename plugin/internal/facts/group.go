@@ -66,11 +66,6 @@ func NewGroup(object *unstructured.Unstructured) *Group {
 		group.Incidents = append(group.Incidents, incident.ID)
 	}
 	group.Blamed, group.Witnesses = fields.blamed(), fields.witnesses()
-	if status, ok := group.shown["status"].(map[string]any); ok && status["protection"] == nil {
-		if problems := summary.ProblemsOfOldOperator(fields.Status.Conditions); len(problems) > 0 {
-			status["problems"] = problems
-		}
-	}
 	return group
 }
 

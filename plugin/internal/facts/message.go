@@ -60,7 +60,6 @@ const (
 	PodsForbidden      Code = "PodsForbidden"
 	NodesUnreadable    Code = "NodesUnreadable"
 	ViewsForbidden     Code = "ViewsForbidden"
-	ViewsUnsupported   Code = "ViewsUnsupported"
 	ViewsUnreachable   Code = "ViewsUnreachable"
 	ViewsSampled       Code = "ViewsSampled"
 )

@@ -119,7 +119,7 @@ func (p *pod) agentResources() object {
 	if shared := cmp.Or(p.Spec.Resources, &corev1.ResourceRequirements{}); len(shared.Limits)+len(shared.Requests) > 0 {
 		return object{}
 	}
-	if p.settings.guaranteed != nil && every(p.allContainers(), isGuaranteed) {
+	if every(p.allContainers(), isGuaranteed) {
 		return p.settings.guaranteed
 	}
 	resources := runtime.DeepCopyJSON(child(p.settings.agent, "resources"))
@@ -150,6 +150,7 @@ func (p *pod) addReadinessProbe() {
 		key = "servingReadinessProbe"
 	}
 	probe := runtime.DeepCopyJSON(field[object](p.settings.chart, key))
+	// The chart of 0.6.0 has no probe unless the tag of the agent's image is a version.
 	if profile == "" || probe == nil {
 		return
 	}

@@ -63,9 +63,7 @@ func (p *pod) restartsInPlace() bool {
 // annotate lets the autoscaler remove the node, and the agent bypass a mesh, whose proxy would answer for dead peers.
 func (p *pod) annotate() {
 	delete(p.annotations(), notInjected)
-	if field[bool](p.settings.chart, "wraps") {
-		p.annotations()[agentFrom] = "inject"
-	}
+	p.annotations()[agentFrom] = "inject"
 	p.appendTo("cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes", stateVolume, filesVolume)
 	peers := fmt.Sprint(p.settings.peerPort())
 	if p.namespaceLabel("istio-injection") == "enabled" || p.namespaceLabel("istio.io/rev") != "" ||

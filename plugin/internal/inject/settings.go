@@ -23,7 +23,7 @@ type Settings struct {
 	volumes   []any
 	// guaranteed holds the agent's resources in a Guaranteed pod.
 	guaranteed object
-	// chart is inject.yaml. Charts before 0.3.0 have none, and none of its features.
+	// chart is inject.yaml.
 	chart object
 	// areDefaults is true if the settings say nothing about the user's cluster.
 	areDefaults bool
@@ -62,7 +62,8 @@ func ReadSettings(configMap manifest.Object) (*Settings, error) {
 		guaranteed: field[object](guaranteed, "resources"),
 		chart:      read("inject.yaml"),
 	}
-	if problem != nil || convert(s.agent, &s.container) != nil || len(s.container.Ports) == 0 {
+	if problem != nil || s.chart == nil || s.guaranteed == nil ||
+		convert(s.agent, &s.container) != nil || len(s.container.Ports) == 0 {
 		return nil, fmt.Errorf("ConfigMap %s does not hold the agent as the chart writes it; run helm upgrade to restore it",
 			field[string](configMap, "metadata", "name"))
 	}

@@ -118,8 +118,6 @@ func (p *pod) notWrappedReason(application *corev1.Container) Obstacle {
 	switch {
 	case !p.settings.GroupsByLabel():
 		return Obstacle{"the installed chart has no groups by label", "set its value groupsByLabel.enabled"}
-	case !field[bool](p.settings.chart, "wraps"):
-		return Obstacle{"the agent is older than 0.3.0", "remove agentImage.tag from the values of the chart"}
 	case p.Labels[runLabel] != "torchrun" && p.Labels[runLabel] != "plain":
 		return Obstacle{Why: "the label fusebox.dev/run must be torchrun or plain"}
 	case p.mpi || strings.HasPrefix(p.Labels["training.kubeflow.org/operator-name"], "mpi") ||

@@ -93,8 +93,6 @@ func (m *members) views(pods []facts.Pod) ([]json.RawMessage, facts.Code) {
 	switch {
 	case problems[facts.ViewsForbidden] > 0:
 		return views, facts.ViewsForbidden
-	case problems[facts.ViewsUnsupported] > 0 && len(views) == 0:
-		return views, facts.ViewsUnsupported
 	case len(m.pollers) > 0 && problems[facts.ViewsUnreachable] == len(m.pollers):
 		return views, facts.ViewsUnreachable
 	case m.sampled:

@@ -18,7 +18,7 @@ const (
 	pollTimeout  = 2 * time.Second
 	// pollsPerSecond bounds the load on the API server and its audit log, over all agents.
 	pollsPerSecond = 64
-	// refusedInterval follows an answer that only a new right or a new agent changes.
+	// refusedInterval follows an answer that only a new right changes.
 	refusedInterval = 10 * time.Second
 )
 
@@ -66,8 +66,6 @@ func poll(ctx context.Context, cluster api, group *facts.Group, pod facts.Pod) a
 		}
 	case status == http.StatusForbidden && isFromAPIServer(body):
 		return answer{problem: facts.ViewsForbidden}
-	case status == http.StatusNotFound && !isFromAPIServer(body):
-		return answer{problem: facts.ViewsUnsupported}
 	}
 	return answer{problem: facts.ViewsUnreachable}
 }

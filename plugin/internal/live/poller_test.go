@@ -59,7 +59,7 @@ func TestMissingViewsAreExplainedUntilTheAgentsAnswer(t *testing.T) {
 	}{
 		{403, fromAPIServer, facts.ViewsForbidden, 1},
 		{403, "RBAC: access denied", facts.ViewsUnreachable, 3},
-		{404, "no such path", facts.ViewsUnsupported, 3},
+		{404, "no such path", facts.ViewsUnreachable, 3},
 		{404, fromAPIServer, facts.ViewsUnreachable, 3},
 		{200, "<html>", facts.ViewsUnreachable, 3},
 		{200, `{"self": {"name": "stranger"}, "groups": []}`, facts.ViewsUnreachable, 3},

@@ -71,7 +71,7 @@ func Read(node *corev1.Node) *Node {
 			result.Damaged = recordKey
 		}
 	} else {
-		// Releases up to 0.5.0 wrote only marks.
+		// A node that was last written up to 0.5.0 has only a mark, and no record.
 		result.Record = readMarks(node.Annotations[markKey], wasBad)
 		if hasWasBad && !badNodeMark.MatchString(wasBad) {
 			result.Damaged = wasBadKey

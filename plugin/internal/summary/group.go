@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// Group is the part of a FailureGroup that the commands read. Older operators leave some fields out.
+// Group is the part of a FailureGroup that the commands read.
 type Group struct {
 	metav1.ObjectMeta `json:"metadata"`
 	Spec              struct {
@@ -28,8 +28,9 @@ type Group struct {
 		Epoch, Step json.Number
 		Members     struct{ Selected, Healthy json.Number }
 		Conditions  []Condition
-		Problems    []Problem
-		// Protection is nil under an operator before 0.4.0.
+		// Problems has the most urgent one first.
+		Problems []Problem
+		// Protection is nil until the operator has written it, and in a group that has ended.
 		Protection *Protection
 		Incidents  []incident
 		Recovery   struct{ Attempts []attempt }

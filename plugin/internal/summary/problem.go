@@ -36,39 +36,6 @@ type Fault struct {
 	Improve string `json:"improve,omitempty"`
 }
 
-// Problems returns the operator's list, most urgent first.
-func (g *Group) Problems() []Problem {
-	if g.Status.Protection == nil {
-		return ProblemsOfOldOperator(g.Status.Conditions)
-	}
-	return g.Status.Problems
-}
-
 func (g *Group) hasProblemWith(condition string) bool {
-	return slices.ContainsFunc(g.Problems(), func(p Problem) bool { return p.Condition == condition })
-}
-
-// ProblemsOfOldOperator stands in for the list that an operator before 0.4.0 does not write. Add no rule here.
-func ProblemsOfOldOperator(conditions []Condition) []Problem {
-	var problems []Problem
-	for _, c := range conditions {
-		if severity := c.severityUnderOldOperator(); severity != "" {
-			problems = append(problems, Problem{Reason: c.Reason, Severity: severity, Condition: c.Type, Message: c.Message})
-		}
-	}
-	return problems
-}
-
-func (c Condition) severityUnderOldOperator() string {
-	// An ended group has no status.protection either.
-	if c.Reason == endedReason {
-		return ""
-	}
-	switch c.Type + "=" + c.Status {
-	case "Stalled=True", "MembersInjected=False", "ApplicationProgressing=False":
-		return Error
-	case "Ready=False", "MembersInjected=Unknown", "LinksHealthy=False", "StormActive=True":
-		return Warning
-	}
-	return map[string]string{"UnattendedNotApplied": Error, "NoMemberNamed": Warning, "MemberStraggles": Warning}[c.Reason]
+	return slices.ContainsFunc(g.Status.Problems, func(p Problem) bool { return p.Condition == condition })
 }

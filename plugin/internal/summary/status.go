@@ -62,7 +62,7 @@ func NewStatus(groups []Group, view View) Status {
 			Ready: ready.Status, Reason: ready.Reason, Step: g.Status.Step, Created: g.CreationTimestamp.UTC(),
 			Problems: []statusProblem{}, Pauses: g.Spec.Remediation.PauseRequests,
 		}
-		for _, p := range g.Problems() {
+		for _, p := range g.Status.Problems {
 			condition := Condition{p.Condition, g.Condition(p.Condition).Status, p.Reason, p.Message}
 			row.Problems = append(row.Problems, statusProblem{condition, p.Severity, p.Remedy})
 		}

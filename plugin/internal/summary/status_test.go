@@ -6,19 +6,12 @@ import (
 	"testing"
 )
 
-func TestStatusShowsAWithheldProfileButNotTheModeObserve(t *testing.T) {
-	for reason, want := range map[string]bool{"UnattendedNotApplied": true, "ModeObserve": false} {
-		var group Group
-		group.Status.Conditions = []Condition{{Type: "RemediationAllowed", Status: "False", Reason: reason}}
-		if text := NewStatus([]Group{group}, View{}).Text(); strings.Contains(text, reason) != want {
-			t.Errorf("with the reason %s, the status is %q", reason, text)
-		}
-	}
-}
-
 func TestWaitOfAllRanksIsAProblemAndGoesBeforePastIncidents(t *testing.T) {
 	var group Group
 	group.Status.Conditions = []Condition{{"ApplicationProgressing", "Unknown", "NoMemberNamed", "All 2 ranks wait."}}
+	group.Status.Problems = []Problem{
+		{Reason: "NoMemberNamed", Severity: Warning, Condition: "ApplicationProgressing", Message: "All 2 ranks wait."},
+	}
 	group.Status.Incidents = []incident{{Cause: "a crash"}}
 	if text := NewStatus([]Group{group}, View{}).Text(); !strings.Contains(text, "All 2 ranks wait.") {
 		t.Errorf("the status is %q", text)
@@ -29,10 +22,9 @@ func TestWaitOfAllRanksIsAProblemAndGoesBeforePastIncidents(t *testing.T) {
 	}
 }
 
-func TestStatusShowsOnlyTheOperatorsListOnceItIsComplete(t *testing.T) {
+func TestStatusShowsOnlyTheOperatorsListOfProblems(t *testing.T) {
 	var group Group
-	group.Status.Conditions = []Condition{{"Stalled", "True", "PDBBlocked", "Old rule."}, {"Ready", "False", "Burnt", "Burnt."}}
-	group.Status.Protection = &Protection{}
+	group.Status.Conditions = []Condition{{"Stalled", "True", "PDBBlocked", "Not listed."}, {"Ready", "False", "Burnt", "Burnt."}}
 	group.Status.Problems = []Problem{
 		{Reason: "Burnt", Severity: Error, Condition: "Ready", Message: "Burnt."},
 		{Reason: "ContainerGuessed", Severity: Warning, Message: "A guess.", Remedy: "Name it."},

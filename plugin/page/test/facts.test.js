@@ -19,10 +19,10 @@ test("during an outage time stands still, and views are dropped", () => {
   equal(withMessage(stale, { now, notices: null }).now, 2000);
 });
 
-test("a missing group, status or running time each has its notice", () => {
+test("a missing group and a missing status each have their notice", () => {
   equal(
     ["", ..."abcd"].map((key) => noticesOf(first, key)[0]?.code),
-    [undefined, undefined, "NoStatus", "OldOperator", "GroupMissing"],
+    [undefined, undefined, "NoStatus", undefined, "GroupMissing"],
   );
 });
 

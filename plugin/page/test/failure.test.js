@@ -29,7 +29,7 @@ const SENTENCE_OF_CAUSE = {
   "": "The fuse burnt.",
 };
 for (const [cause, sentence] of Object.entries(SENTENCE_OF_CAUSE)) {
-  test(`an older operator's cause "${cause}" reads: ${sentence}`, () => {
+  test(`a stored incident with only the cause "${cause}" reads: ${sentence}`, () => {
     equal(failureOf({ id: "1-1", at: time(0), cause }).sentence, sentence);
   });
 }

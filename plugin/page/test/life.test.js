@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { goodput, lifeOf, lostText } from "../static/model/life.js";
 import { lossesByJob, lossesByNode, overallFinding, rowsOf } from "../static/model/overview.js";
 import { repeatedSteps, waterfall } from "../static/model/timeline.js";
-import { freeze, having, intact, time, troubled } from "./samples.js";
+import { freeze, intact, time, troubled } from "./samples.js";
 
 const NOW = 110_000;
 
@@ -31,10 +31,7 @@ test("time is not work outside the present run, or where incidents may have been
 });
 
 test("a hang that lasts ends the bar", () => {
-  equal(bar({ hang: { pods: ["a"] }, ...having("ApplicationProgressing", "False", "MemberHangs") }), [
-    "work 10-90",
-    "hang 90-110",
-  ]);
+  equal(bar({ hang: { pods: ["a"], since: time(90) } }), ["work 10-90", "hang 90-110"]);
 });
 
 test("hangs are no work, and neither is the time before the oldest one that the status keeps", () => {

@@ -70,15 +70,11 @@ def test_overview_covers_all_namespaces_unless_one_is_given(options, groups, api
     expect(page.locator("[data-group]")).to_have_count(groups)
 
 
-def test_status_without_the_new_fields_names_the_member_until_an_upgrade_adds_the_timeline(api, dashboard, page):
-    group = add_job(api, scenes.old_operator())
-    api.state["views"] = dict.fromkeys(api.state["views"], 404)
+def test_stored_incident_with_only_a_cause_names_the_member_until_the_status_has_a_timeline(api, dashboard, page):
+    group = add_job(api, scenes.causes_only())
     page.goto(dashboard("ml/trainer"))
     expect(page.locator("#incident")).to_contain_text("trainer-3 stopped answering")
-    expect(notice(page, "OldOperator")).to_contain_text("older operator")
-    expect(notice(page, "ViewsUnsupported")).to_contain_text("older release")
 
     group["status"] = scenes.status_of(scenes.recovered())
     api.changed("failuregroups", group)
     expect(page.locator("[data-event=FirstNotified]")).to_be_visible()
-    expect(notice(page, "OldOperator")).to_have_count(0)

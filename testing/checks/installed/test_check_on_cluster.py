@@ -180,14 +180,3 @@ def test_unattended_job_is_promised_no_restart_without_probes_and_no_pod_against
     assert (outcomes["Hang"], outcomes["FrozenPod"]) == ("Unknown", "Replace")
     job.apply([manifest("policy/v1", "PodDisruptionBudget", "all", selector={}, minAvailable=2)])
     assert found(job, "job/train", "PodDisruptionBudget all").outcomes()["FrozenPod"] == "Wait"
-
-
-@pytest.mark.long
-@pytest.mark.timeout(3600)
-def test_check_says_what_an_operator_of_0_3_0_does_not_tell(empty_cluster, cluster, job: Job):
-    cluster.install(ONE_OPERATOR, release="0.3.0")
-    job.apply([sound_job()])
-    job.until("an intact group", lambda: job.group_is("Ready", 2))
-    result = check(cluster, job.namespace, "job/train")
-    assert (result.exit_code, set(result.outcomes().values())) == (0, {"Unknown"})
-    assert any("0.4.0" in sentence for sentence in result.report["unknown"])

@@ -130,8 +130,9 @@ def view_role(message: Json) -> Json:
     return message | {"views": {}, "notices": [{"code": "ViewsForbidden"}]}
 
 
-def old_operator() -> Json:
-    message = recovered() | {"views": {}, "notices": [{"code": "ViewsUnsupported"}]}
+def causes_only() -> Json:
+    """Incidents as the first releases stored them."""
+    message = recovered()
     del status_of(message)["runTime"]
     for record in status_of(message)["incidents"]:
         del record["how"], record["members"], record["timeline"]
@@ -199,7 +200,7 @@ VIEWS = {
     "problems": (wrongly_wrapped(), KEY),
     "heat-map": (failed("Frozen", 128, 8), KEY),
     "report": (recovered() | {"views": {}, "source": {"kind": "report", "group": KEY, "incident": "1-1"}}, ""),
-    "old-operator": (old_operator(), KEY),
+    "causes-only": (causes_only(), KEY),
     "outage": (calm() | {"notices": [{"code": "ClusterUnreachable", "detail": "connection refused"}]}, KEY),
     "empty": (empty(), ""),
     "hostile-group": (hostile(), KEY),

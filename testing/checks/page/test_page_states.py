@@ -79,9 +79,8 @@ def test_missing_rights_are_named_and_the_rest_is_shown(show, page, stream):
     expect(page.locator("[data-member]")).to_have_text(["trainer-3Killed"])
 
 
-def test_under_an_old_operator_the_member_is_named_but_not_how_it_failed(show, page):
-    show(scenes.old_operator())
-    expect(page.locator("[data-notice=OldOperator]")).to_be_visible()
+def test_stored_incident_with_only_a_cause_names_the_member_but_not_how_it_failed(show, page):
+    show(scenes.causes_only())
     expect(page.locator("#headline")).to_have_text("trainer-3 stopped answering.")
     expect(page.locator("#life .work")).to_have_count(0)
 

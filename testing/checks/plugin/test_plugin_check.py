@@ -11,7 +11,7 @@ FAULTS = ["Crash", "Hang", "FrozenPod", "LostNode", "BadNode", "Drain"]
 PROTECTION = {
     "profile": "training",
     "wrappedContainers": ["trainer"],
-    "agentVersions": ["0.4.0"],
+    "agentVersions": ["0.6.0"],
     "faults": [
         {"fault": "Crash", "outcome": "Restart", "noticed": "at once", "follows": "All programs start again."},
         *(
@@ -116,7 +116,7 @@ def test_text_names_the_set_up_each_fault_and_each_remedy(ml):
         "  group:             train-5d41",
         "  profile:           training",
         "  wrapped container: trainer",
-        "  agent version:     0.4.0",
+        "  agent version:     0.6.0",
         "",
         "FAULT         NOTICED     WHAT FOLLOWS",
         "a crash       at once     All programs start again.",
@@ -161,7 +161,7 @@ def test_replicas_share_equal_forecasts_and_problems(ml):
     owner = "leaderworkerset.x-k8s.io/v1 LeaderWorkerSet chat uid"
     for index in range(5):
         ml.group(f"chat-{index}", owner, problems=[problem("Warning", "Shared")])
-    updated = PROTECTION | {"agentVersions": ["0.5.0"]}
+    updated = PROTECTION | {"agentVersions": ["0.7.0"]}
     ml.group("chat-5", owner, protection=updated, problems=[problem("Error", "Own"), problem("Warning", "Shared")])
     exit_code, reasons, report = ml.check("lws/chat")
     assert (exit_code, reasons, [len(each["groups"]) for each in report["forecasts"]]) == (1, ["Own", "Shared"], [5, 1])
@@ -237,13 +237,12 @@ def test_viewer_is_told_that_injection_is_unknown(ml):
     assert report["unknown"][-1].startswith("Whether a new pod gets the agent")
 
 
-def test_under_an_older_operator_the_faults_are_unknown_and_its_conditions_count(ml):
+def test_faults_are_unknown_until_the_operator_has_written_the_protection(ml):
     ml.job()
-    stalled = {"type": "Stalled", "status": "True", "reason": "PDBBlocked", "message": "A budget refuses."}
-    del ml.group(conditions=[stalled])["status"]["protection"]
+    del ml.group()["status"]["protection"]
     exit_code, reasons, report = ml.check()
-    assert (exit_code, reasons, outcomes(report)) == (1, ["PDBBlocked"], {"Unknown"})
-    assert "0.4.0" in report["unknown"][0]
+    assert (exit_code, reasons, outcomes(report)) == (0, [], {"Unknown"})
+    assert "the operator has not written" in report["unknown"][0]
     assert "wrapped container: unknown" in ml.text()
 
 

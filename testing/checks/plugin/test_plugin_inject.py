@@ -222,10 +222,15 @@ def test_account_that_sees_no_cluster_roles_must_choose_between_a_release_and_it
 
 
 def test_chart_without_groups_by_label_gives_the_agent_but_no_labels(program, install):
-    config_map = install()
-    config_map["data"] = {"sidecar.yaml": config_map["data"]["sidecar.yaml"]}
+    install("--set=groupsByLabel.enabled=false")
     assert "fusebox-agent" in program.output("inject", "-f", "-", stdin=JOB)
     assert "groupsByLabel" in refusal(program.run("inject", "-f", "-", *LABELS, stdin=JOB))
+
+
+@pytest.mark.parametrize("key", ["inject.yaml", "sidecar-guaranteed.yaml"])
+def test_incomplete_settings_are_refused_with_the_remedy(program, install, key):
+    del install()["data"][key]
+    assert "run helm upgrade" in refusal(program.run("inject", "-f", "-", stdin=JOB))
 
 
 def test_job_is_unchanged_in_a_namespace_that_the_operator_does_not_watch(program, install):

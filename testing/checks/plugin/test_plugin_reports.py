@@ -92,15 +92,13 @@ def test_matrix_as_json_has_the_subjects_of_each_agent_beside_its_counts(program
     ]
 
 
-@pytest.mark.parametrize(
-    ("answer", "reason"), [(404, "is older than 0.3.0"), (429, "gave no view"), ("no JSON", "gave no view")]
-)
-def test_matrix_keeps_the_counts_of_an_agent_without_a_view_and_says_why(program, answer, reason):
+@pytest.mark.parametrize("answer", [404, 429, "no JSON"])
+def test_matrix_keeps_the_counts_of_an_agent_without_a_view_and_says_why(program, answer):
     add_observer(program, "web-0")
     program.state["views"]["a/web-0"] = answer
     done = program.run("matrix", "a/first")
     assert (done.returncode, done.stdout.split()[-4:]) == (0, ["web-0", "2", "0", "0"])
-    assert f"the phi that web-0 sees is left out: its agent {reason}" in done.stderr
+    assert "the phi that web-0 sees is left out: its agent gave no view" in done.stderr
 
 
 @pytest.mark.parametrize("kind", ["initContainers", "containers"])

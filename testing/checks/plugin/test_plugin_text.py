@@ -14,8 +14,10 @@ CONTROL = re.compile("[\0-\b\v-\x1f\x7f-\x9f\u202e]")
 def fill(cluster, text):
     """Puts the text into every field that can hold an application's output, a name or a pause's reason."""
     types = ["Ready", "ApplicationProgressing", "RemediationAllowed", "LinksHealthy"]
+    problems = [each for each in types if each != "RemediationAllowed"]
     cluster.groups()["a/first"]["status"] = {
         "conditions": [{"type": each, "status": "False", "reason": "Reason", "message": text} for each in types],
+        "problems": [{"condition": each, "reason": "Reason", "message": text} for each in problems],
         "incidents": [{"at": "now", "epoch": 1, "message": text, "firstError": {"pod": text, "errorLines": text}}],
         "hang": {"errorLines": text, "output": text},
     }

@@ -64,7 +64,7 @@ def test_watch_redraws_a_terminal_within_its_width_and_with_only_its_own_escapes
         os.close(device)
         assert next(lines).startswith("\33[H\33[J")
         message = "\33[31mword " * 256 + "end"
-        set_status(program, "a/first", conditions=[{"type": "Ready", "status": "False", "message": message}])
+        set_status(program, "a/first", problems=[{"severity": "Error", "reason": "Burnt", "message": message}])
         while not (line := next(lines).removeprefix("\33[H\33[J").rstrip()).endswith("end"):
             assert "\33" not in line
             assert len(line) <= 100

@@ -1,6 +1,5 @@
 // A job's life as work and lost time.
 
-import { condition } from "./facts.js";
 import { isHanging } from "./summary.js";
 import { duration } from "./text.js";
 import { isInterrupted, spanOf } from "./timeline.js";
@@ -18,12 +17,12 @@ function since(time, now) {
 }
 
 /**
- * The start of the hang that has not ended. Operators up to 0.3.0 say only when they reported it.
+ * The start of the hang that has not ended.
  * @param {Status} status
  */
 function hangStart(status) {
   if (!isHanging(status) || status.timeLost?.ongoing) return undefined;
-  return status.hang?.since ?? condition(status, "ApplicationProgressing", "False")?.lastTransitionTime;
+  return status.hang?.since;
 }
 
 /**

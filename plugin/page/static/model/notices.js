@@ -39,10 +39,6 @@ const WORDS = {
     "Live suspicion (phi) is missing, because your account may not get pods/proxy.",
     "Everything else works. The role edit has that right.",
   ],
-  ViewsUnsupported: [
-    "Live suspicion (phi) is missing, because the agents are of an older release.",
-    "Pods get the new agent when they are created after an upgrade.",
-  ],
   ViewsUnreachable: [
     "Live suspicion (phi) is missing, because no agent answers.",
     "The API server must be able to reach the agents' health port, by default TCP 7118.",
@@ -59,10 +55,6 @@ const WORDS = {
   NoStatus: [
     "The operator has not written this group's status.",
     "If that lasts, check that the operator runs and watches this namespace.",
-  ],
-  OldOperator: [
-    "Timelines, goodput and the kind of a failure are missing, as under an older operator.",
-    "A group gets them with its next step or epoch once the CustomResourceDefinition and all replicas of the operator are upgraded. If watchNamespaces is set, it must include the operator's namespace.",
   ],
 };
 
@@ -88,14 +80,7 @@ function derive({ groups, source }, key) {
     const place = source?.namespace ? `the namespace ${source.namespace}` : "this cluster";
     return [{ ...explain({ code: "NoGroups", detail }), sentence: `There are no FailureGroups in ${place}.` }];
   }
-  const statuses = (group ? [group] : [...groups.values()]).map(({ status }) => status ?? {});
-  const old = statuses.some(wouldHaveNewFields) && !statuses.some((status) => status.runTime);
-  return old ? [explain({ code: "OldOperator" })] : [];
-}
-
-/** @param {Status} status */
-function wouldHaveNewFields({ fuse, incidents }) {
-  return fuse === "Intact" || (incidents?.[0] !== undefined && !incidents[0].timeline);
+  return [];
 }
 
 /** @param {Notice} notice @returns {Explained} */
