@@ -73,8 +73,7 @@ identity:
   trustDomain: cluster.local
 
 # Whether the operator accepts plain text from agents whose pods cannot have a certificate, without verifying their
-# identity. Such pods have no token for the audience fusebox.dev, as with the snippet of 0.1.0-alpha, or run their agent
-# with --insecure.
+# identity. Such pods have no token for the audience fusebox.dev, or run their agent with --insecure.
 insecure: true
 
 # The operator's image.
@@ -109,8 +108,7 @@ agent:
   # switch it off for one pod or namespace, use the label fusebox.dev/restart-in-place=false.
   restartInPlace: auto
   # Whether the agent refuses requests of the application that lack the header Fusebox-Client. fusebox-run and the
-  # clients send it; a request for a URL that the application is made to fetch does not. Clients older than 0.2.0 do not
-  # send it either.
+  # clients send it; a request for a URL that the application is made to fetch does not.
   requireClientHeader: false
   # No CPU limit: a throttled agent cannot tell its own stall from a silent peer.
   resources:

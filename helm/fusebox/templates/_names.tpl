@@ -61,7 +61,10 @@ seccompProfile:
 {{- if and (.Values.identity).enabled (include "fusebox.inCluster" .) }}true{{ end }}
 {{- end }}
 
-{{/* Not empty if groups are created by label. The value is absent after an upgrade with --reuse-values. */}}
+{{/*
+Not empty if groups are created by label. A release that was always upgraded with --reuse-values has stored only the
+values of its first chart, so this value and others may be absent.
+*/}}
 {{- define "fusebox.groupsByLabel" -}}
 {{- if ne (toString (.Values.groupsByLabel).enabled) "false" }}true{{ end }}
 {{- end }}

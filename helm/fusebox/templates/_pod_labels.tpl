@@ -3,16 +3,6 @@
 {{- .Values.agentImage.tag | default (ternary .Chart.AppVersion "" (empty .Values.agentImage.digest)) }}
 {{- end }}
 
-{{/* Not empty if the agent's image is known to be older than 0.3.0. */}}
-{{- define "fusebox.agentIsOld" -}}
-{{- if regexMatch `^v?0\.[0-2]\.` (include "fusebox.agentVersion" .) }}true{{ end }}
-{{- end }}
-
-{{/* Not empty if the agent's image is known to serve /readyz. With an older agent, the probe would never pass. */}}
-{{- define "fusebox.agentHasReadiness" -}}
-{{- if and (regexMatch `^v?\d+\.\d+\.\d` (include "fusebox.agentVersion" .)) (not (include "fusebox.agentIsOld" .)) }}true{{ end }}
-{{- end }}
-
 {{/*
 The agent's readiness probe; the argument is whether the profile is serving. There a new pod must not enter its Service
 before the operator can name its group. With the long timeout, a slow or restarting agent changes nothing.
@@ -59,9 +49,6 @@ valueFrom: {fieldRef: {fieldPath: "metadata.labels['fusebox.dev/group']"}}
 # Why the command is not wrapped, or ''. The condition MembersInjected shows the text.
 - name: notWrappedReason
   expression: >-
-    {{- if include "fusebox.agentIsOld" . }}
-    'the agent is older than 0.3.0; remove agentImage.tag from the values of the chart'
-    {{- else }}
     !(variables.labels['fusebox.dev/run'] in ['torchrun', 'plain'])
       ? 'the label fusebox.dev/run must be torchrun or plain' :
     variables.labels[?'training.kubeflow.org/operator-name'].orValue('').startsWith('mpi') ||
@@ -85,7 +72,6 @@ valueFrom: {fieldRef: {fieldPath: "metadata.labels['fusebox.dev/group']"}}
       m.name == 'fusebox-files' && m.mountPath.matches('^/var/run/fusebox/?$') && !has(m.subPath))
       ? 'container ' + variables.application.name + ' cannot get the mount /var/run/fusebox; move the mount that is in the way' :
     ''
-    {{- end }}
 - name: wraps
   expression: "variables.asksForWrap && variables.notWrappedReason == ''"
 # The probe of an agent from inject changes only with the command. Without a probe, that agent may not answer one.
@@ -124,12 +110,10 @@ Without that count, each eviction costs the first back-off. The count that the J
         value: {{ include "fusebox.cel" (fromYaml (include "fusebox.runProfile" .)) }}}]) +
     ('fusebox.dev/not-wrapped' in variables.annotations ? [JSONPatch{op: "remove", path: "/metadata/annotations/fusebox.dev~1not-wrapped"}] : [])
   : [JSONPatch{op: "add", path: "/metadata/annotations/fusebox.dev~1not-wrapped", value: variables.notWrappedReason}]) +
-{{- if include "fusebox.agentHasReadiness" . }}
 (!variables.setsProbe ? [] : [JSONPatch{op: "add", path: variables.agentPath + "/readinessProbe", value: variables.profile == 'serving' &&
   (variables.wraps || variables.supervised || ['fusebox.dev/group', 'leaderworkerset.sigs.k8s.io/name'].exists(key, key in variables.labels))
   ? {{ include "fusebox.cel" (fromYaml (include "fusebox.readinessProbe" true)) }}
   : {{ include "fusebox.cel" (fromYaml (include "fusebox.readinessProbe" false)) }}}]) +
 (!variables.setsProbe || variables.profile == 'training' || !(variables.wraps || variables.supervised) ? [] :
   [JSONPatch{op: "add", path: variables.agentPath + "/readinessProbe/httpGet/path", value: "/readyz?awaitGroup=always"}]) +
-{{- end }}
 {{- end }}

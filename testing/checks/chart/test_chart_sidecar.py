@@ -1,6 +1,7 @@
 """The agent's container, in the snippet and in the injection policy."""
 
 import pytest
+import yaml
 from rendered_chart import named
 
 DIGEST = "sha256:" + "7".zfill(64)
@@ -143,7 +144,7 @@ def test_injection_can_install_fusebox_run_by_a_hook_with_an_agent_of_the_charts
     assert "/lifecycle/postStart" in chart.injection
 
 
-@pytest.mark.parametrize("values", ["agentImage.tag=0.2.0", f"agentImage.digest={DIGEST}"])
+@pytest.mark.parametrize("values", ["agentImage.tag=0.6.0", f"agentImage.digest={DIGEST}"])
 def test_injection_keeps_the_startup_probe_with_an_agent_of_another_or_unknown_version(render, values):
     injection = render("--kube-version=1.36.0", f"--set={values}").injection
     assert "startupProbe" in injection
@@ -163,18 +164,15 @@ def test_serving_snippet_adds_only_the_readiness_probe(render):
     assert agent == render().agent
 
 
-@pytest.mark.parametrize(
-    ("value", "probed"),
-    [
-        ("tag=0.3.0-corp", True),
-        ("tag=0.10.0", True),
-        ("tag=0.2.0", False),
-        ("tag=dev", False),
-        (f"digest={DIGEST}", False),
-    ],
-)
-def test_injection_adds_the_readiness_probe_only_to_an_agent_that_is_known_to_answer_it(render, value, probed):
-    assert ("readinessProbe" in render(f"--set=agentImage.{value}").injection) == probed
+@pytest.mark.parametrize("value", ["tag=0.6.0", "tag=dev", f"digest={DIGEST}"])
+def test_agent_gets_the_readiness_probe_whatever_its_image_is_called(render, value):
+    chart = render(f"--set=agentImage.{value}")
+    assert "readinessProbe" in chart.injection
+    assert "readinessProbe" in chart.snippet("sidecar-serving.yaml")["spec"]["initContainers"][0]
+
+
+def test_settings_allow_the_plugin_of_the_previous_release_to_wrap_commands(render):
+    assert yaml.safe_load(render().one("ConfigMap", "fusebox-sidecar")["data"]["inject.yaml"])["wraps"] is True
 
 
 @pytest.mark.parametrize(("value", "obeyed"), [("groupsByLabel=null", True), ("groupsByLabel.enabled=false", False)])
