@@ -1,0 +1,602 @@
+# Generated in api/; do not edit. To renew: mvn -pl api -Dfusebox.crd.write=true test
+apiVersion: "apiextensions.k8s.io/v1"
+kind: "CustomResourceDefinition"
+metadata:
+  name: "failuregroupprofiles.fusebox.dev"
+spec:
+  group: "fusebox.dev"
+  names:
+    kind: "FailureGroupProfile"
+    plural: "failuregroupprofiles"
+    singular: "failuregroupprofile"
+  scope: "Namespaced"
+  versions:
+  - name: "v1alpha1"
+    served: true
+    storage: true
+    additionalPrinterColumns:
+    - name: "Mode"
+      type: "string"
+      jsonPath: ".spec.remediation.mode"
+    - name: "Readiness"
+      type: "boolean"
+      jsonPath: ".spec.readiness"
+    - name: "Extends"
+      type: "string"
+      jsonPath: ".spec.extends"
+    - name: "Age"
+      type: "date"
+      jsonPath: ".metadata.creationTimestamp"
+    schema:
+      openAPIV3Schema:
+        type: "object"
+        required:
+        - "spec"
+        x-kubernetes-validations:
+        - rule: "!(self.metadata.name in ['training', 'serving'])"
+          message: "the profiles training and serving are built in: choose another\
+            \ name"
+        - rule: "size(self.metadata.name) <= 63"
+          message: "the name must fit into the label fusebox.dev/group: use at most\
+            \ 63 characters"
+        properties:
+          spec:
+            type: "object"
+            description: "The settings of the FailureGroups for pods whose label fusebox.dev/group\
+              \ names this profile."
+            x-kubernetes-validations:
+            - rule: "!has(self.size) || has(self.groupBy)"
+              message: "size is used only with groupBy, because a known workload has\
+                \ its own: remove it, or add groupBy"
+            - rule: "!has(self.extends) || has(oldSelf.extends) || !(has(self.readiness)\
+                \ && has(self.detection.suspicionTimeoutMilliseconds) && has(self.detection.unresponsiveTimeoutMilliseconds)\
+                \ && has(self.remediation.mode) && has(self.remediation.podAction)\
+                \ && has(self.remediation.nodeAction) && has(self.remediation.maxActions)\
+                \ && has(self.remediation.minIntervalSeconds))"
+              message: "this profile was stored with all its defaults, which would\
+                \ override what it inherits: add extends with kubectl replace, or\
+                \ delete the profile and create it again"
+            - message: "fate RestartContainers or RestartPods needs remediation.maxActions\
+                \ of at least 1: raise it, or set fate to Notify"
+              rule: "!(self.fate in ['RestartContainers', 'RestartPods']) || (has(self.remediation.maxActions)\
+                \ ? self.remediation.maxActions : 1) > 0"
+            - message: "remediation.nodeAction needs detection.observersPerMember\
+                \ of at least 2, because one observer cannot confirm that a node has\
+                \ failed: raise it, or set nodeAction to None"
+              rule: "(has(self.remediation.nodeAction) ? self.remediation.nodeAction\
+                \ : has(self.extends) && self.extends == 'unattended' ? 'Taint' :\
+                \ 'None') == 'None' || self.detection.observersPerMember >= 2"
+            - message: "suspicionTimeoutMilliseconds must be at least heartbeatIntervalMilliseconds,\
+                \ because a suspected member needs one interval to answer: raise it,\
+                \ or shorten the interval"
+              rule: "(has(self.detection.suspicionTimeoutMilliseconds) ? self.detection.suspicionTimeoutMilliseconds\
+                \ : has(self.extends) && self.extends != 'serving' ? 10000 : 250)\
+                \ >= self.detection.heartbeatIntervalMilliseconds"
+              fieldPath: ".detection"
+            properties:
+              extends:
+                type: "string"
+                description: "The built-in profile that gives each field which this\
+                  \ one leaves out."
+                enum:
+                - "training"
+                - "serving"
+                - "unattended"
+              groupBy:
+                type: "array"
+                description: "Label keys. Pods that have all of them, with the same\
+                  \ values, form one group. Other pods are grouped by their controller.\
+                  \ 1 to 8."
+                minItems: 1
+                maxItems: 8
+                x-kubernetes-list-type: "set"
+                items:
+                  type: "string"
+                  maxLength: 317
+                  pattern: "^([a-z0-9.-]+/)?[A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?$"
+              size:
+                type: "integer"
+                description: "Number of pods in a group that groupBy forms, unless\
+                  \ they have the annotation fusebox.dev/size. 2 to 1000."
+                minimum: 2
+                maximum: 1000
+              readiness:
+                type: "boolean"
+                description: "Whether a pod is ready only while its group is intact\
+                  \ at full size, as under serving."
+              keepAfterEndSeconds:
+                type: "integer"
+                description: "How long a group that has incidents is kept after its\
+                  \ workload has gone. With 0, it goes with its workload. If absent,\
+                  \ it is 259200 (three days) under unattended, and otherwise 0. At\
+                  \ most 2592000."
+                minimum: 0
+                maximum: 2592000
+              detection:
+                default:
+                  detector: "PhiAccrual"
+                  heartbeatIntervalMilliseconds: 200
+                  timeoutMilliseconds: 1000
+                  phiThresholdMilli: 8000
+                  observersPerMember: 5
+                  indirectProbes: 3
+                  startupGraceSeconds: 30
+                  onLinkFailure: "Tolerate"
+                description: "How members are watched. The defaults detect a failure\
+                  \ within seconds, which suits a server."
+                properties:
+                  application:
+                    description: "How each agent checks its application. Without it,\
+                      \ the lifeline or a container's restart can still show a failure."
+                    properties:
+                      failureThreshold:
+                        default: 3
+                        description: "Number of failed checks in a row after which\
+                          \ the application has failed. Counted after its first success.\
+                          \ 1 to 100."
+                        maximum: 100.0
+                        minimum: 1.0
+                        type: "integer"
+                      grpc:
+                        description: "Calls grpc.health.v1.Health on 127.0.0.1; SERVING\
+                          \ passes."
+                        properties:
+                          port:
+                            description: "Port of the application. 1 to 65535."
+                            maximum: 65535.0
+                            minimum: 1.0
+                            type: "integer"
+                        required:
+                        - "port"
+                        type: "object"
+                      httpGet:
+                        description: "Sends a GET to 127.0.0.1; 200 to 399 passes."
+                        properties:
+                          path:
+                            default: "/"
+                            description: "Path with query, printable ASCII without\
+                              \ spaces, such as /healthz."
+                            maxLength: 1024
+                            minLength: 1
+                            pattern: "^/[!-~]*$"
+                            type: "string"
+                          port:
+                            description: "Port of the application. 1 to 65535."
+                            maximum: 65535.0
+                            minimum: 1.0
+                            type: "integer"
+                        required:
+                        - "port"
+                        type: "object"
+                      periodMilliseconds:
+                        default: 1000
+                        description: "Time from the end of one check to the next,\
+                          \ or the period in which a progress call is due. 100 to\
+                          \ 3600000 ms."
+                        maximum: 3600000.0
+                        minimum: 100.0
+                        type: "integer"
+                      progress:
+                        description: "After its first POST /v1/progress, a period\
+                          \ without one is a failed check. Write it as progress: {}."
+                        type: "object"
+                      tcpSocket:
+                        description: "Connects to 127.0.0.1; an accepted connection\
+                          \ passes."
+                        properties:
+                          port:
+                            description: "Port of the application. 1 to 65535."
+                            maximum: 65535.0
+                            minimum: 1.0
+                            type: "integer"
+                        required:
+                        - "port"
+                        type: "object"
+                      timeoutMilliseconds:
+                        default: 500
+                        description: "A check that takes longer fails. Not used by\
+                          \ progress. 10 to 60000 ms."
+                        maximum: 60000.0
+                        minimum: 10.0
+                        type: "integer"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "application needs exactly one of httpGet, tcpSocket,\
+                        \ grpc and progress: keep one, remove the others"
+                      rule: "[has(self.httpGet), has(self.tcpSocket), has(self.grpc),\
+                        \ has(self.progress)].filter(given, given).size() == 1"
+                    - message: "timeoutMilliseconds must be at most periodMilliseconds,\
+                        \ or checks would overlap: lower it, or raise the period"
+                      rule: "has(self.progress) || self.timeoutMilliseconds <= self.periodMilliseconds"
+                  detector:
+                    default: "PhiAccrual"
+                    description: "The failure detector that observers run."
+                    enum:
+                    - "ChenEstimate"
+                    - "GossipCounter"
+                    - "HeartbeatDeadline"
+                    - "HeartbeatPath"
+                    - "PhiAccrual"
+                    - "Ping"
+                    type: "string"
+                  hang:
+                    description: "When a job that makes no progress is reported, and\
+                      \ when that burns the fuse. Changes apply at once."
+                    properties:
+                      burnAfterSeconds:
+                        description: "Burns the fuse this long after the last progress,\
+                          \ if a member was reported, the job is past its start and\
+                          \ the group is not paused. If the ranks point to that member\
+                          \ more than 5 s into the pause, the time counts from then.\
+                          \ Choose more than the job's longest pause. Without any\
+                          \ of the three limits, hangs are only reported. 1 to 86400\
+                          \ s."
+                        maximum: 86400.0
+                        minimum: 1.0
+                        type: "integer"
+                      burnWhenAllWaitAfterSeconds:
+                        description: "Burns the fuse once every rank has waited for\
+                          \ this long, as with a stuck GPU kernel or link, unless\
+                          \ the job is starting or the group is paused. Needs fusebox-run\
+                          \ --watch-ranks. Choose more than the job's longest pause.\
+                          \ 1 to 86400 s."
+                        maximum: 86400.0
+                        minimum: 1.0
+                        type: "integer"
+                      burnWhenLifelessAfterSeconds:
+                        description: "Burns the fuse once some rank waits and the\
+                          \ job has shown no sign of life for this long, unless the\
+                          \ job is starting or the group is paused. A pause that visibly\
+                          \ works may take any time. Needs fusebox-run --watch-ranks.\
+                          \ The limit grows with the job's own silent pauses, and\
+                          \ with a raised collective timeout. 1 to 86400 s, or 0 for\
+                          \ never."
+                        maximum: 86400.0
+                        minimum: 0.0
+                        type: "integer"
+                      reportAfterSeconds:
+                        default: 2
+                        description: "Shortest pause that is reported. A member that\
+                          \ has paused for longer before gets more time. 1 to 86400\
+                          \ s."
+                        maximum: 86400.0
+                        minimum: 1.0
+                        type: "integer"
+                    type: "object"
+                  heartbeatIntervalMilliseconds:
+                    default: 200
+                    description: "Time between a member's heartbeats. 50 to 10000\
+                      \ ms."
+                    maximum: 10000.0
+                    minimum: 50.0
+                    type: "integer"
+                  indirectProbes:
+                    default: 3
+                    description: "Number of helpers that probe a suspected member\
+                      \ for an observer. 0 to 10."
+                    maximum: 10.0
+                    minimum: 0.0
+                    type: "integer"
+                  observersPerMember:
+                    default: 5
+                    description: "Number of members that watch each member, from other\
+                      \ nodes if possible. 1 to 16."
+                    maximum: 16.0
+                    minimum: 1.0
+                    type: "integer"
+                  onLinkFailure:
+                    default: "Tolerate"
+                    description: "Whether the fuse burns if only some observers cannot\
+                      \ reach a member."
+                    enum:
+                    - "Burn"
+                    - "Tolerate"
+                    type: "string"
+                  phiThresholdMilli:
+                    default: 8000
+                    description: "Suspicion level, in thousandths, at which an observer\
+                      \ probes under PhiAccrual. In its model, a healthy member reaches\
+                      \ 8000 once in 10^8 intervals. 1000 to 300000."
+                    maximum: 300000.0
+                    minimum: 1000.0
+                    type: "integer"
+                  refusedTimeoutMilliseconds:
+                    description: "Takes the place of suspicionTimeoutMilliseconds\
+                      \ if a member's host refuses connections, as after a kill. Without\
+                      \ it, the wait is 0, or suspicionTimeoutMilliseconds if that\
+                      \ is above 250. 0 to 60000 ms."
+                    maximum: 60000.0
+                    minimum: 0.0
+                    type: "integer"
+                  startupGraceSeconds:
+                    default: 30
+                    description: "Time for a new member's first answer, before it\
+                      \ is reported missing. 1 to 3600 s."
+                    maximum: 3600.0
+                    minimum: 1.0
+                    type: "integer"
+                  suspicionTimeoutMilliseconds:
+                    description: "How long a quorum of observers must miss a member\
+                      \ before it is declared failed; at least 1500 ms on a bad link.\
+                      \ It grows, up to 16 s, for a member that answered right after\
+                      \ such a verdict. 50 to 60000 ms."
+                    maximum: 60000.0
+                    minimum: 50.0
+                    type: "integer"
+                  timeoutMilliseconds:
+                    default: 1000
+                    description: "How long the detectors Ping and HeartbeatDeadline\
+                      \ wait for a reply or heartbeat. 10 to 60000 ms."
+                    maximum: 60000.0
+                    minimum: 10.0
+                    type: "integer"
+                  unresponsiveTimeoutMilliseconds:
+                    description: "How long a process may be silent while its host\
+                      \ still accepts connections; it may be short of CPU. Recent\
+                      \ stalls or a late join raise it, up to 10 s. It counts towards\
+                      \ the part of suspicionTimeoutMilliseconds above 250. 0 to 60000\
+                      \ ms."
+                    maximum: 60000.0
+                    minimum: 0.0
+                    type: "integer"
+                type: "object"
+                x-kubernetes-validations:
+                - message: "timeoutMilliseconds must be at least heartbeatIntervalMilliseconds\
+                    \ under HeartbeatDeadline, because between two heartbeats every\
+                    \ member is silent: raise it, or shorten the interval"
+                  rule: "self.detector != 'HeartbeatDeadline' || self.timeoutMilliseconds\
+                    \ >= self.heartbeatIntervalMilliseconds"
+              fate:
+                default: "Notify"
+                description: "What happens to the other members when one fails. None\
+                  \ only reports, and the fuse burns only if an epoch fails to form.\
+                  \ Notify notifies every application. RestartContainers also restarts\
+                  \ each survivor's containers in place. RestartPods also evicts the\
+                  \ survivors one by one before the next epoch, respecting PodDisruptionBudgets;\
+                  \ that costs one of maxActions, and is given up after 90 s without\
+                  \ progress. Both skip opted-out, JobSet and LeaderWorkerSet pods,\
+                  \ and need remediation.mode Enforce, no pauseRequests and budget\
+                  \ left, or they act as Notify. A restart in place runs init containers\
+                  \ again, and under restartPolicy OnFailure counts against a Job's\
+                  \ backoffLimit once per container."
+                enum:
+                - "None"
+                - "Notify"
+                - "RestartContainers"
+                - "RestartPods"
+                type: "string"
+              onLeave:
+                default: "Continue"
+                description: "Whether a planned leave (drain, scale-down, deletion)\
+                  \ burns the fuse. Under Continue, it still burns if fusebox-run\
+                  \ needs that pod's unfinished rank. Under fate None, it never burns."
+                enum:
+                - "Burn"
+                - "Continue"
+                type: "string"
+              reform:
+                default: "Automatic"
+                description: "When the next epoch begins after a burn. Automatic:\
+                  \ once minMembers are ready, and no old command under fusebox-run\
+                  \ can still run. Manual: the annotation fusebox.dev/resume also\
+                  \ needs a new value."
+                enum:
+                - "Automatic"
+                - "Manual"
+                type: "string"
+              remediation:
+                default:
+                  patienceSeconds: 30
+                  maxUnhealthy: "25%"
+                  restartDelayMilliseconds: 0
+                  actOnPeersOnly: false
+                  windowSeconds: 3600
+                  stormCooldownSeconds: 60
+                  healthyDelaySeconds: 30
+                description: "Which repairs the operator may make. By default, none."
+                properties:
+                  actOnPeersOnly:
+                    default: false
+                    description: "Allows podAction, except Delete, while Kubernetes\
+                      \ sees a healthy pod, if three quarters of the members asked,\
+                      \ one each on two to five other nodes, confirm the failure for\
+                      \ 30 s, and the operator has not heard the pod for as long."
+                    type: "boolean"
+                  forceDelete:
+                    description: "If true, a pod that terminates on a dead node is\
+                      \ deleted by force, so that its controller replaces it. The\
+                      \ peers must confirm the failure, which takes a group of more\
+                      \ than two pods, and the fence time must pass. For clusters\
+                      \ without fencing: if the node is only cut off, the program\
+                      \ can then run twice, in some cases even under fusebox-run.\
+                      \ Has no effect with podAction None. Off if absent."
+                    type: "boolean"
+                  healthyDelaySeconds:
+                    default: 30
+                    description: "How long a node must be healthy before the operator\
+                      \ removes its own cordon or taint, unless the node is opted\
+                      \ out or under maintenance. The wait doubles with each relapse,\
+                      \ at most six times. The taints of replace and of unattended.namespaces\
+                      \ also have time limits of their own. 0 to 86400 s."
+                    maximum: 86400.0
+                    minimum: 0.0
+                    type: "integer"
+                  maxActions:
+                    description: "Number of repairs allowed in windowSeconds. After\
+                      \ that, the group is Stalled until the annotation fusebox.dev/resume\
+                      \ has a new value; with replace, it only waits for the window\
+                      \ to pass. Each agent also counts its own restarts against it.\
+                      \ 0 to 1000."
+                    maximum: 1000.0
+                    minimum: 0.0
+                    type: "integer"
+                  maxSecondsWithoutProgress:
+                    description: "How long a job under fusebox-run that has once run\
+                      \ for ten minutes may keep failing without progress. It restarts\
+                      \ with growing pauses, and is then handed over to its controller.\
+                      \ Other rules, such as a fatal exit code or --restarts, can\
+                      \ change that time. Applies in every mode. 60 to 604800 s; 3300\
+                      \ if absent."
+                    maximum: 604800.0
+                    minimum: 60.0
+                    type: "integer"
+                  maxUnhealthy:
+                    anyOf:
+                    - type: "integer"
+                    - type: "string"
+                    default: "25%"
+                    description: "No repair begins while more members are unhealthy,\
+                      \ except those of replace and that of an unready, running member\
+                      \ which has reported its own failure for ten minutes beside\
+                      \ a healthy one. Starting members do not count. Those of one\
+                      \ node count as one, unless every node has some. 1 to 1000,\
+                      \ or 1% to 100% of the members, rounded down and at least 1."
+                    maxLength: 4
+                    maximum: 1000.0
+                    minimum: 1.0
+                    pattern: "^(100|[1-9][0-9]?)%$"
+                    x-kubernetes-int-or-string: true
+                  minIntervalSeconds:
+                    description: "Shortest time between two repairs of this group.\
+                      \ It does not delay fate RestartContainers. 0 to 86400 s."
+                    maximum: 86400.0
+                    minimum: 0.0
+                    type: "integer"
+                  mode:
+                    description: "Observe makes no repairs. DryRun reports the repairs\
+                      \ that it would make. Enforce makes them."
+                    enum:
+                    - "DryRun"
+                    - "Enforce"
+                    - "Observe"
+                    type: "string"
+                  nodeAction:
+                    description: "The repair of a failed node. RemediationTemplate\
+                      \ creates an object from remediationTemplate, for a fencing\
+                      \ operator. Needs the chart's nodeActions.enabled, except for\
+                      \ Taint with replace in unattended.namespaces."
+                    enum:
+                    - "Cordon"
+                    - "None"
+                    - "RemediationTemplate"
+                    - "Taint"
+                    type: "string"
+                  nodeConditions:
+                    description: "Node conditions by which other tools report a fault,\
+                      \ such as GpuXidError or KernelDeadlock. When a member fails\
+                      \ on a node that has one, podAction Restart evicts it, and nodeAction\
+                      \ applies even to a Ready node if the chart's nodeActions.namespaces\
+                      \ names this namespace. Under replace, a job's pod also leaves\
+                      \ such a node. At most 16."
+                    items:
+                      properties:
+                        status:
+                          default: "True"
+                          description: "The status that means a fault: True or False."
+                          maxLength: 5
+                          pattern: "^(True|False)$"
+                          type: "string"
+                        type:
+                          description: "The condition's type."
+                          maxLength: 316
+                          minLength: 1
+                          type: "string"
+                      required:
+                      - "type"
+                      type: "object"
+                    maxItems: 16
+                    type: "array"
+                  patienceSeconds:
+                    default: 30
+                    description: "How long the kubelet gets to restart a failed pod's\
+                      \ containers before podAction applies; nodeAction and replace\
+                      \ do not wait for it. It starts over with each container start.\
+                      \ Unless the node is broken, Fusebox also waits for a startup\
+                      \ probe, and for the kubelet's back-off until the third restart.\
+                      \ 0 to 3600 s."
+                    maximum: 3600.0
+                    minimum: 0.0
+                    type: "integer"
+                  podAction:
+                    description: "The repair of a failed pod. Restart restarts its\
+                      \ containers in place (see fate for side effects), and falls\
+                      \ back to Evict if the agent does not answer, the node's Lease\
+                      \ is stale, the agent's container has no restart rule, the node\
+                      \ has one of nodeConditions, or a device of the pod is unhealthy.\
+                      \ Evict and the Restart of a ready pod respect PodDisruptionBudgets;\
+                      \ Delete does not."
+                    enum:
+                    - "Delete"
+                    - "Evict"
+                    - "None"
+                    - "Restart"
+                    type: "string"
+                  remediationTemplate:
+                    description: "The template for nodeAction RemediationTemplate."
+                    properties:
+                      apiVersion:
+                        description: "API group and version of the template, such\
+                          \ as self-node-remediation.medik8s.io/v1alpha1."
+                        maxLength: 317
+                        minLength: 1
+                        pattern: "^([a-z0-9]([a-z0-9.-]*[a-z0-9])?/)?v[0-9][a-z0-9]*$"
+                        type: "string"
+                      kind:
+                        description: "Kind of the template, such as SelfNodeRemediationTemplate."
+                        maxLength: 63
+                        minLength: 1
+                        pattern: "^[A-Z][A-Za-z0-9]*$"
+                        type: "string"
+                      name:
+                        description: "Name of the template."
+                        maxLength: 253
+                        minLength: 1
+                        pattern: "^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$"
+                        type: "string"
+                    required:
+                    - "apiVersion"
+                    - "kind"
+                    - "name"
+                    type: "object"
+                  replace:
+                    description: "If true, a group under fusebox-run, or a LeaderWorkerSet's\
+                      \ replica under serving, gets a new pod for each lost one. A\
+                      \ job also leaves a node on which one pod keeps failing, whatever\
+                      \ podAction and nodeAction say, if the chart allows the taint.\
+                      \ In mode Enforce, unless fate is None, a command is killed\
+                      \ 30 s after its pod's last contact; longer detection timeouts\
+                      \ raise that time. Off if absent."
+                    type: "boolean"
+                  restartDelayMilliseconds:
+                    default: 0
+                    description: "Under fate RestartContainers: time for the application\
+                      \ to flush between notification and restart. At least 5 s apply\
+                      \ where members may finish, as in a Job. 0 to 600000 ms."
+                    maximum: 600000.0
+                    minimum: 0.0
+                    type: "integer"
+                  stormCooldownSeconds:
+                    default: 60
+                    description: "How long no repair begins after a storm of failures,\
+                      \ with the exceptions of maxUnhealthy. 0 to 86400 s."
+                    maximum: 86400.0
+                    minimum: 0.0
+                    type: "integer"
+                  windowSeconds:
+                    default: 3600
+                    description: "The time in which maxActions counts. 1 to 86400\
+                      \ s."
+                    maximum: 86400.0
+                    minimum: 1.0
+                    type: "integer"
+                type: "object"
+                x-kubernetes-validations:
+                - message: "nodeAction RemediationTemplate needs remediationTemplate:\
+                    \ name the template's apiVersion, kind and name, or set nodeAction\
+                    \ to None"
+                  rule: "(has(self.nodeAction) ? self.nodeAction : 'None') != 'RemediationTemplate'\
+                    \ || has(self.remediationTemplate)"
+                - message: "remediationTemplate is used by nodeAction RemediationTemplate\
+                    \ only: remove it, or set nodeAction to RemediationTemplate"
+                  rule: "(has(self.nodeAction) ? self.nodeAction : 'None') == 'RemediationTemplate'\
+                    \ || !has(self.remediationTemplate)"

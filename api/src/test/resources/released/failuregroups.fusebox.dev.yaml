@@ -1,0 +1,1671 @@
+# Generated from the classes in api/; do not edit. To renew: mvn -pl api -Dfusebox.crd.write=true test
+apiVersion: "apiextensions.k8s.io/v1"
+kind: "CustomResourceDefinition"
+metadata:
+  name: "failuregroups.fusebox.dev"
+spec:
+  group: "fusebox.dev"
+  names:
+    kind: "FailureGroup"
+    categories:
+    - "fusebox"
+    plural: "failuregroups"
+    shortNames:
+    - "fgrp"
+    singular: "failuregroup"
+  scope: "Namespaced"
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: ".status.fuse"
+      name: "Fuse"
+      priority: 0
+      type: "string"
+    - jsonPath: ".status.epoch"
+      name: "Epoch"
+      priority: 0
+      type: "integer"
+    - jsonPath: ".status.members.selected"
+      name: "Members"
+      priority: 0
+      type: "integer"
+    - jsonPath: ".status.members.healthy"
+      name: "Healthy"
+      priority: 0
+      type: "integer"
+    - jsonPath: ".spec.remediation.mode"
+      name: "Mode"
+      priority: 0
+      type: "string"
+    - jsonPath: ".status.conditions[?(@.type==\"Ready\")].status"
+      name: "Ready"
+      priority: 0
+      type: "string"
+    - jsonPath: ".status.conditions[?(@.type==\"Ready\")].reason"
+      name: "Reason"
+      priority: 0
+      type: "string"
+    - jsonPath: ".status.step"
+      name: "Step"
+      priority: 0
+      type: "integer"
+    - jsonPath: ".metadata.creationTimestamp"
+      name: "Age"
+      priority: 0
+      type: "date"
+    - jsonPath: ".status.members.suspected"
+      name: "Suspected"
+      priority: 1
+      type: "integer"
+    - jsonPath: ".status.conditions[?(@.type==\"RemediationAllowed\")].status"
+      name: "Allowed"
+      priority: 1
+      type: "string"
+    - jsonPath: ".status.lastAction.action"
+      name: "Last-Action"
+      priority: 1
+      type: "string"
+    - jsonPath: ".status.conditions[?(@.type==\"ApplicationProgressing\")].reason"
+      name: "Progress"
+      priority: 1
+      type: "string"
+    name: "v1alpha1"
+    schema:
+      openAPIV3Schema:
+        properties:
+          spec:
+            description: "Which pods belong together, and what a failure of one means\
+              \ for the others."
+            properties:
+              detection:
+                default:
+                  detector: "PhiAccrual"
+                  heartbeatIntervalMilliseconds: 200
+                  timeoutMilliseconds: 1000
+                  phiThresholdMilli: 8000
+                  observersPerMember: 5
+                  indirectProbes: 3
+                  suspicionTimeoutMilliseconds: 250
+                  unresponsiveTimeoutMilliseconds: 2000
+                  startupGraceSeconds: 30
+                  onLinkFailure: "Tolerate"
+                description: "How members are watched. The defaults detect a failure\
+                  \ within seconds, which suits a server."
+                properties:
+                  application:
+                    description: "How each agent checks its application. Without it,\
+                      \ the lifeline or a container's restart can still show a failure."
+                    properties:
+                      failureThreshold:
+                        default: 3
+                        description: "Number of failed checks in a row after which\
+                          \ the application has failed. Counted after its first success.\
+                          \ 1 to 100."
+                        maximum: 100.0
+                        minimum: 1.0
+                        type: "integer"
+                      grpc:
+                        description: "Calls grpc.health.v1.Health on 127.0.0.1; SERVING\
+                          \ passes."
+                        properties:
+                          port:
+                            description: "Port of the application. 1 to 65535."
+                            maximum: 65535.0
+                            minimum: 1.0
+                            type: "integer"
+                        required:
+                        - "port"
+                        type: "object"
+                      httpGet:
+                        description: "Sends a GET to 127.0.0.1; 200 to 399 passes."
+                        properties:
+                          path:
+                            default: "/"
+                            description: "Path with query, printable ASCII without\
+                              \ spaces, such as /healthz."
+                            maxLength: 1024
+                            minLength: 1
+                            pattern: "^/[!-~]*$"
+                            type: "string"
+                          port:
+                            description: "Port of the application. 1 to 65535."
+                            maximum: 65535.0
+                            minimum: 1.0
+                            type: "integer"
+                        required:
+                        - "port"
+                        type: "object"
+                      periodMilliseconds:
+                        default: 1000
+                        description: "Time from the end of one check to the next,\
+                          \ or the period in which a progress call is due. 100 to\
+                          \ 3600000 ms."
+                        maximum: 3600000.0
+                        minimum: 100.0
+                        type: "integer"
+                      progress:
+                        description: "After its first POST /v1/progress, a period\
+                          \ without one is a failed check. Write it as progress: {}."
+                        type: "object"
+                      tcpSocket:
+                        description: "Connects to 127.0.0.1; an accepted connection\
+                          \ passes."
+                        properties:
+                          port:
+                            description: "Port of the application. 1 to 65535."
+                            maximum: 65535.0
+                            minimum: 1.0
+                            type: "integer"
+                        required:
+                        - "port"
+                        type: "object"
+                      timeoutMilliseconds:
+                        default: 500
+                        description: "A check that takes longer fails. Not used by\
+                          \ progress. 10 to 60000 ms."
+                        maximum: 60000.0
+                        minimum: 10.0
+                        type: "integer"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "application needs exactly one of httpGet, tcpSocket,\
+                        \ grpc and progress: keep one, remove the others"
+                      rule: "[has(self.httpGet), has(self.tcpSocket), has(self.grpc),\
+                        \ has(self.progress)].filter(given, given).size() == 1"
+                    - message: "timeoutMilliseconds must be at most periodMilliseconds,\
+                        \ or checks would overlap: lower it, or raise the period"
+                      rule: "has(self.progress) || self.timeoutMilliseconds <= self.periodMilliseconds"
+                  detector:
+                    default: "PhiAccrual"
+                    description: "The failure detector that observers run."
+                    enum:
+                    - "ChenEstimate"
+                    - "GossipCounter"
+                    - "HeartbeatDeadline"
+                    - "HeartbeatPath"
+                    - "PhiAccrual"
+                    - "Ping"
+                    type: "string"
+                  hang:
+                    description: "When a job that makes no progress is reported, and\
+                      \ when that burns the fuse. Changes apply at once."
+                    properties:
+                      burnAfterSeconds:
+                        description: "Burns the fuse this long after the last progress,\
+                          \ if a member was reported, the job is past its start and\
+                          \ the group is not paused. If the ranks point to that member\
+                          \ more than 5 s into the pause, the time counts from then.\
+                          \ Choose more than the job's longest pause. Without any\
+                          \ of the three limits, hangs are only reported. 1 to 86400\
+                          \ s."
+                        maximum: 86400.0
+                        minimum: 1.0
+                        type: "integer"
+                      burnWhenAllWaitAfterSeconds:
+                        description: "Burns the fuse once every rank has waited for\
+                          \ this long, as with a stuck GPU kernel or link, unless\
+                          \ the job is starting or the group is paused. Needs fusebox-run\
+                          \ --watch-ranks. Choose more than the job's longest pause.\
+                          \ 1 to 86400 s."
+                        maximum: 86400.0
+                        minimum: 1.0
+                        type: "integer"
+                      burnWhenLifelessAfterSeconds:
+                        description: "Burns the fuse once some rank waits and the\
+                          \ job has shown no sign of life for this long, unless the\
+                          \ job is starting or the group is paused. A pause that visibly\
+                          \ works may take any time. Needs fusebox-run --watch-ranks.\
+                          \ The limit grows with the job's own silent pauses, and\
+                          \ with a raised collective timeout. 1 to 86400 s, or 0 for\
+                          \ never."
+                        maximum: 86400.0
+                        minimum: 0.0
+                        type: "integer"
+                      reportAfterSeconds:
+                        default: 2
+                        description: "Shortest pause that is reported. A member that\
+                          \ has paused for longer before gets more time. 1 to 86400\
+                          \ s."
+                        maximum: 86400.0
+                        minimum: 1.0
+                        type: "integer"
+                    type: "object"
+                  heartbeatIntervalMilliseconds:
+                    default: 200
+                    description: "Time between a member's heartbeats. 50 to 10000\
+                      \ ms."
+                    maximum: 10000.0
+                    minimum: 50.0
+                    type: "integer"
+                  indirectProbes:
+                    default: 3
+                    description: "Number of helpers that probe a suspected member\
+                      \ for an observer. 0 to 10."
+                    maximum: 10.0
+                    minimum: 0.0
+                    type: "integer"
+                  observersPerMember:
+                    default: 5
+                    description: "Number of members that watch each member, from other\
+                      \ nodes if possible. 1 to 16."
+                    maximum: 16.0
+                    minimum: 1.0
+                    type: "integer"
+                  onLinkFailure:
+                    default: "Tolerate"
+                    description: "Whether the fuse burns if only some observers cannot\
+                      \ reach a member."
+                    enum:
+                    - "Burn"
+                    - "Tolerate"
+                    type: "string"
+                  phiThresholdMilli:
+                    default: 8000
+                    description: "Suspicion level, in thousandths, at which an observer\
+                      \ probes under PhiAccrual. In its model, a healthy member reaches\
+                      \ 8000 once in 10^8 intervals. 1000 to 300000."
+                    maximum: 300000.0
+                    minimum: 1000.0
+                    type: "integer"
+                  refusedTimeoutMilliseconds:
+                    description: "Takes the place of suspicionTimeoutMilliseconds\
+                      \ if a member's host refuses connections, as after a kill. Without\
+                      \ it, the wait is 0, or suspicionTimeoutMilliseconds if that\
+                      \ is above 250. 0 to 60000 ms."
+                    maximum: 60000.0
+                    minimum: 0.0
+                    type: "integer"
+                  startupGraceSeconds:
+                    default: 30
+                    description: "Time for a new member's first answer, before it\
+                      \ is reported missing. 1 to 3600 s."
+                    maximum: 3600.0
+                    minimum: 1.0
+                    type: "integer"
+                  suspicionTimeoutMilliseconds:
+                    default: 250
+                    description: "How long a quorum of observers must miss a member\
+                      \ before it is declared failed; at least 1500 ms on a bad link.\
+                      \ It grows, up to 16 s, for a member that answered right after\
+                      \ such a verdict. 50 to 60000 ms."
+                    maximum: 60000.0
+                    minimum: 50.0
+                    type: "integer"
+                  timeoutMilliseconds:
+                    default: 1000
+                    description: "How long the detectors Ping and HeartbeatDeadline\
+                      \ wait for a reply or heartbeat. 10 to 60000 ms."
+                    maximum: 60000.0
+                    minimum: 10.0
+                    type: "integer"
+                  unresponsiveTimeoutMilliseconds:
+                    default: 2000
+                    description: "How long a process may be silent while its host\
+                      \ still accepts connections; it may be short of CPU. Recent\
+                      \ stalls or a late join raise it, up to 10 s. It counts towards\
+                      \ the part of suspicionTimeoutMilliseconds above 250. 0 to 60000\
+                      \ ms."
+                    maximum: 60000.0
+                    minimum: 0.0
+                    type: "integer"
+                type: "object"
+                x-kubernetes-validations:
+                - message: "suspicionTimeoutMilliseconds must be at least heartbeatIntervalMilliseconds,\
+                    \ because a suspected member needs one interval to answer: raise\
+                    \ it, or shorten the interval"
+                  rule: "self.suspicionTimeoutMilliseconds >= self.heartbeatIntervalMilliseconds"
+                - message: "timeoutMilliseconds must be at least heartbeatIntervalMilliseconds\
+                    \ under HeartbeatDeadline, because between two heartbeats every\
+                    \ member is silent: raise it, or shorten the interval"
+                  rule: "self.detector != 'HeartbeatDeadline' || self.timeoutMilliseconds\
+                    \ >= self.heartbeatIntervalMilliseconds"
+              fate:
+                default: "Notify"
+                description: "What happens to the other members when one fails. None\
+                  \ only reports, and the fuse burns only if an epoch fails to form.\
+                  \ Notify notifies every application. RestartContainers also restarts\
+                  \ each survivor's containers in place. RestartPods also evicts the\
+                  \ survivors one by one before the next epoch, respecting PodDisruptionBudgets;\
+                  \ that costs one of maxActions, and is given up after 90 s without\
+                  \ progress. Both skip opted-out, JobSet and LeaderWorkerSet pods,\
+                  \ and need remediation.mode Enforce, no pauseRequests and budget\
+                  \ left, or they act as Notify. A restart in place runs init containers\
+                  \ again, and under restartPolicy OnFailure counts against a Job's\
+                  \ backoffLimit once per container."
+                enum:
+                - "None"
+                - "Notify"
+                - "RestartContainers"
+                - "RestartPods"
+                type: "string"
+              minMembers:
+                default: 2
+                description: "Number of ready members that an epoch needs to begin.\
+                  \ Above 2, that many are also enough for the condition Ready; at\
+                  \ 2, it needs every selected pod, and a StatefulSet or Deployment\
+                  \ that wants one replica forms an epoch alone, unless it uses fusebox-run.\
+                  \ A created group without fusebox-run subtracts its succeeded pods.\
+                  \ 2 to 1000."
+                maximum: 1000.0
+                minimum: 2.0
+                type: "integer"
+              onLeave:
+                default: "Continue"
+                description: "Whether a planned leave (drain, scale-down, deletion)\
+                  \ burns the fuse. Under Continue, it still burns if fusebox-run\
+                  \ needs that pod's unfinished rank. Under fate None, it never burns."
+                enum:
+                - "Burn"
+                - "Continue"
+                type: "string"
+              reform:
+                default: "Automatic"
+                description: "When the next epoch begins after a burn. Automatic:\
+                  \ once minMembers are ready, and no old command under fusebox-run\
+                  \ can still run. Manual: the annotation fusebox.dev/resume also\
+                  \ needs a new value."
+                enum:
+                - "Automatic"
+                - "Manual"
+                type: "string"
+              remediation:
+                default:
+                  mode: "Observe"
+                  podAction: "Restart"
+                  nodeAction: "None"
+                  patienceSeconds: 30
+                  maxUnhealthy: "25%"
+                  restartDelayMilliseconds: 0
+                  actOnPeersOnly: false
+                  maxActions: 5
+                  windowSeconds: 3600
+                  minIntervalSeconds: 60
+                  stormCooldownSeconds: 60
+                  healthyDelaySeconds: 30
+                  pauseRequests: []
+                description: "Which repairs the operator may make. By default, none."
+                properties:
+                  actOnPeersOnly:
+                    default: false
+                    description: "Allows podAction, except Delete, while Kubernetes\
+                      \ sees a healthy pod, if three quarters of the members asked,\
+                      \ one each on two to five other nodes, confirm the failure for\
+                      \ 30 s, and the operator has not heard the pod for as long."
+                    type: "boolean"
+                  forceDelete:
+                    description: "If true, a pod that terminates on a dead node is\
+                      \ deleted by force, so that its controller replaces it. The\
+                      \ peers must confirm the failure, which takes a group of more\
+                      \ than two pods, and the fence time must pass. For clusters\
+                      \ without fencing: if the node is only cut off, the program\
+                      \ can then run twice, in some cases even under fusebox-run.\
+                      \ Has no effect with podAction None. Off if absent."
+                    type: "boolean"
+                  healthyDelaySeconds:
+                    default: 30
+                    description: "How long a node must be healthy before the operator\
+                      \ removes its own cordon or taint, unless the node is opted\
+                      \ out or under maintenance. The wait doubles with each relapse,\
+                      \ at most six times. The taints of replace and of unattended.namespaces\
+                      \ also have time limits of their own. 0 to 86400 s."
+                    maximum: 86400.0
+                    minimum: 0.0
+                    type: "integer"
+                  maxActions:
+                    default: 5
+                    description: "Number of repairs allowed in windowSeconds. After\
+                      \ that, the group is Stalled until the annotation fusebox.dev/resume\
+                      \ has a new value; with replace, it only waits for the window\
+                      \ to pass. Each agent also counts its own restarts against it.\
+                      \ 0 to 1000."
+                    maximum: 1000.0
+                    minimum: 0.0
+                    type: "integer"
+                  maxSecondsWithoutProgress:
+                    description: "How long a job under fusebox-run that has once run\
+                      \ for ten minutes may keep failing without progress. It restarts\
+                      \ with growing pauses, and is then handed over to its controller.\
+                      \ Other rules, such as a fatal exit code or --restarts, can\
+                      \ change that time. Applies in every mode. 60 to 604800 s; 3300\
+                      \ if absent."
+                    maximum: 604800.0
+                    minimum: 60.0
+                    type: "integer"
+                  maxUnhealthy:
+                    anyOf:
+                    - type: "integer"
+                    - type: "string"
+                    default: "25%"
+                    description: "No repair begins while more members are unhealthy,\
+                      \ except those of replace and that of an unready, running member\
+                      \ which has reported its own failure for ten minutes beside\
+                      \ a healthy one. Starting members do not count. Those of one\
+                      \ node count as one, unless every node has some. 1 to 1000,\
+                      \ or 1% to 100% of the members, rounded down and at least 1."
+                    maxLength: 4
+                    maximum: 1000.0
+                    minimum: 1.0
+                    pattern: "^(100|[1-9][0-9]?)%$"
+                    x-kubernetes-int-or-string: true
+                  minIntervalSeconds:
+                    default: 60
+                    description: "Shortest time between two repairs of this group.\
+                      \ It does not delay fate RestartContainers. 0 to 86400 s."
+                    maximum: 86400.0
+                    minimum: 0.0
+                    type: "integer"
+                  mode:
+                    default: "Observe"
+                    description: "Observe makes no repairs. DryRun reports the repairs\
+                      \ that it would make. Enforce makes them."
+                    enum:
+                    - "DryRun"
+                    - "Enforce"
+                    - "Observe"
+                    type: "string"
+                  nodeAction:
+                    default: "None"
+                    description: "The repair of a failed node. RemediationTemplate\
+                      \ creates an object from remediationTemplate, for a fencing\
+                      \ operator. Needs the chart's nodeActions.enabled, except for\
+                      \ Taint with replace in unattended.namespaces."
+                    enum:
+                    - "Cordon"
+                    - "None"
+                    - "RemediationTemplate"
+                    - "Taint"
+                    type: "string"
+                  nodeConditions:
+                    description: "Node conditions by which other tools report a fault,\
+                      \ such as GpuXidError or KernelDeadlock. When a member fails\
+                      \ on a node that has one, podAction Restart evicts it, and nodeAction\
+                      \ applies even to a Ready node if the chart's nodeActions.namespaces\
+                      \ names this namespace. Under replace, a job's pod also leaves\
+                      \ such a node. At most 16."
+                    items:
+                      properties:
+                        status:
+                          default: "True"
+                          description: "The status that means a fault: True or False."
+                          maxLength: 5
+                          pattern: "^(True|False)$"
+                          type: "string"
+                        type:
+                          description: "The condition's type."
+                          maxLength: 316
+                          minLength: 1
+                          type: "string"
+                      required:
+                      - "type"
+                      type: "object"
+                    maxItems: 16
+                    type: "array"
+                  patienceSeconds:
+                    default: 30
+                    description: "How long the kubelet gets to restart a failed pod's\
+                      \ containers before podAction applies; nodeAction and replace\
+                      \ do not wait for it. It starts over with each container start.\
+                      \ Unless the node is broken, Fusebox also waits for a startup\
+                      \ probe, and for the kubelet's back-off until the third restart.\
+                      \ 0 to 3600 s."
+                    maximum: 3600.0
+                    minimum: 0.0
+                    type: "integer"
+                  pauseRequests:
+                    default: []
+                    description: "Reasons to pause, such as an upgrade. While there\
+                      \ is one, no repair begins and detection.hang burns no fuse.\
+                      \ At most 16, all different."
+                    items:
+                      maxLength: 256
+                      minLength: 1
+                      type: "string"
+                    maxItems: 16
+                    type: "array"
+                    x-kubernetes-list-type: "set"
+                  podAction:
+                    default: "Restart"
+                    description: "The repair of a failed pod. Restart restarts its\
+                      \ containers in place (see fate for side effects), and falls\
+                      \ back to Evict if the agent does not answer, the node's Lease\
+                      \ is stale, the agent's container has no restart rule, the node\
+                      \ has one of nodeConditions, or a device of the pod is unhealthy.\
+                      \ Evict and the Restart of a ready pod respect PodDisruptionBudgets;\
+                      \ Delete does not."
+                    enum:
+                    - "Delete"
+                    - "Evict"
+                    - "None"
+                    - "Restart"
+                    type: "string"
+                  remediationTemplate:
+                    description: "The template for nodeAction RemediationTemplate."
+                    properties:
+                      apiVersion:
+                        description: "API group and version of the template, such\
+                          \ as self-node-remediation.medik8s.io/v1alpha1."
+                        maxLength: 317
+                        minLength: 1
+                        pattern: "^([a-z0-9]([a-z0-9.-]*[a-z0-9])?/)?v[0-9][a-z0-9]*$"
+                        type: "string"
+                      kind:
+                        description: "Kind of the template, such as SelfNodeRemediationTemplate."
+                        maxLength: 63
+                        minLength: 1
+                        pattern: "^[A-Z][A-Za-z0-9]*$"
+                        type: "string"
+                      name:
+                        description: "Name of the template."
+                        maxLength: 253
+                        minLength: 1
+                        pattern: "^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$"
+                        type: "string"
+                    required:
+                    - "apiVersion"
+                    - "kind"
+                    - "name"
+                    type: "object"
+                  replace:
+                    description: "If true, a group under fusebox-run, or a LeaderWorkerSet's\
+                      \ replica under serving, gets a new pod for each lost one. A\
+                      \ job also leaves a node on which one pod keeps failing, whatever\
+                      \ podAction and nodeAction say, if the chart allows the taint.\
+                      \ In mode Enforce, unless fate is None, a command is killed\
+                      \ 30 s after its pod's last contact; longer detection timeouts\
+                      \ raise that time. Off if absent."
+                    type: "boolean"
+                  restartDelayMilliseconds:
+                    default: 0
+                    description: "Under fate RestartContainers: time for the application\
+                      \ to flush between notification and restart. At least 5 s apply\
+                      \ where members may finish, as in a Job. 0 to 600000 ms."
+                    maximum: 600000.0
+                    minimum: 0.0
+                    type: "integer"
+                  stormCooldownSeconds:
+                    default: 60
+                    description: "How long no repair begins after a storm of failures,\
+                      \ with the exceptions of maxUnhealthy. 0 to 86400 s."
+                    maximum: 86400.0
+                    minimum: 0.0
+                    type: "integer"
+                  windowSeconds:
+                    default: 3600
+                    description: "The time in which maxActions counts. 1 to 86400\
+                      \ s."
+                    maximum: 86400.0
+                    minimum: 1.0
+                    type: "integer"
+                type: "object"
+                x-kubernetes-validations:
+                - message: "nodeAction RemediationTemplate needs remediationTemplate:\
+                    \ name the template's apiVersion, kind and name, or set nodeAction\
+                    \ to None"
+                  rule: "self.nodeAction != 'RemediationTemplate' || has(self.remediationTemplate)"
+                - message: "remediationTemplate is used by nodeAction RemediationTemplate\
+                    \ only: remove it, or set nodeAction to RemediationTemplate"
+                  rule: "self.nodeAction == 'RemediationTemplate' || !has(self.remediationTemplate)"
+              selector:
+                description: "Pods of this namespace that belong to the group. A pod\
+                  \ may be in several groups. Cannot be changed, except that the label\
+                  \ fusebox.dev/ended ends the group for good."
+                properties:
+                  matchExpressions:
+                    description: "Further requirements on labels; all must hold. At\
+                      \ most 16."
+                    items:
+                      properties:
+                        key:
+                          description: "Key of the label."
+                          maxLength: 317
+                          minLength: 1
+                          type: "string"
+                        operator:
+                          description: "How the label's value relates to the given\
+                            \ values."
+                          enum:
+                          - "DoesNotExist"
+                          - "Exists"
+                          - "In"
+                          - "NotIn"
+                          type: "string"
+                        values:
+                          description: "Values for In and NotIn; empty for Exists\
+                            \ and DoesNotExist. At most 32."
+                          items:
+                            maxLength: 63
+                            type: "string"
+                          maxItems: 32
+                          type: "array"
+                      required:
+                      - "key"
+                      - "operator"
+                      type: "object"
+                      x-kubernetes-validations:
+                      - message: "In and NotIn need values, Exists and DoesNotExist\
+                          \ must have none: add values, remove them, or choose another\
+                          \ operator"
+                        rule: "self.operator in ['In', 'NotIn'] ? has(self.values)\
+                          \ && size(self.values) > 0 : !has(self.values) || size(self.values)\
+                          \ == 0"
+                    maxItems: 16
+                    type: "array"
+                  matchLabels:
+                    additionalProperties:
+                      maxLength: 63
+                      type: "string"
+                    description: "Labels that a pod must have, with these values.\
+                      \ At most 16."
+                    maxProperties: 16
+                    type: "object"
+                type: "object"
+                x-kubernetes-validations:
+                - message: "selector cannot be changed: create another FailureGroup\
+                    \ instead"
+                  rule: "self == oldSelf || (has(self.matchLabels) && 'fusebox.dev/ended'\
+                    \ in self.matchLabels)"
+                - message: "selector must name at least one label: an empty one would\
+                    \ select every pod of the namespace"
+                  rule: "(has(self.matchLabels) && size(self.matchLabels) > 0) ||\
+                    \ (has(self.matchExpressions) && size(self.matchExpressions) >\
+                    \ 0)"
+            required:
+            - "selector"
+            type: "object"
+            x-kubernetes-validations:
+            - message: "fate RestartContainers or RestartPods needs remediation.maxActions\
+                \ of at least 1: raise it, or set fate to Notify"
+              rule: "!(self.fate in ['RestartContainers', 'RestartPods']) || self.remediation.maxActions\
+                \ > 0"
+            - message: "remediation.nodeAction needs detection.observersPerMember\
+                \ of at least 2, because one observer cannot confirm that a node has\
+                \ failed: raise it, or set nodeAction to None"
+              rule: "self.remediation.nodeAction == 'None' || self.detection.observersPerMember\
+                \ >= 2"
+          status:
+            description: "The group's state, written by the operator."
+            properties:
+              conditions:
+                description: "The group's conditions. Their reasons are listed in\
+                  \ docs/reference/status.md of Fusebox's repository."
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: "When the status last changed, RFC 3339."
+                      maxLength: 40
+                      type: "string"
+                    message:
+                      description: "What happened, and what you can do."
+                      maxLength: 1024
+                      type: "string"
+                    observedGeneration:
+                      description: "The generation of the spec that it describes."
+                      maximum: 9.007199254740991E15
+                      minimum: 0.0
+                      type: "integer"
+                    reason:
+                      description: "Why, as one CamelCase word."
+                      maxLength: 64
+                      type: "string"
+                    status:
+                      description: "True, False or Unknown."
+                      maxLength: 7
+                      type: "string"
+                    type:
+                      description: "Name of the condition."
+                      maxLength: 64
+                      type: "string"
+                  required:
+                  - "type"
+                  type: "object"
+                maxItems: 16
+                type: "array"
+                x-kubernetes-list-map-keys:
+                - "type"
+                x-kubernetes-list-type: "map"
+              epoch:
+                description: "The group's current attempt to run, from 1. No number\
+                  \ is used twice."
+                maximum: 9.007199254740991E15
+                minimum: 0.0
+                type: "integer"
+              fence:
+                description: "For the operator's next leader: which commands may run,\
+                  \ and for how long without contact."
+                properties:
+                  epoch:
+                    description: "The epoch for which the other fields hold."
+                    maximum: 9.007199254740991E15
+                    minimum: 0.0
+                    type: "integer"
+                  gracePeriodSeconds:
+                    description: "The longest grace period of these pods."
+                    maximum: 9.007199254740991E15
+                    minimum: 0.0
+                    type: "integer"
+                  hardLeaseMilliseconds:
+                    description: "The hard lease that all these commands hold; 0 if\
+                      \ one may hold none."
+                    maximum: 3600000.0
+                    minimum: 0.0
+                    type: "integer"
+                  milliseconds:
+                    description: "The fence time of these commands."
+                    maximum: 9.007199254740991E15
+                    minimum: 0.0
+                    type: "integer"
+                  pods:
+                    description: "The pods whose commands may run, as eight characters\
+                      \ of a hash for each."
+                    maxLength: 16000
+                    type: "string"
+                type: "object"
+              fuse:
+                description: "The epoch's state: Forming, Intact or Burnt."
+                enum:
+                - "Burnt"
+                - "Forming"
+                - "Intact"
+                type: "string"
+              hang:
+                description: "Present while a hang is reported, with or without a\
+                  \ named pod."
+                properties:
+                  errorLines:
+                    description: "The last lines of the first pod's standard error,\
+                      \ from fusebox-run."
+                    maxLength: 1024
+                    type: "string"
+                  output:
+                    description: "The beginning of the output of fusebox-run's --on-hang\
+                      \ command in that pod."
+                    maxLength: 2048
+                    type: "string"
+                  pods:
+                    description: "Names of the pods that the others wait for. At most\
+                      \ 8; none if no pod stands out."
+                    items:
+                      maxLength: 253
+                      type: "string"
+                    maxItems: 8
+                    type: "array"
+                  processes:
+                    description: "The ranks that the others wait for, from fusebox-run\
+                      \ --watch-ranks. At most 16. They may be left out during an\
+                      \ upgrade of the operator."
+                    items:
+                      properties:
+                        location:
+                          description: "File and line of the main thread, if known."
+                          maxLength: 96
+                          type: "string"
+                        member:
+                          description: "Name of the pod."
+                          maxLength: 253
+                          type: "string"
+                        pid:
+                          description: "The process id within its container."
+                          maximum: 2.147483647E9
+                          minimum: 0.0
+                          type: "integer"
+                        rank:
+                          description: "The rank in PyTorch's default process group."
+                          maximum: 2.147483647E9
+                          minimum: 0.0
+                          type: "integer"
+                      type: "object"
+                    maxItems: 16
+                    type: "array"
+                  seconds:
+                    description: "The time from hang.since to the agents' latest report."
+                    maximum: 9.007199254740991E15
+                    minimum: 0.0
+                    type: "integer"
+                  since:
+                    description: "The job's last progress. Absent while the time counts\
+                      \ as an interruption."
+                    maxLength: 40
+                    type: "string"
+                type: "object"
+              incidents:
+                description: "The five newest burns, newest first. Under reform Automatic,\
+                  \ those from a stop of the whole job are left out."
+                items:
+                  properties:
+                    action:
+                      description: "The repair, or None."
+                      maxLength: 63
+                      type: "string"
+                    at:
+                      description: "When the operator learnt of the burn."
+                      maxLength: 40
+                      type: "string"
+                    cause:
+                      description: "Why the fuse burnt."
+                      maxLength: 320
+                      type: "string"
+                    detectionMilliseconds:
+                      description: "Median time from a member's first suspicion, not\
+                        \ from the failure, to its notification. Newest incident only."
+                      maximum: 2.147483647E9
+                      minimum: 0.0
+                      type: "integer"
+                    epoch:
+                      description: "The epoch that burnt."
+                      maximum: 9.007199254740991E15
+                      minimum: 1.0
+                      type: "integer"
+                    firstError:
+                      description: "Under fusebox-run: the error of the command that\
+                        \ failed first."
+                      properties:
+                        errorLines:
+                          description: "The last lines of the command's standard error."
+                          maxLength: 1024
+                          type: "string"
+                        exitCode:
+                          description: "The command's exit code, or the one that counts\
+                            \ for its failed rank. It is absent if it is 0, or if\
+                            \ something else burnt the fuse before the command had\
+                            \ ended."
+                          maximum: 255.0
+                          minimum: 1.0
+                          type: "integer"
+                        givenUp:
+                          description: "True if the error has a step, and repeats\
+                            \ has reached fusebox-run's --give-up-after."
+                          type: "boolean"
+                        pod:
+                          description: "Name of the pod."
+                          maxLength: 253
+                          type: "string"
+                        repeats:
+                          description: "How many first errors in a row had this exit\
+                            \ code and step; 1 without a step."
+                          maximum: 2.147483647E9
+                          minimum: 1.0
+                          type: "integer"
+                        step:
+                          description: "The last step that the application reported,\
+                            \ if any."
+                          maximum: 9.007199254740991E15
+                          minimum: 0.0
+                          type: "integer"
+                      type: "object"
+                    how:
+                      description: "How the members failed, as one word, such as Killed,\
+                        \ Frozen, Silent or Hung."
+                      maxLength: 63
+                      type: "string"
+                    id:
+                      description: "Epoch and number of the incident."
+                      maxLength: 63
+                      type: "string"
+                    lastStep:
+                      description: "The highest last step of the survivors at the\
+                        \ burn, or of any member if they have none."
+                      maximum: 9.007199254740991E15
+                      minimum: 0.0
+                      type: "integer"
+                    members:
+                      description: "The pods that the cause is about. At most 8."
+                      items:
+                        properties:
+                          name:
+                            description: "Name of the pod."
+                            maxLength: 253
+                            type: "string"
+                          node:
+                            description: "Node of the pod."
+                            maxLength: 253
+                            type: "string"
+                        type: "object"
+                      maxItems: 8
+                      type: "array"
+                    message:
+                      description: "The cause, the notifications and the repair, in\
+                        \ sentences."
+                      maxLength: 640
+                      type: "string"
+                    notifiedMembers:
+                      description: "Members that reported the burn to the operator.\
+                        \ Newest incident only."
+                      maximum: 1000.0
+                      minimum: 0.0
+                      type: "integer"
+                    origin:
+                      description: "Only written by version 0.1.0: the member that\
+                        \ burnt the fuse first."
+                      maxLength: 253
+                      type: "string"
+                    podUIDs:
+                      description: "UIDs of the pods that the cause is about. At most\
+                        \ 32."
+                      items:
+                        maxLength: 63
+                        type: "string"
+                      maxItems: 32
+                      type: "array"
+                    replacingPods:
+                      description: "True while fate RestartPods replaces the survivors."
+                      type: "boolean"
+                    result:
+                      description: "How the repair ended, or the first rule that blocked\
+                        \ it. Newest incident only."
+                      maxLength: 63
+                      type: "string"
+                    resumedStep:
+                      description: "The first step that an application reported in\
+                        \ a later epoch."
+                      maximum: 9.007199254740991E15
+                      minimum: 0.0
+                      type: "integer"
+                    rules:
+                      description: "Only written by version 0.1.0: the result of each\
+                        \ repair rule."
+                      items:
+                        properties:
+                          holds:
+                            description: "Whether it allowed an action."
+                            type: "boolean"
+                          reason:
+                            description: "Why, as one CamelCase word."
+                            maxLength: 64
+                            type: "string"
+                          rule:
+                            description: "Name of the rule."
+                            maxLength: 63
+                            type: "string"
+                        type: "object"
+                      maxItems: 32
+                      type: "array"
+                    timeline:
+                      description: "What was observed from the failure to the first\
+                        \ step after it, in the order of time."
+                      items:
+                        properties:
+                          event:
+                            description: "What happened, as one word. Recorded is\
+                              \ the time in at."
+                            maxLength: 63
+                            type: "string"
+                          milliseconds:
+                            description: "Time since the first point."
+                            maximum: 9.007199254740991E15
+                            minimum: 0.0
+                            type: "integer"
+                        type: "object"
+                      maxItems: 24
+                      type: "array"
+                    votes:
+                      description: "The observers' votes against the failed pods.\
+                        \ At most 16. Absent unless the verdict is Unreachable, LinkDegraded\
+                        \ or Isolated."
+                      items:
+                        properties:
+                          member:
+                            description: "Name of the pod that the vote is against."
+                            maxLength: 253
+                            type: "string"
+                          node:
+                            description: "Node of the observer."
+                            maxLength: 253
+                            type: "string"
+                          observer:
+                            description: "Name of the pod that voted."
+                            maxLength: 253
+                            type: "string"
+                          phiMilli:
+                            description: "The observer's suspicion level when it voted,\
+                              \ in thousandths. At most 300000."
+                            maximum: 300000.0
+                            minimum: 0.0
+                            type: "integer"
+                        type: "object"
+                      maxItems: 16
+                      type: "array"
+                  required:
+                  - "id"
+                  type: "object"
+                maxItems: 10
+                type: "array"
+                x-kubernetes-list-map-keys:
+                - "id"
+                x-kubernetes-list-type: "map"
+              intent:
+                description: "Only written by version 0.1.0: the repair that was about\
+                  \ to begin."
+                properties:
+                  action:
+                    description: "Name of the action."
+                    maxLength: 63
+                    type: "string"
+                  deadline:
+                    description: "Not to be begun after this, RFC 3339."
+                    maxLength: 40
+                    type: "string"
+                  id:
+                    description: "Identifies the action; an order with this id is\
+                      \ obeyed once."
+                    maxLength: 63
+                    type: "string"
+                  leaderEpoch:
+                    description: "The leader that wrote it; a later one decides anew."
+                    maximum: 9.007199254740991E15
+                    minimum: 0.0
+                    type: "integer"
+                  nodeName:
+                    description: "Node of that pod."
+                    maxLength: 253
+                    type: "string"
+                  podName:
+                    description: "Name of that pod."
+                    maxLength: 253
+                    type: "string"
+                  podUID:
+                    description: "UID of the pod whose case it is about."
+                    maxLength: 63
+                    type: "string"
+                  recordHash:
+                    description: "Hash of the record of all rules that allowed it."
+                    maxLength: 128
+                    type: "string"
+                  resourceVersion:
+                    description: "Resource version of the target when the rules were\
+                      \ checked."
+                    maxLength: 64
+                    type: "string"
+                  targetUID:
+                    description: "UID of the one object that may be touched: that\
+                      \ pod, or its node."
+                    maxLength: 63
+                    type: "string"
+                type: "object"
+                x-kubernetes-map-type: "atomic"
+              lastAction:
+                description: "The newest repair that was carried out or given up."
+                properties:
+                  action:
+                    description: "Restart, Evict, Delete, ForceDelete, Cordon, Taint\
+                      \ or RemediationTemplate."
+                    maxLength: 63
+                    type: "string"
+                  at:
+                    description: "When it ended."
+                    maxLength: 40
+                    type: "string"
+                  podUID:
+                    description: "UID of the failed pod."
+                    maxLength: 63
+                    type: "string"
+                  result:
+                    description: "How it ended."
+                    maxLength: 63
+                    type: "string"
+                type: "object"
+              leaderEpoch:
+                description: "Only written by version 0.1.0: the term of the operator's\
+                  \ leader."
+                maximum: 9.007199254740991E15
+                minimum: 0.0
+                type: "integer"
+              members:
+                description: "Numbers of members by state."
+                properties:
+                  healthy:
+                    description: "Members that take part in this epoch, are connected\
+                      \ to the operator, have not failed and are not starting."
+                    maximum: 100000.0
+                    minimum: 0.0
+                    type: "integer"
+                  reporting:
+                    description: "Pods whose agents are connected to the operator."
+                    maximum: 100000.0
+                    minimum: 0.0
+                    type: "integer"
+                  selected:
+                    description: "Pods that the selector matches and that are neither\
+                      \ terminating nor finished."
+                    maximum: 100000.0
+                    minimum: 0.0
+                    type: "integer"
+                  suspected:
+                    description: "Members that were declared failed, counted up to\
+                      \ 32; suspects lists them."
+                    maximum: 100000.0
+                    minimum: 0.0
+                    type: "integer"
+                type: "object"
+              observedGeneration:
+                description: "The generation of the spec that this status describes."
+                maximum: 9.007199254740991E15
+                minimum: 0.0
+                type: "integer"
+              problems:
+                description: "What is wrong, most urgent first: present trouble, then\
+                  \ gaps in the set-up. At most 16; absent if nothing is."
+                items:
+                  properties:
+                    condition:
+                      description: "The type of the condition that says the same,\
+                        \ if one does."
+                      maxLength: 63
+                      type: "string"
+                    message:
+                      description: "What is wrong."
+                      maxLength: 1024
+                      type: "string"
+                    reason:
+                      description: "One word in CamelCase. docs/reference/status.md\
+                        \ of Fusebox's repository lists them."
+                      maxLength: 63
+                      type: "string"
+                    remedy:
+                      description: "The one change that helps. Absent if there is\
+                        \ none, or if the message names it."
+                      maxLength: 512
+                      type: "string"
+                    severity:
+                      description: "Error: the job is in trouble now, or its labels,\
+                        \ profile or spec ask for something that cannot work as set\
+                        \ up. Warning: anything else, such as a start, a guess or\
+                        \ a weakness, which can still block a repair."
+                      maxLength: 16
+                      type: "string"
+                  type: "object"
+                maxItems: 16
+                type: "array"
+              protection:
+                description: "What each kind of fault would do. If it is present,\
+                  \ problems is complete. Both may be left out while an older replica\
+                  \ of the operator may run."
+                properties:
+                  agentVersions:
+                    description: "The agents' versions, distinct and sorted. At most\
+                      \ 8."
+                    items:
+                      maxLength: 63
+                      type: "string"
+                    maxItems: 8
+                    type: "array"
+                  faults:
+                    description: "One entry each for Crash, Hang, FrozenPod, LostNode,\
+                      \ BadNode and Drain, in this order."
+                    items:
+                      properties:
+                        fault:
+                          description: "Crash, Hang, FrozenPod, LostNode, BadNode\
+                            \ or Drain."
+                          maxLength: 32
+                          type: "string"
+                        follows:
+                          description: "What follows, in a sentence."
+                          maxLength: 256
+                          type: "string"
+                        improve:
+                          description: "The one change that would improve the outcome.\
+                            \ Absent if there is none."
+                          maxLength: 256
+                          type: "string"
+                        noticed:
+                          description: "When the fault is noticed, such as: at once,\
+                            \ after 10 s, never."
+                          maxLength: 63
+                          type: "string"
+                        outcome:
+                          description: "Restart: all programs start again in the same\
+                            \ pods. Replace: the pod is replaced, and the job runs\
+                            \ again. Move: the node is tainted, and the pod moves.\
+                            \ Wait: the programs are stopped, and the job waits for\
+                            \ a person or for Kubernetes' own slow eviction. Notify:\
+                            \ the members are notified, and Fusebox restarts nothing.\
+                            \ Report: only status and events show it. Unnoticed: nothing\
+                            \ does. Unknown: the operator cannot tell, as before the\
+                            \ group's first pod."
+                          maxLength: 32
+                          type: "string"
+                      type: "object"
+                    maxItems: 16
+                    type: "array"
+                  profile:
+                    description: "The profile in force. Absent for a hand-written\
+                      \ group."
+                    maxLength: 253
+                    type: "string"
+                  wrappedContainers:
+                    description: "Names of the containers whose command runs under\
+                      \ fusebox-run. At most 8."
+                    items:
+                      maxLength: 63
+                      type: "string"
+                    maxItems: 8
+                    type: "array"
+                type: "object"
+              recovery:
+                description: "The job's latest attempts, from which the operator chooses\
+                  \ the next step of its recovery."
+                properties:
+                  attempts:
+                    description: "Up to 16 attempts, oldest first: the latest, and\
+                      \ older ones that still matter."
+                    items:
+                      properties:
+                        at:
+                          description: "When it ended."
+                          maxLength: 40
+                          type: "string"
+                        end:
+                          description: "Failed, Interrupted or Unanswered."
+                          maxLength: 63
+                          type: "string"
+                        epoch:
+                          description: "The epoch of the attempt."
+                          maximum: 9.007199254740991E15
+                          minimum: 0.0
+                          type: "integer"
+                        error:
+                          description: "A hash that is equal for two occurrences of\
+                            \ one error."
+                          maximum: 9.007199254740991E15
+                          minimum: 0.0
+                          type: "integer"
+                        exitCode:
+                          description: "The exit code of the first error."
+                          maximum: 2.147483647E9
+                          minimum: 0.0
+                          type: "integer"
+                        highestStep:
+                          description: "The step that a later attempt has to pass."
+                          maximum: 9.007199254740991E15
+                          minimum: 0.0
+                          type: "integer"
+                        newStage:
+                          description: "Whether the count of steps began anew during\
+                            \ the run."
+                          type: "boolean"
+                        next:
+                          description: "The step that followed: Restart, NewPod, AnotherNode\
+                            \ or HandOver."
+                          maxLength: 63
+                          type: "string"
+                        node:
+                          description: "The node of the pod that alone has caused\
+                            \ the end."
+                          maxLength: 253
+                          type: "string"
+                        pod:
+                          description: "A hash of the pod that alone has caused the\
+                            \ end."
+                          maxLength: 16
+                          type: "string"
+                        rank:
+                          description: "A hash of that pod's place in its workload."
+                          maxLength: 16
+                          type: "string"
+                        repeats:
+                          description: "The count of --give-up-after."
+                          maximum: 2.147483647E9
+                          minimum: 0.0
+                          type: "integer"
+                        seconds:
+                          description: "How long the commands ran."
+                          maximum: 9.007199254740991E15
+                          minimum: 0.0
+                          type: "integer"
+                        step:
+                          description: "The last step that the program reported."
+                          maximum: 9.007199254740991E15
+                          minimum: 0.0
+                          type: "integer"
+                        streak:
+                          description: "The failures in a row that got no further,\
+                            \ with the first of them."
+                          maximum: 2.147483647E9
+                          minimum: 0.0
+                          type: "integer"
+                      type: "object"
+                    maxItems: 16
+                    type: "array"
+                  handOvers:
+                    description: "The hand-overs to the controller since the commands\
+                      \ last ran."
+                    maximum: 2.147483647E9
+                    minimum: 0.0
+                    type: "integer"
+                  owners:
+                    description: "The UIDs by which this run of the workload is known,\
+                      \ with spaces between them."
+                    maxLength: 600
+                    type: "string"
+                  renewed:
+                    description: "Whether a lifeless job has got new pods since its\
+                      \ last progress."
+                    type: "boolean"
+                  waitedMinutes:
+                    description: "How long the commands have waited for an epoch with\
+                      \ nothing under way, since their last run or hand-over."
+                    maximum: 2.147483647E9
+                    minimum: 0.0
+                    type: "integer"
+                type: "object"
+              repairs:
+                description: "The recent repairs, by which maxActions and minIntervalSeconds\
+                  \ are checked."
+                properties:
+                  actions:
+                    description: "The repairs, newest first. All evictions after one\
+                      \ burn under fate RestartPods are one."
+                    items:
+                      properties:
+                        action:
+                          description: "A value of podAction or nodeAction, or ForceDelete;\
+                            \ empty for a repair by an earlier release."
+                          maxLength: 63
+                          type: "string"
+                        at:
+                          description: "When the repair began."
+                          maxLength: 40
+                          type: "string"
+                        id:
+                          description: "The same for every attempt at this repair."
+                          maxLength: 63
+                          type: "string"
+                        uid:
+                          description: "UID of the pod or node; empty for a repair\
+                            \ by an earlier release."
+                          maxLength: 63
+                          type: "string"
+                      type: "object"
+                    maxItems: 1000
+                    type: "array"
+                  exhausted:
+                    description: "Whether maxActions was reached without remediation.replace;\
+                      \ it lasts until the annotation fusebox.dev/resume has a new\
+                      \ value."
+                    type: "boolean"
+                  resumeHash:
+                    description: "Hash of the annotation fusebox.dev/resume under\
+                      \ which these repairs count."
+                    maxLength: 16
+                    type: "string"
+                type: "object"
+              runTime:
+                description: "How long the job has run, interruptions included. With\
+                  \ timeLost, it gives the goodput."
+                properties:
+                  earlierLostSeconds:
+                    description: "The part of timeLost.seconds from before the run\
+                      \ time was counted, if any."
+                    maximum: 9.007199254740991E15
+                    minimum: 0.0
+                    type: "integer"
+                  seconds:
+                    description: "The total duration of earlier runs."
+                    maximum: 9.007199254740991E15
+                    minimum: 0.0
+                    type: "integer"
+                  since:
+                    description: "When the present run had its first intact epoch,\
+                      \ or went on after the loss of all pods; absent between runs."
+                    maxLength: 40
+                    type: "string"
+                type: "object"
+              step:
+                description: "The lowest step that the members' applications report.\
+                  \ Updated every 30 s; absent unless the fuse is intact. An ended\
+                  \ group keeps its last value."
+                maximum: 9.007199254740991E15
+                minimum: 0.0
+                type: "integer"
+              suspects:
+                description: "Failed members that are not yet back, ending or gone.\
+                  \ At most 32."
+                items:
+                  properties:
+                    action:
+                      description: "The repair that settings and evidence call for,\
+                        \ or None. Absent without a decision."
+                      maxLength: 63
+                      type: "string"
+                    blockedBy:
+                      description: "The first rule that blocks that repair, if any."
+                      maxLength: 64
+                      type: "string"
+                    channels:
+                      description: "Only written by version 0.1.0: evidence from sources\
+                        \ other than the observers."
+                      properties:
+                        agentStream:
+                          description: "The stream of the pod's agent to the operator."
+                          enum:
+                          - "Connected"
+                          - "Lost"
+                          type: "string"
+                        nodeLease:
+                          description: "The node's Lease, by when the operator saw\
+                            \ it change: Fresh; Stale from half of its duration without\
+                            \ a change; Expired from the whole; Unknown if the operator\
+                            \ has not looked for so long itself."
+                          enum:
+                          - "Expired"
+                          - "Fresh"
+                          - "Stale"
+                          - "Unknown"
+                          type: "string"
+                        nodeReady:
+                          description: "Condition Ready of the node."
+                          enum:
+                          - "False"
+                          - "True"
+                          - "Unknown"
+                          type: "string"
+                        podReady:
+                          description: "Condition Ready of the pod."
+                          enum:
+                          - "False"
+                          - "True"
+                          - "Unknown"
+                          type: "string"
+                      type: "object"
+                    epoch:
+                      description: "The epoch of the verdict."
+                      maximum: 9.007199254740991E15
+                      minimum: 0.0
+                      type: "integer"
+                    nodeName:
+                      description: "Node of the pod."
+                      maxLength: 253
+                      type: "string"
+                    observers:
+                      description: "Number of its observers at the verdict."
+                      maximum: 1000.0
+                      minimum: 0.0
+                      type: "integer"
+                    phiMilliAtVerdict:
+                      description: "Highest suspicion level at the verdict, in thousandths."
+                      maximum: 300000.0
+                      minimum: 0.0
+                      type: "integer"
+                    podName:
+                      description: "Name of the pod."
+                      maxLength: 253
+                      type: "string"
+                    podUID:
+                      description: "UID of the pod."
+                      maxLength: 63
+                      type: "string"
+                    since:
+                      description: "When the operator learnt of the verdict."
+                      maxLength: 40
+                      type: "string"
+                    verdict:
+                      description: "The verdict, such as Unreachable."
+                      maxLength: 63
+                      type: "string"
+                    voters:
+                      description: "Observers whose votes count. Absent if the verdict\
+                        \ is unconfirmed, or the pod reported its own failure."
+                      items:
+                        properties:
+                          nodeName:
+                            description: "Node of the observer: votes are counted\
+                              \ by nodes."
+                            maxLength: 253
+                            type: "string"
+                          phiMilli:
+                            description: "Only written by version 0.1.0: the observer's\
+                              \ suspicion level, in thousandths."
+                            maximum: 300000.0
+                            minimum: 0.0
+                            type: "integer"
+                          podUID:
+                            description: "UID of the observer's pod."
+                            maxLength: 63
+                            type: "string"
+                          zone:
+                            description: "Zone of the observer's node, absent if it\
+                              \ has none."
+                            maxLength: 63
+                            type: "string"
+                        type: "object"
+                      maxItems: 16
+                      type: "array"
+                    votes:
+                      description: "Number of votes at the verdict."
+                      maximum: 1000.0
+                      minimum: 0.0
+                      type: "integer"
+                  required:
+                  - "podUID"
+                  type: "object"
+                maxItems: 32
+                type: "array"
+                x-kubernetes-list-map-keys:
+                - "podUID"
+                x-kubernetes-list-type: "map"
+              timeLost:
+                description: "The time that failures have cost; absent until a burn,\
+                  \ or the end of a hang."
+                properties:
+                  hangs:
+                    description: "Reported hangs that ended without a burn. They are\
+                      \ no interruptions."
+                    properties:
+                      count:
+                        description: "Their number."
+                        maximum: 9.007199254740991E15
+                        minimum: 0.0
+                        type: "integer"
+                      recent:
+                        description: "The latest ten, newest first."
+                        items:
+                          properties:
+                            seconds:
+                              description: "Its duration."
+                              maximum: 9.007199254740991E15
+                              minimum: 0.0
+                              type: "integer"
+                            since:
+                              description: "The job's last progress before it."
+                              maxLength: 40
+                              type: "string"
+                          type: "object"
+                        maxItems: 10
+                        type: "array"
+                      seconds:
+                        description: "Their total duration."
+                        maximum: 9.007199254740991E15
+                        minimum: 0.0
+                        type: "integer"
+                    type: "object"
+                  interruptions:
+                    description: "Number of interruptions that have ended."
+                    maximum: 9.007199254740991E15
+                    minimum: 0.0
+                    type: "integer"
+                  lastSeconds:
+                    description: "Duration of the latest interruption that has ended."
+                    maximum: 9.007199254740991E15
+                    minimum: 0.0
+                    type: "integer"
+                  measuredInterruptions:
+                    description: "Interruptions that were measured by the job's progress.\
+                      \ If there are others, the sums are a lower limit."
+                    maximum: 9.007199254740991E15
+                    minimum: 0.0
+                    type: "integer"
+                  memberSeconds:
+                    description: "The sum of each interruption's duration times its\
+                      \ number of members."
+                    maximum: 9.007199254740991E15
+                    minimum: 0.0
+                    type: "integer"
+                  ongoing:
+                    description: "The interruption that has not ended yet, if any."
+                    properties:
+                      awaitsProgress:
+                        description: "True if progress of watched ranks or traffic\
+                          \ ends it, or else 30 minutes in which the job may work\
+                          \ unseen. If neither this nor awaitsStep is true, the next\
+                          \ intact epoch ends it."
+                        type: "boolean"
+                      awaitsStep:
+                        description: "True if the next step ends it."
+                        type: "boolean"
+                      epoch:
+                        description: "The epoch whose burn began it."
+                        maximum: 9.007199254740991E15
+                        minimum: 0.0
+                        type: "integer"
+                      members:
+                        description: "Number of members at that burn."
+                        maximum: 100000.0
+                        minimum: 0.0
+                        type: "integer"
+                      since:
+                        description: "When it began."
+                        maxLength: 40
+                        type: "string"
+                    type: "object"
+                  remainder:
+                    description: "The rest of an interruption that ended with the\
+                      \ last pod. It goes on if the same job gets new pods within\
+                      \ ten minutes."
+                    properties:
+                      awaitsProgress:
+                        description: "True if progress of watched ranks or traffic\
+                          \ ends it, or else 30 minutes in which the job may work\
+                          \ unseen. If neither this nor awaitsStep is true, the next\
+                          \ intact epoch ends it."
+                        type: "boolean"
+                      awaitsStep:
+                        description: "True if the next step ends it."
+                        type: "boolean"
+                      epoch:
+                        description: "The epoch whose burn began it."
+                        maximum: 9.007199254740991E15
+                        minimum: 0.0
+                        type: "integer"
+                      members:
+                        description: "Number of members at that burn."
+                        maximum: 100000.0
+                        minimum: 0.0
+                        type: "integer"
+                      since:
+                        description: "When it began."
+                        maxLength: 40
+                        type: "string"
+                    type: "object"
+                  seconds:
+                    description: "Total duration of the interruptions that have ended."
+                    maximum: 9.007199254740991E15
+                    minimum: 0.0
+                    type: "integer"
+                type: "object"
+            type: "object"
+        required:
+        - "spec"
+        type: "object"
+    served: true
+    storage: true
+    subresources:
+      status: {}
