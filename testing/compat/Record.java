@@ -18,6 +18,10 @@ final class Record {
         List<String> lines = new ArrayList<>();
         Class<?> codec = Class.forName(AGENT + "wire.PeerCodec");
         for (Object message : (List<?>) call(Class.forName(AGENT + "wire.PeerCodecTest"), "messages")) {
+            if (message.toString().contains("Acknowledgement[")) {
+                // The codec of 0.6.0 knows this statement, but its agent never sends it.
+                continue;
+            }
             Object wire = call(codec, "encode", message);
             byte[] bytes = (byte[]) wire.getClass().getMethod("toByteArray").invoke(wire);
             lines.add(HexFormat.of().formatHex(bytes) + " " + message);
