@@ -19,8 +19,8 @@ public record FailurePolicy(
         boolean ignoresDisruptions,
         int maxRestarts,
         boolean endsAtGiveUp) {
-    /** As deploy/samples/jobset.yaml. */
-    public static final FailurePolicy RECOMMENDED_JOB_SET = new FailurePolicy(false, 0, true, true, 100, true);
+    public static final FailurePolicy RECOMMENDED_JOB_SET = SampleManifests.ofJobSet("jobset.yaml");
+    public static final FailurePolicy RECOMMENDED_JOB = SampleManifests.ofJob("job.yaml");
 
     /** The exit code by which Fusebox gives a job up. */
     static final int GIVEN_UP = 119;

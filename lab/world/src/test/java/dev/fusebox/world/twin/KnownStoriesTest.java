@@ -13,23 +13,23 @@ class KnownStoriesTest {
     @CsvSource(delimiter = '|', textBlock = """
             # story                       | manifest          | pods | spare | autoscaler | placement | budget | faults
             two crashes, local volumes    | LEADER_WORKER_SET | 2 | 1 | 0   | PINNED    | false | UNRELATED_CRASHES
-            two crashes, a full pool      | GUIDES_JOB        | 2 | 0 | 0   | FIRST_FIT | false | UNRELATED_CRASHES
+            two crashes, a full pool      | SAMPLE_JOB        | 2 | 0 | 0   | FIRST_FIT | false | UNRELATED_CRASHES
             a dead mount, a full pool     | SAMPLE_JOB_SET    | 2 | 0 | 0   | FIRST_FIT | false | DEAD_MOUNT
             the pool has no room          | SAMPLE_JOB_SET    | 2 | 2 | 0   | ONE_POOL  | false | PREEMPTED
             a budget demands all pods     | SAMPLE_JOB_SET    | 2 | 1 | 0   | FIRST_FIT | true  | POD_CUT_OFF
             a budget, and a lost node     | SAMPLE_JOB_SET    | 2 | 1 | 0   | FIRST_FIT | true  | NODE_LOST
             a quarantined node            | SAMPLE_JOB_SET    | 2 | 1 | 0   | FIRST_FIT | false | NODE_QUARANTINED
             a new node in twelve minutes  | PYTORCH_JOB       | 3 | 0 | 720 | FIRST_FIT | false | BAD_NODE
-            two of three pods are cut off | GUIDES_JOB        | 3 | 2 | 0   | FIRST_FIT | false | TWO_PODS_CUT_OFF
-            no operator, then a crash     | GUIDES_JOB        | 3 | 2 | 0   | FIRST_FIT | false | OPERATOR_LOST CRASH
-            no operator, then an eviction | GUIDES_JOB        | 3 | 2 | 0   | FIRST_FIT | false | OPERATOR_LOST EVICTED
-            a broken pod network          | GUIDES_JOB        | 3 | 2 | 0   | FIRST_FIT | false | NODE_WITHOUT_POD_NETWORK
-            four pods split evenly        | GUIDES_JOB        | 4 | 2 | 0   | FIRST_FIT | false | EVEN_SPLIT
+            two of three pods are cut off | SAMPLE_JOB        | 3 | 2 | 0   | FIRST_FIT | false | TWO_PODS_CUT_OFF
+            no operator, then a crash     | SAMPLE_JOB        | 3 | 2 | 0   | FIRST_FIT | false | OPERATOR_LOST CRASH
+            no operator, then an eviction | SAMPLE_JOB        | 3 | 2 | 0   | FIRST_FIT | false | OPERATOR_LOST EVICTED
+            a broken pod network          | SAMPLE_JOB        | 3 | 2 | 0   | FIRST_FIT | false | NODE_WITHOUT_POD_NETWORK
+            four pods split evenly        | SAMPLE_JOB        | 4 | 2 | 0   | FIRST_FIT | false | EVEN_SPLIT
             an agent stalls               | JOB_WITHOUT_RETRY | 3 | 2 | 0   | FIRST_FIT | false | AGENT_STOPPED
-            a storage outage              | GUIDES_JOB        | 3 | 0 | 0   | FIRST_FIT | false | STORAGE_OUTAGE
+            a storage outage              | SAMPLE_JOB        | 3 | 0 | 0   | FIRST_FIT | false | STORAGE_OUTAGE
             an outage of one rank         | DEFAULT_JOB       | 3 | 2 | 0   | FIRST_FIT | false | OUTAGE_OF_ONE_RANK
-            a node without the operator   | GUIDES_JOB        | 3 | 2 | 0   | FIRST_FIT | false | NODE_WITHOUT_OPERATOR CRASH
-            a silent checkpoint           | GUIDES_JOB        | 3 | 0 | 0   | FIRST_FIT | false | SILENT_PAUSE
+            a node without the operator   | SAMPLE_JOB        | 3 | 2 | 0   | FIRST_FIT | false | NODE_WITHOUT_OPERATOR CRASH
+            a silent checkpoint           | SAMPLE_JOB        | 3 | 0 | 0   | FIRST_FIT | false | SILENT_PAUSE
             """)
     void jobCompletesAndIsNoWorseOffThanItsTwin(
             String story,

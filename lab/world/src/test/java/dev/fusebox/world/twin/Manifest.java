@@ -5,12 +5,10 @@ import dev.fusebox.world.cluster.SimOwner;
 
 /** Workloads as people write them. */
 enum Manifest {
-    /** As deploy/samples/jobset.yaml of release 0.5.0. */
-    SAMPLE_JOB_SET(SimOwner.JOB_SET, new FailurePolicy(false, 0, true, true, 3)),
+    SAMPLE_JOB_SET(SimOwner.JOB_SET, FailurePolicy.RECOMMENDED_JOB_SET),
     RESTARTING_JOB_SET(SimOwner.RESTARTING_JOB_SET, new FailurePolicy(false, 0, false, false, 3)),
     JOB_SET_WITH_ONE_RESTART(SimOwner.RESTARTING_JOB_SET, new FailurePolicy(false, 0, false, false, 1)),
-    /** As docs/workloads/job.md of release 0.5.0. */
-    GUIDES_JOB(SimOwner.JOB, new FailurePolicy(false, 3, true, true, 0)),
+    SAMPLE_JOB(SimOwner.JOB, FailurePolicy.RECOMMENDED_JOB),
     DEFAULT_JOB(SimOwner.JOB, new FailurePolicy(false, 6, false, false, 0)),
     JOB_WITHOUT_RETRY(SimOwner.JOB, new FailurePolicy(false, 0, false, false, 0)),
     JOB_ON_FAILURE(SimOwner.JOB, new FailurePolicy(true, 6, false, false, 0)),
