@@ -17,7 +17,7 @@ import (
 	"fusebox.dev/run/internal/ranks"
 )
 
-var traceFiles = flag.String("traces", "../../../lab/world/target/traces*/*.current", "the simulator's traces")
+var traceFiles = flag.String("traces", "../../../lab/world/target/traces*/*.trace", "the simulator's traces")
 
 var tracedEnds = map[string]agent.EpochEnd{
 	"BURNT":            {Reason: "Unreachable b"},

@@ -76,13 +76,13 @@ class RankHangTest {
     }
 
     /** Returns the burns of a job with two ranks in each member, and a limit of 10 s for lifeless pauses. */
-    private static List<String> lifelessBurns(int members, String older, String pause) {
+    private static List<String> lifelessBurns(int members, String pause) {
         String yaml = """
                 members: %d
                 duration: 24s
                 detection: {hang: {burnWhenLifelessAfterSeconds: 10}}
-                job: {ranks: {perMember: 2, older: [%s]}, pauses: [{at: 8s, %s}]}
-                """.formatted(members, older, pause);
+                job: {ranks: {perMember: 2}, pauses: [{at: 8s, %s}]}
+                """.formatted(members, pause);
         return burns(run(yaml, 1));
     }
 
@@ -98,16 +98,15 @@ class RankHangTest {
             70 | cause: Stopped                           | JobHangs
             """)
     void lifelessJobBurnsWithOrWithoutANameAndThroughRelays(int members, String pause, String reason) {
-        assertThat(lifelessBurns(members, "", pause + ", life: Silent"))
+        assertThat(lifelessBurns(members, pause + ", life: Silent"))
                 .singleElement()
                 .asString()
                 .matches(reason + ": No progress for 1[0-4] s. No sign of life for 10 s.*");
     }
 
-    @ParameterizedTest
-    @CsvSource({"'', Works", "m0, Silent", "m3, Silent"})
-    void pauseBurnsNothingIfARankWorksOrAMemberIsOfAnEarlierRelease(String older, String life) {
-        assertThat(lifelessBurns(4, older, "members: [m2], life: " + life)).isEmpty();
+    @Test
+    void pauseBurnsNothingIfARankWorks() {
+        assertThat(lifelessBurns(4, "members: [m2], life: Works")).isEmpty();
     }
 
     @Test

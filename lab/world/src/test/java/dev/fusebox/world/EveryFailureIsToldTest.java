@@ -3,7 +3,6 @@ package dev.fusebox.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.world.cluster.JobSettings;
-import dev.fusebox.world.cluster.Release;
 import dev.fusebox.world.cluster.SimGroup;
 import dev.fusebox.world.cluster.SimJob;
 import dev.fusebox.world.cluster.SimPod;
@@ -120,12 +119,9 @@ class EveryFailureIsToldTest {
         expectBurnWithin(50, pod);
     }
 
-    @ParameterizedTest
-    @CsvSource({"CURRENT, 0", "V0_4, 1", "V0_4, 3", "V0_3, 3"})
-    void evictedRankSavesAndThenEndsTheEpoch(Release release, int released) {
-        SimJob job = training();
-        job.release = release;
-        job.releasedPods = number -> number >= 3 - released;
+    @Test
+    void evictedRankSavesAndThenEndsTheEpoch() {
+        training();
         SimPod pod = start(Operator.PRESENT);
         pod.evict();
         expectNoBurnFor(59);

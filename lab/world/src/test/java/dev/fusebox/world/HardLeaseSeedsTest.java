@@ -39,7 +39,7 @@ class HardLeaseSeedsTest {
         PairSeed run = PairSeed.run(seed, "'podAction':'None','replace':true,'pauseRequests':['test']");
 
         Path traces = Files.createDirectories(ShortFenceTest.TRACES);
-        Files.writeString(traces.resolve(seed + ".current"), run.job().traces(false));
+        Files.writeString(traces.resolve(seed + ".trace"), run.job().traces());
         assertThat(run.violations()).as(run::timeline).isEmpty();
     }
 }

@@ -1,7 +1,6 @@
 package dev.fusebox.world;
 
 import dev.fusebox.world.cluster.JobSettings;
-import dev.fusebox.world.cluster.Release;
 import dev.fusebox.world.cluster.SimGroup;
 import dev.fusebox.world.cluster.SimJob;
 import dev.fusebox.world.cluster.SimPod;
@@ -13,7 +12,7 @@ import java.util.Optional;
 
 /**
  * One run of a job in which two faults hit the same pod. Consecutive seeds go through all ordered pairs, and draw the
- * times and the job's options. In a third of them, some or all pods behave as those of 0.3.0 or 0.4.0.
+ * times and the job's options.
  */
 record PairSeed(int seed, List<Fault> faults, List<String> violations, SimJob job, String timeline) {
     static PairSeed run(int seed) {
@@ -25,7 +24,7 @@ record PairSeed(int seed, List<Fault> faults, List<String> violations, SimJob jo
         List<Fault> faults = List.of(kinds.get(seed % kinds.size()), kinds.get(seed / kinds.size() % kinds.size()));
         try (World world = new World(seed, 4)) {
             SimGroup group = world.addGroup("job", 3, remediation);
-            SimJob job = job(world, group, seed);
+            SimJob job = job(world, group);
             List<String> violations = new ArrayList<>();
             if (JobSeed.awaitSteadyJob(world, job)) {
                 SimPod victim = world.pick(group.pods());
@@ -44,7 +43,7 @@ record PairSeed(int seed, List<Fault> faults, List<String> violations, SimJob jo
     }
 
     /** Half of the jobs have the options of the label {@code fusebox.dev/run}, and the profile's timeouts. */
-    private static SimJob job(World world, SimGroup group, int seed) {
+    private static SimJob job(World world, SimGroup group) {
         boolean labelled = world.random.nextBoolean();
         int grace = world.pick(List.of(2, 10, 60));
         JobSettings settings = new JobSettings(
@@ -60,10 +59,9 @@ record PairSeed(int seed, List<Fault> faults, List<String> violations, SimJob jo
         if (labelled) {
             job.usePatientSettings();
         }
-        int released = world.pick(List.of(0, 0, 0, 0, 2, 3));
-        job.releasedPods = number -> number < released;
-        job.release = seed % 3 == 0 ? Release.V0_3 : Release.V0_4;
-        world.log((labelled ? "labelled, " : "") + released + " pods of " + job.release + ", " + settings);
+        // Tests name single seeds for their order of events, which would change without this draw.
+        world.random.nextInt();
+        world.log((labelled ? "labelled, " : "") + settings);
         return job;
     }
 

@@ -44,8 +44,7 @@ class PairSeedsTest {
         try {
             PairSeed run = PairSeed.run(seed);
             if (traced) {
-                Files.writeString(TRACES.resolve(seed + ".current"), run.job().traces(false));
-                Files.writeString(TRACES.resolve(seed + ".released"), run.job().traces(true));
+                Files.writeString(TRACES.resolve(seed + ".trace"), run.job().traces());
             }
             if (printed) {
                 System.out.println(run.timeline());

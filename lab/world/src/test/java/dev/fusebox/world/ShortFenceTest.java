@@ -79,7 +79,7 @@ class ShortFenceTest {
         try (world) {
             String name = test.getTestMethod().orElseThrow().getName()
                     + test.getDisplayName().hashCode();
-            Files.writeString(Files.createDirectories(TRACES).resolve(name + ".current"), job().traces(false));
+            Files.writeString(Files.createDirectories(TRACES).resolve(name + ".trace"), job().traces());
             assertThat(job().referee.violations()).as(world::timeline).isEmpty();
             assertThat(job().referee.metKnownLimit()).as(world::timeline).isFalse();
         }
@@ -168,27 +168,16 @@ class ShortFenceTest {
         expectNextEpochBetween(0, 120);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void newLeaderHoldsTheReplacementOfAPodThatItHasNeverSeen(boolean released) {
-        add(SimOwner.JOB_SET, 3, 1, 3).job.releasedPods = number -> released;
-        SimPod lost = warmUp().getFirst();
+    @Test
+    void newLeaderHoldsTheReplacementOfAPodThatItHasNeverSeen() {
+        SimPod lost = start(3).getFirst();
         isolate(List.of(lost));
         assertThat(world.runUntil(() -> !world.api.has(lost.path), 200))
                 .as(world::timeline)
                 .isTrue();
         world.operators.leader().orElseThrow().crash();
 
-        // A released pod is deleted by force only after its whole fence time.
-        expectNextEpochBetween(released ? 0 : 30, 200);
-    }
-
-    @Test
-    void groupWithOnePodOfAnEarlierReleaseWaitsForTheWholeFenceTime() {
-        add(SimOwner.JOB, 3, 1, 2).job.releasedPods = number -> number == 2;
-        isolate(warmUp().subList(0, 1));
-
-        expectNextEpochBetween(150, 200);
+        expectNextEpochBetween(30, 200);
     }
 
     @Test
@@ -215,18 +204,6 @@ class ShortFenceTest {
 
         expectNoKillFor(80);
         assertThat(world.timeline()).contains(pods.getFirst() + " in epoch 1 has ended");
-    }
-
-    @Test
-    void saveGoesOnThroughARollbackOfTheOperator() {
-        List<SimPod> pods = start(3);
-        job().saveSeconds = OptionalDouble.of(90);
-        job().failCommand(pods.getFirst());
-        world.run(10);
-        world.operators.predateHardLeases = true;
-        world.operators.leader().orElseThrow().crash();
-
-        expectNoKillFor(90);
     }
 
     @Test

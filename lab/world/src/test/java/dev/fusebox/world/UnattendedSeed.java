@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Throwables;
 import dev.fusebox.operator.rules.Limits;
-import dev.fusebox.world.cluster.Release;
 import dev.fusebox.world.cluster.SimNode;
 import dev.fusebox.world.cluster.SimOwner;
 import dev.fusebox.world.cluster.SimPod;
@@ -180,10 +179,6 @@ final class UnattendedSeed {
         // The leader's warm-up costs least without agents.
         world.run(Limits.WARM_UP_SECONDS - 10);
         UnattendedJob job = new UnattendedJob(world, shape);
-        int released = pick(List.of(0, 0, 0, 0, 1, shape.pods()));
-        job.job.release = pick(List.of(Release.V0_3, Release.V0_4, Release.V0_4));
-        job.job.releasedPods = number -> number < released;
-        world.log(released + " pods of " + job.job.release);
         assertThat(world.runUntil(job::works, RECOVERY_SECONDS))
                 .as("the job starts")
                 .isTrue();

@@ -42,9 +42,8 @@ public record Job(Pattern pattern, long stepNanos, List<Pause> pauses, Optional<
      * @param tensor the size of a tensor group
      * @param queue by how many operations a CPU can run ahead of its device
      * @param sideGroupNanos the interval of another thread's collective in a group of its own; 0 for none
-     * @param older the members that report no signs of life, like those of an earlier release
      */
-    public record Ranks(int perMember, int tensor, int stages, int queue, long sideGroupNanos, List<Integer> older) {}
+    public record Ranks(int perMember, int tensor, int stages, int queue, long sideGroupNanos) {}
 
     /** Why a rank pauses. */
     public enum Cause {

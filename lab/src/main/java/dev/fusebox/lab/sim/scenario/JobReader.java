@@ -65,8 +65,7 @@ record JobReader(YamlSource source, int members) {
                 map.integer("tensor", 1, 1, all),
                 map.integer("stages", 1, 1, all),
                 map.integer("queue", 1, 1, MAX_QUEUE),
-                map.duration("sideGroup", 0),
-                members(map, "older").orElse(List.of()));
+                map.duration("sideGroup", 0));
         map.end();
         if (all % ((long) ranks.tensor() * ranks.stages()) != 0) {
             throw source.error(node, "tensor times stages must divide the " + all + " ranks");

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param startWithinNanos the period over which the members' starts are spread
  * @param faults in the order of the file
  * @param job the members' application, for hang detection
- * @param ringSeedUntilNanos until when rosters have a ring seed. A revision then drops it, as when an older agent joins
+ * @param ringSeedUntilNanos until when rosters have a ring seed. A revision then drops it, as a new leader may
  */
 public record Scenario(
         String name,

@@ -7,7 +7,6 @@ import dev.fusebox.lab.sim.watch.GroundTruth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * Plays a {@link Job} with several processes per member. Each device works off its queue in order, and an operation
@@ -70,11 +69,7 @@ final class SimRanks {
                 own.stream()
                         .map(rank -> rank.probe(layout.sideGroupNanos(), nowNanos))
                         .toList(),
-                layout.older().contains(member)
-                        ? OptionalLong.empty()
-                        : own.stream()
-                                .mapToLong(rank -> rank.lifelessMillis(nowNanos))
-                                .min(),
+                own.stream().mapToLong(rank -> rank.lifelessMillis(nowNanos)).min(),
                 0);
     }
 

@@ -58,10 +58,6 @@ public interface AgentPod {
 
     default void onNotice(Notice notice) {}
 
-    default Release release() {
-        return Release.CURRENT;
-    }
-
     /** Returns whether probes over a new connection time out. */
     default boolean probesTimeOut() {
         return false;

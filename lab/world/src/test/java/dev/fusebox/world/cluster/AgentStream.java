@@ -60,8 +60,8 @@ final class AgentStream extends ClientCall<AgentMessage, OperatorMessage> {
     @Override
     public void sendMessage(AgentMessage message) {
         pod.onSent(message);
-        lastSummary = message.hasIdle() ? pod.release().known(message).getIdle() : lastSummary;
-        sendToOperator(pod.release().known(message));
+        lastSummary = message.hasIdle() ? message.getIdle() : lastSummary;
+        sendToOperator(message);
     }
 
     /** Returns the summary that the agent sends every ten seconds while nothing changes. */
@@ -84,7 +84,7 @@ final class AgentStream extends ClientCall<AgentMessage, OperatorMessage> {
 
     void sendToAgent(OperatorMessage message) {
         pod.onReceived(message);
-        OperatorMessage encoded = pod.release().known(diffs.encode(message));
+        OperatorMessage encoded = diffs.encode(message);
         assertThat(OperatorCodec.decode(encoded)).as(encoded::toString).isPresent();
         toAgent(() -> listener.onMessage(encoded));
     }

@@ -2,14 +2,12 @@ package dev.fusebox.world.cluster;
 
 import dev.fusebox.agent.supervisor.SupervisorAnswer;
 import dev.fusebox.core.time.Nanos;
-import java.util.List;
 
 /** A command's right to run. It follows {@code lease.go} in {@code run/internal/supervise}. Times are nanoseconds. */
 final class CommandLease {
     private static final long WAKING = Nanos.ofMillis(5_000);
 
     private final long grace;
-    private final Release release;
     private SupervisorAnswer latest;
     private boolean over;
     private long renewedAt;
@@ -21,8 +19,7 @@ final class CommandLease {
     private long wokeAt;
     private long fenceBeforeFreeze;
 
-    CommandLease(SupervisorAnswer first, long grace, Release release, long now) {
-        this.release = release;
+    CommandLease(SupervisorAnswer first, long grace, long now) {
         this.grace = grace;
         latest = first;
         over = first.over();
@@ -40,20 +37,13 @@ final class CommandLease {
         awakeAt = now;
     }
 
-    /** Returns whether the answer says anything new. */
-    boolean renew(SupervisorAnswer answer) {
-        List<Object> before = terms();
+    void renew(SupervisorAnswer answer) {
         over = answer.over();
         if (answer.timeoutMilliseconds() >= 0) {
             confirmAfterFreeze(answer);
             latest = answer;
             renewedAt = awakeAt;
         }
-        return !terms().equals(before);
-    }
-
-    private List<Object> terms() {
-        return List.of(latest.intact(), over, latest.terminating(), timeout(), silence(), frozenFor);
     }
 
     private void confirmAfterFreeze(SupervisorAnswer answer) {
@@ -77,16 +67,11 @@ final class CommandLease {
     }
 
     private boolean mayBeReplaced() {
-        return release == Release.CURRENT && isStale() && awakeAt >= Math.max(wokeAt + WAKING, fenceBeforeFreeze);
+        return isStale() && awakeAt >= Math.max(wokeAt + WAKING, fenceBeforeFreeze);
     }
 
     private boolean isAgentLost() {
-        return !over && timeout() > 0 && awakeAt >= byFence(renewedAt + period() + timeout());
-    }
-
-    /** A supervisor of 0.3.0 waits for a silent agent also past the fence time. */
-    private long byFence(long at) {
-        return release == Release.V0_3 ? at : Math.min(at, fenceAt());
+        return !over && timeout() > 0 && awakeAt >= Math.min(renewedAt + period() + timeout(), fenceAt());
     }
 
     boolean isTerminating() {
@@ -98,7 +83,7 @@ final class CommandLease {
     }
 
     long lateAt() {
-        return timeout() > 0 ? byFence(renewedAt + 2 * period()) : Nanos.NEVER;
+        return timeout() > 0 ? Math.min(renewedAt + 2 * period(), fenceAt()) : Nanos.NEVER;
     }
 
     long fenceAt() {

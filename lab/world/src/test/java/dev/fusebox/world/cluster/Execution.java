@@ -42,7 +42,6 @@ final class Execution {
     private int heldMilliseconds;
     private Runnable stopWatching;
     private Runnable cancelTimer = () -> {};
-    private long tickAt = Nanos.NEVER;
     private long timerAt = Nanos.NEVER;
     private boolean reportBegun;
     private boolean reportPending;
@@ -62,12 +61,11 @@ final class Execution {
         trace = new SupervisorTrace(process);
         trace.add("start " + settings.graceSeconds() + " " + settings.saveWithinSeconds() + " "
                 + trace.of(first, process.nowNanos()));
-        supervisor.job.addTrace(supervisor.pod, trace);
+        supervisor.job.addTrace(trace);
         command = new SimCommand(supervisor, ranks, trace, this::onProcessEnd);
         machine = new SupervisorMachine(command, settings, first, process.nowNanos());
         machine.renew(first.hardLease(), process.nowNanos());
-        heldMilliseconds =
-                supervisor.pod.release == Release.CURRENT ? first.hardLease().milliseconds() : 0;
+        heldMilliseconds = first.hardLease().milliseconds();
         holdLease();
         stopWatching = supervisor.watch(epoch, this::onEpochEnd);
         advance();
@@ -109,8 +107,7 @@ final class Execution {
             return;
         }
         machine.wake(process.nowNanos());
-        tickAt = machine.advance();
-        setTimer();
+        setTimer(machine.advance());
         if (machine.cause != Cause.NONE && !reportBegun) {
             startReport();
         }
@@ -122,19 +119,14 @@ final class Execution {
         }
     }
 
-    /** A supervisor of 0.3.0 has a second timer, for a late renewal. */
-    private void setTimer() {
-        long now = process.nowNanos();
-        long lateAt = machine.lease.lateAt();
-        boolean awaitsRenewal = tickAt == Nanos.NEVER || (supervisor.pod.release == Release.V0_3 && lateAt > now);
-        timerAt = machine.limit(awaitsRenewal ? Math.min(tickAt, lateAt) : tickAt);
+    private void setTimer(long tickAt) {
+        timerAt = machine.limit(tickAt == Nanos.NEVER ? machine.lease.lateAt() : tickAt);
         cancelTimer.run();
         if (timerAt != Nanos.NEVER) {
-            cancelTimer = process.after(timerAt - now, this::advance);
+            cancelTimer = process.after(timerAt - process.nowNanos(), this::advance);
         }
     }
 
-    /** A supervisor of 0.3.0 sleeps through a renewal that says nothing new. */
     private void onRenewal(Renewal renewal) {
         SupervisorAnswer answer = renewal.answer();
         long requestedAt = renewal.requestedAt();
@@ -149,11 +141,8 @@ final class Execution {
             heldMilliseconds = answer.hardLease().milliseconds();
             holdLease();
         }
-        if (machine.lease.renew(answer) || supervisor.pod.release != Release.V0_3) {
-            advance();
-        } else {
-            setTimer();
-        }
+        machine.lease.renew(answer);
+        advance();
     }
 
     private void onProcessEnd(int code, boolean all) {

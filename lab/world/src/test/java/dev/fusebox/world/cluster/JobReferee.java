@@ -18,10 +18,8 @@ public final class JobReferee {
     /** How long a woken command may run, if its agent can ask the other members. */
     private static final double WAKING_SECONDS = 1.5;
 
-    /** The same if it reaches none. A released supervisor takes up to a minute. */
+    /** The same if it reaches none. */
     private static final double WAKING_ALONE_SECONDS = 7;
-
-    private static final double RELEASED_WAKING_ALONE_SECONDS = 62;
 
     /** The end of a supervisor this shortly before the first roster of an epoch cannot have reached the operator. */
     private static final double IN_FLIGHT_SECONDS = 1;
@@ -143,7 +141,7 @@ public final class JobReferee {
         SimPod frozen = wokeAt(first.pod) > wokeAt(second.pod) ? first.pod : second.pod;
         double awake = world.now() - wokeAt(frozen);
         boolean alone = wasAlone || (awake > 0 && !frozen.isReachable());
-        if (awake > (alone ? wakingAloneSeconds(frozen) : WAKING_SECONDS)) {
+        if (awake > (alone ? WAKING_ALONE_SECONDS : WAKING_SECONDS)) {
             if (!excuse(second)) {
                 violation(what + ": " + first + " runs beside " + second);
             }
@@ -157,11 +155,7 @@ public final class JobReferee {
     }
 
     boolean isFrozenOrWaking(SimPod pod) {
-        return world.now() - wokeAt(pod) <= wakingAloneSeconds(pod);
-    }
-
-    private static double wakingAloneSeconds(SimPod pod) {
-        return pod.release == Release.CURRENT ? WAKING_ALONE_SECONDS : RELEASED_WAKING_ALONE_SECONDS;
+        return world.now() - wokeAt(pod) <= WAKING_ALONE_SECONDS;
     }
 
     /** An overlap is Kubernetes' own if it has replaced a pod of a job that is silent as a whole. */

@@ -145,7 +145,6 @@ public final class NoticeReferee {
 
     private static boolean dependsOnPeers(SimPod member, long epoch) {
         return member.agentRuns()
-                && member.release == Release.CURRENT
                 && member.group.burns()
                 && !member.isTerminating()
                 && member.isLive()
@@ -172,7 +171,7 @@ public final class NoticeReferee {
         }
         boolean failed = ended || pod.hasFailed() || peer.silentSeconds >= BEFORE_DELETION_SECONDS;
         // Such a pod's agent announces a leave, and only Kubernetes knows better.
-        boolean needsOperator = pod.isTerminating() && (command.isEmpty() || pod.release != Release.CURRENT);
+        boolean needsOperator = pod.isTerminating() && command.isEmpty();
         if (!failed) {
             peer.untoldSeconds = 0;
         } else if (!needsOperator || (member.hearsLeader() && world.api.isUp())) {

@@ -23,9 +23,6 @@ public final class Operators {
     /** Whether so many requests fail that no repair can be demanded. */
     public boolean requestsFail;
 
-    /** Whether the replicas ignore requests for contact, and acknowledge a hello as those of 0.3.0 do. */
-    public boolean predateHardLeases;
-
     /** Whether ticks take so long that a hub makes one per second instead of five, as in a very large cluster. */
     public boolean busy;
 

@@ -40,8 +40,7 @@ public final class PlannedReferee {
     }
 
     void terminationBegins(SimPod pod) {
-        // A released supervisor that runs no command exits before the hook, so only the operator can explain its end.
-        if (pod.isWell() && !pod.isBroken() && (pod.release == Release.CURRENT || !pod.operatorBlocked)) {
+        if (pod.isWell() && !pod.isBroken()) {
             ending.add(pod.name);
         }
     }

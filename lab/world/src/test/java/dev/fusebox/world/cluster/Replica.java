@@ -16,7 +16,6 @@ import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.status.EventComposer;
 import dev.fusebox.operator.status.GroupEvent;
 import dev.fusebox.proto.v1.AgentMessage;
-import dev.fusebox.proto.v1.OperatorAck;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.Refusal;
 import java.util.ArrayList;
@@ -216,9 +215,6 @@ public final class Replica implements LeadershipListener {
     }
 
     void send(AgentPush push) {
-        if (world.operators.predateHardLeases && push.message().hasContact()) {
-            return;
-        }
         Optional.ofNullable(streams.get(push.uid())).ifPresent(stream -> stream.sendToAgent(push.message()));
     }
 
@@ -230,11 +226,6 @@ public final class Replica implements LeadershipListener {
         if (message.hasHello()) {
             redirects.onAttach().ifPresentOrElse(refusal -> refuse(stream, refusal), () -> {
                 Optional.ofNullable(streams.put(stream.pod.uid(), stream)).ifPresent(AgentStream::reset);
-                if (world.operators.predateHardLeases) {
-                    stream.sendToAgent(OperatorMessage.newBuilder()
-                            .setAck(OperatorAck.getDefaultInstance())
-                            .build());
-                }
                 submit(new HubInput.AgentAttached(message.getHello()));
             });
         } else if (isAttached(stream)) {

@@ -231,16 +231,13 @@ public final class SimAgent implements Hosts.Agent, PeerLinks {
 
     @Override
     public void send(MemberId to, Message message) {
-        // A heartbeat has no new field, and is most of the traffic.
+        // Heartbeats are most of the traffic, and skip the codec to save time.
         boolean same = message instanceof Message.Heartbeat;
-        perform(new Effect.Send(to, same ? message : asReceivedBy(to, message)));
+        perform(new Effect.Send(to, same ? message : asReceived(message)));
     }
 
-    private Message asReceivedBy(MemberId to, Message message) {
-        Release receiver = world.releases.getOrDefault(to.value(), Release.CURRENT);
-        return PeerCodec.decode(
-                        (receiver == Release.CURRENT ? pod.release() : receiver).known(PeerCodec.encode(message)))
-                .orElseThrow();
+    private static Message asReceived(Message message) {
+        return PeerCodec.decode(PeerCodec.encode(message)).orElseThrow();
     }
 
     @Override

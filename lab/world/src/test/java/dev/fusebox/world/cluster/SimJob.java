@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
@@ -22,11 +21,6 @@ public final class SimJob {
 
     /** Draws how long commands take to end, and containers to start. */
     public RandomGenerator random;
-
-    /** Chooses, by their numbers, the pods that behave as those of {@link #release}. */
-    public IntPredicate releasedPods = number -> false;
-
-    public Release release = Release.V0_3;
 
     /** Whether a pod whose command is done succeeds at once, as under a success policy. */
     public boolean endsAlone;
@@ -74,7 +68,6 @@ public final class SimJob {
 
     private final Map<SimPod, Map<Long, SimCommand>> everStarted = new HashMap<>();
     private final List<SupervisorTrace> traces = new ArrayList<>();
-    private final List<SupervisorTrace> releasedTraces = new ArrayList<>();
     private final World world;
     private final SimGroup group;
 
@@ -139,7 +132,6 @@ public final class SimJob {
                 && all.stream().allMatch(one -> all.stream().allMatch(other -> one.saveBeganAt < other.savedAt));
     }
 
-    /** Returns the fence time, without what agents of 0.3.0 add. */
     public double fenceSeconds() {
         return timeoutSeconds + settings.longestGraceSeconds();
     }
@@ -150,10 +142,9 @@ public final class SimJob {
         group.edit("'detection':" + LabelledWorkload.settings("training").path("detection"));
     }
 
-    /** Returns the traces of the current supervisors, or of the released ones, with an empty line between two. */
-    public String traces(boolean released) {
-        return (released ? releasedTraces : traces)
-                .stream().map(SupervisorTrace::toString).collect(Collectors.joining("\n"));
+    /** Returns the traces of the supervisors, with an empty line between two. */
+    public String traces() {
+        return traces.stream().map(SupervisorTrace::toString).collect(Collectors.joining("\n"));
     }
 
     /** Returns the command that the pod has started in that epoch. */
@@ -179,8 +170,8 @@ public final class SimJob {
         }
     }
 
-    void addTrace(SimPod pod, SupervisorTrace trace) {
-        (pod.release != Release.CURRENT ? releasedTraces : traces).add(trace);
+    void addTrace(SupervisorTrace trace) {
+        traces.add(trace);
     }
 
     void started(SimCommand command) {

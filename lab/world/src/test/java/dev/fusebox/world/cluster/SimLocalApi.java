@@ -5,7 +5,6 @@ import dev.fusebox.agent.application.ApplicationHealth;
 import dev.fusebox.agent.application.Caller;
 import dev.fusebox.agent.loop.NoticeListener;
 import dev.fusebox.agent.loop.ProtocolLoop;
-import dev.fusebox.agent.supervisor.HardLease;
 import dev.fusebox.agent.supervisor.SupervisorAnswer;
 import dev.fusebox.agent.supervisor.SupervisorState;
 import dev.fusebox.core.fuse.BurnCause;
@@ -41,7 +40,6 @@ final class SimLocalApi implements NoticeListener {
 
     private final Consumer<AgentMessage> operator;
     private final String self;
-    private final boolean released;
     private final SimProcess process;
     private final ProtocolLoop loop;
     private final PodLifecycle lifecycle;
@@ -78,7 +76,6 @@ final class SimLocalApi implements NoticeListener {
             PodLifecycle lifecycle) {
         this.operator = operator;
         this.self = pod.uid();
-        this.released = pod.release() == Release.V0_3;
         this.process = process;
         this.loop = loop;
         this.lifecycle = lifecycle;
@@ -145,21 +142,7 @@ final class SimLocalApi implements NoticeListener {
 
     SupervisorAnswer report(Caller caller, SupervisorState state) {
         lifecycle.supervision().report(caller.process(), state);
-        return ofRelease(lifecycle.supervision().answer(state));
-    }
-
-    /** An agent of 0.3.0 reports a silence of up to a quarter of the timeout as none, and knows no hard lease. */
-    private SupervisorAnswer ofRelease(SupervisorAnswer whole) {
-        boolean hides = released && whole.silenceMilliseconds() <= whole.timeoutMilliseconds() / 4;
-        return new SupervisorAnswer(
-                whole.intact(),
-                whole.over(),
-                whole.timeoutMilliseconds(),
-                hides ? 0 : whole.silenceMilliseconds(),
-                whole.terminating(),
-                whole.supervisorAddress(),
-                whole.barrier(),
-                released ? HardLease.NONE : whole.hardLease());
+        return lifecycle.supervision().answer(state);
     }
 
     Runnable holdLease(Caller caller, SupervisorState state, Consumer<SupervisorAnswer> send) {
@@ -170,7 +153,7 @@ final class SimLocalApi implements NoticeListener {
 
             @Override
             public void run() {
-                SupervisorAnswer answer = ofRelease(answers.get());
+                SupervisorAnswer answer = answers.get();
                 send.accept(answer);
                 cancel = process.after(Nanos.ofMillis(answer.periodMilliseconds()), this);
             }

@@ -60,8 +60,6 @@ public final class SimPod {
     /** Whether a process has survived SIGKILL, so that the kubelet cannot end the pod. */
     boolean outlivesKill;
 
-    final Release release;
-
     /** Whether the operator has evicted or deleted the pod. */
     boolean removedByOperator;
 
@@ -103,10 +101,6 @@ public final class SimPod {
         this.node = node;
         this.host = world.hostOf(manifest.host());
         this.name = manifest.uid();
-        this.release = group.job
-                .filter(job -> job.releasedPods.test(host))
-                .map(job -> job.release)
-                .orElse(Release.CURRENT);
         this.path = manifest.path();
         this.application = group.job
                 .<Application>map(job -> new SupervisedApplication(world, this, job))

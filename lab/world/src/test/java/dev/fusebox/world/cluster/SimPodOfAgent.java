@@ -94,11 +94,6 @@ record SimPodOfAgent(World world, SimPod pod) implements AgentPod {
     }
 
     @Override
-    public Release release() {
-        return pod.release;
-    }
-
-    @Override
     public boolean probesTimeOut() {
         return pod.probesTimeOut;
     }

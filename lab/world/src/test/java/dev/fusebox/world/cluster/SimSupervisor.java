@@ -200,7 +200,7 @@ final class SimSupervisor {
 
     /** Returns whether a failure counts against no limit of this supervisor under that advice. */
     boolean leavesCountToOperator(RunAdvice advice) {
-        return job.labelled && !hasLimitOfUser() && pod.release == Release.CURRENT && advice.getOperatorCounts();
+        return job.labelled && !hasLimitOfUser() && advice.getOperatorCounts();
     }
 
     /** The only limit that the user of a simulated labelled job sets is {@code --restarts=0}. */
@@ -310,7 +310,7 @@ final class SimSupervisor {
                 1_000 * job.settings.longestGraceSeconds(),
                 hasLimitOfUser() ? 1 : 0,
                 0,
-                pod.release == Release.CURRENT ? onJoin : SupervisorReport.OnJoin.UNSTATED,
+                onJoin,
                 Optional.of(SupervisorOptions.newBuilder()
                                 .setWatchRanks(job.labelled)
                                 .setRestarts(job.restarts > 0)
@@ -319,22 +319,12 @@ final class SimSupervisor {
                                                 ? 1_000 * (job.settings.longestGraceSeconds() + LONGEST_TIMEOUT_SECONDS)
                                                 : 0)
                                 .setSaveWithinMilliseconds(1_000 * job.settings.saveWithinSeconds())
-                                .build())
-                        .filter(any -> pod.release == Release.CURRENT));
+                                .build()));
     }
 
     void onSigterm() {
-        Runnable supervised = () -> execution.ifPresentOrElse(Execution::onSigterm, this::endWithoutCommand);
+        Runnable supervised = () -> execution.ifPresentOrElse(Execution::onSigterm, this::endAfterPrestop);
         process.after(0, () -> alone.ifPresentOrElse(CommandAlone::onSigterm, supervised));
-    }
-
-    /** A released supervisor does not wait for the preStop hook here. */
-    private void endWithoutCommand() {
-        if (pod.release == Release.CURRENT) {
-            endAfterPrestop();
-        } else {
-            exit("has terminated");
-        }
     }
 
     private void endAfterPrestop() {

@@ -50,7 +50,7 @@ final class SupervisorMachine {
         this.now = now;
         grace = World.nanos(settings.graceSeconds());
         saveWithin = World.nanos(settings.saveWithinSeconds());
-        lease = new CommandLease(first, Math.max(grace, saveWithin), command.pod.release, now);
+        lease = new CommandLease(first, Math.max(grace, saveWithin), now);
     }
 
     /** Sets the time of the next event. */
@@ -102,12 +102,8 @@ final class SupervisorMachine {
         return killed || command.hasEnded() ? now + TICK : Math.clamp(killAt, now + Nanos.ofMillis(1), now + TICK);
     }
 
-    /** A supervisor of 0.3.0 lets any SIGTERM lift its deadline. */
     private boolean keepsDeadline() {
-        return command.pod.release != Release.V0_3
-                && cause == Cause.NONE
-                && !senderOwnsDeadline
-                && !lease.isTerminating();
+        return cause == Cause.NONE && !senderOwnsDeadline && !lease.isTerminating();
     }
 
     void onSigterm() {
@@ -170,8 +166,7 @@ final class SupervisorMachine {
                 kill();
             }
         } else if ((senderOwnsDeadline || lease.isTerminating()) && !fenced) {
-            // A supervisor of 0.3.0 forgets the deadline.
-            liftedKillAt = command.pod.release == Release.V0_3 ? Nanos.NEVER : Math.min(liftedKillAt, killAt);
+            liftedKillAt = Math.min(liftedKillAt, killAt);
             killAt = Nanos.NEVER;
             if (command.hasExited() || (saves && mayTerminate)) {
                 terminate();

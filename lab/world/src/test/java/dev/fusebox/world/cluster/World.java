@@ -6,10 +6,8 @@ import dev.fusebox.lab.sim.world.Hosts;
 import dev.fusebox.operator.rules.Grants;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
@@ -46,9 +44,6 @@ public final class World implements AutoCloseable {
 
     /** All pods that ever existed, unless they were forgotten. */
     final List<SimPod> pods = new ArrayList<>();
-
-    /** The release of each pod, by its name. */
-    final Map<String, Release> releases = new HashMap<>();
 
     private final List<String> timeline = new ArrayList<>();
     private final int maxPods;
@@ -101,7 +96,6 @@ public final class World implements AutoCloseable {
     void add(SimPod pod) {
         pods.add(pod);
         pod.node.placed.add(pod);
-        releases.put(pod.name, pod.release);
     }
 
     /** Forgets the pods that have ended and are deleted, which would slow a long run down. */
