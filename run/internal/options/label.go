@@ -20,8 +20,8 @@ const LabelVariable = "FUSEBOX_RUN_OPTIONS"
 // ProfileVariable holds the pod's label fusebox.dev/group.
 const ProfileVariable = "FUSEBOX_RUN_PROFILE"
 
-// longestTimeout is the longest detection timeout of any built-in profile.
-const longestTimeout = time.Minute
+// longestTimeout is the longest detection timeout of any built-in profile. The operator's BuiltInProfileTest checks it.
+const longestTimeout = 60 * time.Second
 
 var builtInProfiles = []string{"training", "unattended", "serving"}
 

@@ -144,6 +144,12 @@ class ArchitectureTest {
             .callMethod(java.util.UUID.class, "randomUUID");
 
     @ArchTest
+    static final ArchRule OF_THE_AGENTS_PROTOCOL_ONLY_THE_LONGEST_TIMEOUT_IS_USED = noClasses()
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching("dev[.]fusebox[.]core[.](?!cut[.]LongestTimeout$).*");
+
+    @ArchTest
     static final ArchRule ONLY_THE_CONTROLLER_CAN_WRITE_TO_THE_FENCE = noClasses()
             .that()
             .resideOutsideOfPackage("dev.fusebox.operator.health.barrier")

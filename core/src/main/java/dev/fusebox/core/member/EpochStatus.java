@@ -1,9 +1,8 @@
 package dev.fusebox.core.member;
 
-import dev.fusebox.core.cut.IsolationRule;
+import dev.fusebox.core.cut.LongestTimeout;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.roster.DetectionSettings;
-import dev.fusebox.core.roster.DetectorKind;
 import dev.fusebox.core.roster.Roster;
 
 /**
@@ -18,14 +17,14 @@ public record EpochStatus(Roster roster, FuseState fuse, boolean inDoubt, long s
         return roster.groupEpoch().epoch();
     }
 
-    /** Returns the longest time for which the group's settings let a member be silent, unless it has flapped. */
+    /** Returns the {@link LongestTimeout} of the epoch's settings. */
     public long longestTimeoutNanos() {
         DetectionSettings detection = roster.detection();
-        long longest = Math.max(
-                Math.max(detection.unresponsiveTimeoutNanos(), detection.refusedTimeoutNanos()),
-                IsolationRule.timeoutNanos(detection.intervalNanos(), detection.suspicionTimeoutNanos()));
-        boolean fixedTimeout =
-                detection.detector() == DetectorKind.PING || detection.detector() == DetectorKind.HEARTBEAT_DEADLINE;
-        return fixedTimeout ? Math.max(longest, detection.timeoutNanos() + detection.suspicionTimeoutNanos()) : longest;
+        return LongestTimeout.nanos(
+                detection.heartbeatIntervalMilliseconds(),
+                detection.timeoutMilliseconds(),
+                detection.suspicionTimeoutMilliseconds(),
+                detection.unresponsiveTimeoutMilliseconds(),
+                detection.refusedTimeoutMilliseconds());
     }
 }

@@ -49,12 +49,12 @@ class EpochStatusTest {
 
     @ParameterizedTest
     @CsvSource({
-        "PHI_ACCRUAL, 9000, 250, 2000, 2000",
-        "PHI_ACCRUAL, 1000, 10000, 2000, 10900",
+        "PHI_ACCRUAL, 9000, 250, 2000, 9250",
+        "PHI_ACCRUAL, 10, 10000, 2000, 10900",
         "PHI_ACCRUAL, 1000, 10000, 60000, 60000",
         "PING, 9000, 250, 2000, 9250"
     })
-    void longestTimeoutIsThatOfAStallOfIsolationOrOfAFixedDetector(
+    void longestTimeoutFollowsTheRostersSettingsUnderEveryDetector(
             DetectorKind detector, int timeout, int suspicion, int unresponsive, long longest) {
         DetectionSettings settings = new DetectionSettings(
                 detector,

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.health.barrier;
 
+import dev.fusebox.core.cut.LongestTimeout;
 import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.SupervisorReport;
-import java.util.stream.LongStream;
 
 /**
  * The longest time for which a job's process can run on in a pod that has lost contact with its peers. The pod needs a
@@ -20,20 +20,13 @@ record FenceTime(long reportedNanos, long graceNanos, boolean hidesSilence) {
 
     /** Computes the time from the group's settings, for a pod whose supervisor may not have reported one. */
     static FenceTime of(Detection detection, long graceNanos) {
-        long timeoutMillis = LongStream.of(
-                        detection.getUnresponsiveTimeoutMilliseconds(),
-                        detection.getRefusedTimeoutMilliseconds(),
-                        detection.getTimeoutMilliseconds() + detection.getSuspicionTimeoutMilliseconds(),
-                        isolationMillis(detection))
-                .max()
-                .orElseThrow();
-        return new FenceTime(timeoutMillis * 1_000_000L + graceNanos, graceNanos, false);
-    }
-
-    /** Returns how long an agent needs to find itself isolated. The agent's {@code IsolationRule} defines this time. */
-    private static long isolationMillis(Detection detection) {
-        long interval = detection.getHeartbeatIntervalMilliseconds();
-        return interval + Math.max(4 * interval, 700 + detection.getSuspicionTimeoutMilliseconds());
+        long timeoutNanos = LongestTimeout.nanos(
+                detection.getHeartbeatIntervalMilliseconds(),
+                detection.getTimeoutMilliseconds(),
+                detection.getSuspicionTimeoutMilliseconds(),
+                detection.getUnresponsiveTimeoutMilliseconds(),
+                detection.getRefusedTimeoutMilliseconds());
+        return new FenceTime(timeoutNanos + graceNanos, graceNanos, false);
     }
 
     /** Returns a time that also covers the command of this supervisor. */
