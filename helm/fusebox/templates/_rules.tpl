@@ -95,12 +95,6 @@ templates. RBAC cannot limit a plain create to one name.
   resources: [configmaps]
   resourceNames: [fusebox-ledger]
   verbs: [get]
-{{- if .Values.watchNamespaces }}
-# New fields are written only while no older replica runs.
-- apiGroups: [""]
-  resources: [pods]
-  verbs: [list]
-{{- end }}
 {{- if include "fusebox.identity" . }}
 - apiGroups: [""]
   resources: [secrets]

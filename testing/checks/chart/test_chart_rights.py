@@ -10,7 +10,7 @@ def test_operator_reads_pods_in_the_whole_cluster_by_default(render):
 
 def test_operator_reads_and_watches_only_the_namespaces_of_watch_namespaces(render):
     chart = render("--set=watchNamespaces={team-a,team-b}")
-    assert chart.verbs("pods") == {"team-a": READ, "team-b": READ, "fusebox-system": {"list"}}
+    assert chart.verbs("pods") == {"team-a": READ, "team-b": READ}
     assert "--watch-namespaces=team-a,team-b" in chart.operator["args"]
 
 

@@ -11,7 +11,6 @@ import dev.fusebox.operator.ingest.AgentGateway;
 import dev.fusebox.operator.kubernetes.GroupReconciler;
 import dev.fusebox.operator.kubernetes.events.EventQueue;
 import dev.fusebox.operator.kubernetes.releases.DefinitionCheck;
-import dev.fusebox.operator.kubernetes.releases.FieldSupport;
 import dev.fusebox.operator.kubernetes.requests.ApiRequests;
 import dev.fusebox.operator.kubernetes.requests.ExitAnswers;
 import dev.fusebox.operator.kubernetes.requests.KubernetesApi;
@@ -27,7 +26,6 @@ import dev.fusebox.operator.loop.HubLoop;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.status.EventComposer;
 import dev.fusebox.operator.worker.RepairWorker;
-import dev.fusebox.operator.workload.ProfileGate;
 import dev.fusebox.operator.workload.sync.GroupsByLabel;
 import dev.fusebox.operator.workload.sync.PodIndex;
 import dev.fusebox.proto.v1.Refusal;
@@ -302,12 +300,9 @@ public final class Main implements Callable<Integer> {
             GroupReconciler groups,
             EventQueue events,
             BooleanSupplier mayWrite) {
-        FieldSupport replace = FieldSupport.ofReplace(client, System::nanoTime);
-        FieldSupport progressLimit = FieldSupport.ofProgressLimit(client, System::nanoTime);
         GroupsByLabel.Environment environment = new GroupsByLabel.Environment(
                 !noGroupsByLabel,
-                namespace -> new ProfileGate(
-                        unattendedNamespaces.contains(namespace), replace::isKnown, progressLimit::isKnown),
+                unattendedNamespaces::contains,
                 ApiRequests.of(client),
                 events::offer,
                 loop.orElseThrow()::submit,

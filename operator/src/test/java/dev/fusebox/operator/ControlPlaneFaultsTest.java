@@ -3,8 +3,10 @@ package dev.fusebox.operator;
 import static dev.fusebox.operator.TestingConnection.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.hub.HubInput;
+import dev.fusebox.operator.kubernetes.EmbeddedCluster;
 import dev.fusebox.operator.kubernetes.GroupReconciler;
 import dev.fusebox.operator.kubernetes.events.EventQueue;
 import dev.fusebox.operator.kubernetes.watches.DeniedPermissions;
@@ -16,13 +18,14 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The watches and the reconciler with the operator's client, while connections die or a renewal is late. */
+/** The watches and the reconciler with the operator's client, while the control plane fails or changes. */
 class ControlPlaneFaultsTest {
     private static final String GROUPS = "/apis/fusebox.dev/v1alpha1/namespaces/shop/failuregroups";
     private static final String GROUP = GROUPS + "/cart";
@@ -137,6 +140,20 @@ class ControlPlaneFaultsTest {
         assertThat(to.count(create)).isZero();
         claimExpired = false;
         await(() -> to.count(create) > 0);
+    }
+
+    @Test
+    void statusIsWrittenWithoutTheFieldThatARolledBackDefinitionRefuses() throws IOException {
+        ObjectNode old = EmbeddedCluster.schema();
+        old.withObject("/properties/status/properties").remove("protection");
+        start();
+        to.api.serveSchema(old);
+        beginTerm();
+        group("", "");
+        await(this::hasStatus);
+        assertThat(stored().<Map<String, Object>>get("status"))
+                .containsKey("conditions")
+                .doesNotContainKey("protection");
     }
 
     private boolean leads() {

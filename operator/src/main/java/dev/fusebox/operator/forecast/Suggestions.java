@@ -74,7 +74,6 @@ final class Suggestions {
     static String unattended(GroupSpec spec, GroupSetUp setUp, String byHand) {
         return switch (spec.remediation().unattended()) {
             case NOT_GRANTED -> "Have the namespace added to the chart's unattended.namespaces.";
-            case AWAITS_UPGRADE -> "Finish the operator's upgrade.";
             case ACTIVE -> byHand;
             case NOT_ASKED ->
                 spec.controllerRanks() && !spec.groupReadiness() && !setUp.isServer()

@@ -3,7 +3,7 @@ package dev.fusebox.operator.kubernetes;
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.operator.kubernetes.events.EventQueue;
-import dev.fusebox.operator.kubernetes.releases.MixedReplicas;
+import dev.fusebox.operator.kubernetes.releases.WritableStatus;
 import dev.fusebox.operator.kubernetes.requests.ErrorText;
 import dev.fusebox.operator.kubernetes.watches.DeniedPermissions;
 import dev.fusebox.operator.kubernetes.watches.PodListener;
@@ -51,11 +51,11 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
     /** A reconciliation that falls into a gap of the leader's claim is repeated after this time. */
     private static final long GAP_SECONDS = 1;
 
-    /** A healthy group would not get the fields that were withheld during an upgrade without another reconciliation. */
-    private static final long WITHHELD_SECONDS = 60;
+    /** When the definition gets its fields back, nothing else would reconcile a healthy group to write them. */
+    private static final long LEFT_OUT_SECONDS = 60;
 
     private final AtomicLong writes = new AtomicLong();
-    private final MixedReplicas replicas = new MixedReplicas();
+    private final WritableStatus writable = new WritableStatus();
     private final BooleanSupplier leads;
     private final BooleanSupplier hasTerm;
     private final HubLoop loop;
@@ -156,11 +156,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
     /** Passes the group to the hub and returns the desired status; empty if there is none to write. */
     private Optional<FailureGroupStatus> next(FailureGroup group, Context<FailureGroup> context) {
         Optional<FailureGroupStatus> status = groups.sync(
-                group,
-                loop.nowNanos(),
-                wall.instant(),
-                wanted -> replicas.protect(
-                        wanted, Optional.ofNullable(group.getStatus()), context.getClient(), loop.nowNanos()));
+                group, loop.nowNanos(), wall.instant(), all -> writable.of(all, context.getClient(), loop.nowNanos()));
         if (exists(group, context)) {
             return status;
         }
@@ -191,8 +187,8 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
                     .ifPresent(at -> update.rescheduleAfter(
                             Math.max(1, Duration.between(wall.instant(), at).toMillis() + 1)));
         }
-        if (update.getScheduleDelay().isEmpty() && status.protection == null && !EndedGroup.is(group)) {
-            update.rescheduleAfter(WITHHELD_SECONDS, TimeUnit.SECONDS);
+        if (update.getScheduleDelay().isEmpty() && writable.leavesFieldsOut() && !EndedGroup.is(group)) {
+            update.rescheduleAfter(LEFT_OUT_SECONDS, TimeUnit.SECONDS);
         }
         return update;
     }
@@ -219,7 +215,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
     public ErrorStatusUpdateControl<FailureGroup> updateErrorStatus(
             FailureGroup group, Context<FailureGroup> context, Exception fault) {
         LOG.warn("group={} could not be updated, trying again: {}", GroupSync.key(group), ErrorText.line(fault));
-        replicas.writeFailed(fault, loop.nowNanos());
+        writable.writeFailed(fault);
         return ErrorStatusUpdateControl.noStatusUpdate();
     }
 }

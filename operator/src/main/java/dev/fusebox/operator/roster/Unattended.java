@@ -5,14 +5,12 @@ import java.util.stream.Stream;
 
 /** Whether a created group has got the replacements that its profile asks for. The group keeps it in an annotation. */
 public enum Unattended {
-    /** The profile is not based on the built-in unattended, and nothing of it is withheld. */
+    /** The profile is not based on the built-in unattended. */
     NOT_ASKED(""),
     /** The built-in profile unattended is in effect. */
     ACTIVE("Active"),
     /** The chart's unattended.namespaces lacks the namespace. */
-    NOT_GRANTED("NotGranted"),
-    /** A replica of the operator may not know remediation.replace. */
-    AWAITS_UPGRADE("AwaitsUpgrade");
+    NOT_GRANTED("NotGranted");
 
     public static final String ANNOTATION = "fusebox.dev/unattended";
 
@@ -42,9 +40,6 @@ public enum Unattended {
             case NOT_GRANTED ->
                 Optional.of(
                         "The profile unattended is not granted to this namespace, so the group behaves as under training, and no lost pod is replaced. Ask the administrator to add the namespace to the chart's unattended.namespaces.");
-            case AWAITS_UPGRADE ->
-                Optional.of(
-                        "No lost pod is replaced yet, because a replica of the operator may be older than 0.4.0. Finish its upgrade, and let it list the pods of its own namespace.");
         };
     }
 }

@@ -75,16 +75,6 @@ record DesiredGroup(Workload workload, Owner owner, Membership membership, boole
                     .ifPresent(basis -> before.put(GroupSpec.READINESS_BY, basis));
             Optional.ofNullable(group.annotations().get(Retention.KEEP_SECONDS))
                     .ifPresent(seconds -> before.put(Retention.KEEP_SECONDS, seconds));
-            // An older definition drops these fields during a rollback.
-            if (!group.hasReplaceField() && applied.path("remediation") instanceof ObjectNode remediation) {
-                remediation.remove("replace");
-            }
-            if (!group.hasProgressLimit() && applied.path("remediation") instanceof ObjectNode remediation) {
-                remediation.remove(Profile.PROGRESS_LIMIT);
-            }
-            if (!group.hasLifelessField() && applied.at("/detection/hang") instanceof ObjectNode hang) {
-                hang.remove(Profile.LIFELESS);
-            }
         }
         ObjectNode changes = difference(applied, spec);
         ObjectNode annotations = difference(before, annotations(spec));

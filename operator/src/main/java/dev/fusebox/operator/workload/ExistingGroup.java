@@ -18,9 +18,6 @@ import java.util.Optional;
  * @param profile the profile from which it was created
  * @param owner the workload for which it was created; {@link Owner#NONE} if it is hand-written
  * @param collectable whether it has an owner reference, so that the garbage collector may delete it
- * @param hasReplaceField whether remediation.replace is set, to either value
- * @param hasLifelessField whether detection.hang.burnWhenLifelessAfterSeconds is set, to any value
- * @param hasProgressLimit whether remediation.maxSecondsWithoutProgress is set
  */
 public record ExistingGroup(
         String name,
@@ -30,10 +27,7 @@ public record ExistingGroup(
         Owner owner,
         Map<String, String> annotations,
         boolean collectable,
-        boolean paused,
-        boolean hasReplaceField,
-        boolean hasLifelessField,
-        boolean hasProgressLimit) {
+        boolean paused) {
     static final String PROFILE = "fusebox.dev/profile";
     static final String OWNER = "fusebox.dev/owner";
     static final String APPLIED = "fusebox.dev/applied";
@@ -60,19 +54,7 @@ public record ExistingGroup(
                 spec.map(s -> s.remediation)
                         .map(r -> r.pauseRequests)
                         .filter(all -> !all.isEmpty())
-                        .isPresent(),
-                spec.map(s -> s.remediation).map(r -> r.replace).isPresent(),
-                spec.map(s -> s.detection)
-                        .map(d -> d.hang)
-                        .map(h -> h.burnWhenLifelessAfterSeconds)
-                        .isPresent(),
-                spec.map(s -> s.remediation)
-                        .map(r -> r.maxSecondsWithoutProgress)
                         .isPresent());
-    }
-
-    boolean hasNewField() {
-        return hasReplaceField || hasLifelessField;
     }
 
     /** Returns whether the operator created the group. It never changes another one. */

@@ -17,8 +17,8 @@ public record Profile(JsonNode spec, Unattended unattended) {
     static final String SERVING = "serving";
     static final String UNATTENDED = "unattended";
 
-    static final String LIFELESS = "burnWhenLifelessAfterSeconds";
-    static final String PROGRESS_LIMIT = "maxSecondsWithoutProgress";
+    private static final String LIFELESS = "burnWhenLifelessAfterSeconds";
+    private static final String PROGRESS_LIMIT = "maxSecondsWithoutProgress";
 
     /** A job that fails on Friday evening can still be looked into on Monday. */
     private static final int UNATTENDED_KEEP_SECONDS = 3 * 24 * 60 * 60;
@@ -39,18 +39,9 @@ public record Profile(JsonNode spec, Unattended unattended) {
         return of(JsonNodeFactory.instance.objectNode().put("extends", name));
     }
 
-    Profile withheld(Unattended why) {
-        return new Profile(spec, why);
-    }
-
-    boolean hasProgressLimit() {
-        return spec.path("remediation").has(PROGRESS_LIMIT);
-    }
-
-    Profile withoutProgressLimit() {
-        JsonNode rest = spec.deepCopy();
-        rest.withObjectProperty("remediation").remove(PROGRESS_LIMIT);
-        return new Profile(rest, unattended);
+    /** Returns the profile as it applies in a namespace that the chart's unattended.namespaces does not name. */
+    Profile withoutGrant() {
+        return unattended == Unattended.ACTIVE ? new Profile(spec, Unattended.NOT_GRANTED) : this;
     }
 
     List<String> groupBy() {
@@ -80,12 +71,6 @@ public record Profile(JsonNode spec, Unattended unattended) {
         return isBasedOn(SERVING) && !spec.has("readiness");
     }
 
-    /** Returns whether its groups get a field that release 0.3.0 does not know. */
-    boolean hasNewField() {
-        boolean mayReplace = unattended != Unattended.NOT_GRANTED && (asksForReplacements() || isBasedOn(UNATTENDED));
-        return mayReplace || spec.at("/detection/hang").has(LIFELESS);
-    }
-
     boolean asksForReplacements() {
         return spec.at("/remediation/replace").asBoolean(isBasedOn(UNATTENDED));
     }
@@ -102,16 +87,12 @@ public record Profile(JsonNode spec, Unattended unattended) {
             putPatientTimeouts(settings, SUPERVISED_SERVER_MILLISECONDS);
         }
         merge(spec.deepCopy(), settings);
-        boolean withheld = unattended.whyWithheld().isPresent();
-        if (withheld && isBasedOn(UNATTENDED)) {
+        if (unattended == Unattended.NOT_GRANTED) {
             // Without the inherited fields, its own would select other repairs than its author meant. The limit selects
             // none.
             settings.withObjectProperty("remediation").retain(PROGRESS_LIMIT);
-        } else if (withheld || !asksForReplacements()) {
+        } else if (!asksForReplacements()) {
             settings.withObjectProperty("remediation").remove("replace");
-        }
-        if (unattended == Unattended.AWAITS_UPGRADE && settings.at("/detection/hang") instanceof ObjectNode hang) {
-            hang.remove(LIFELESS);
         }
         return settings.retain("detection", "onLeave", "fate", "reform", "remediation");
     }

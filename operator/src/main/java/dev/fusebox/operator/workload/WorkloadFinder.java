@@ -15,12 +15,13 @@ import java.util.stream.Collectors;
  *
  * @param namespaceLabel the profile that the namespace names
  * @param profiles its FailureGroupProfiles by name; absent if the cluster lacks their definition
+ * @param unattendedIsGranted whether the chart's unattended.namespaces names the namespace
  */
 public record WorkloadFinder(
         NamespaceView view,
         Supplier<Read<String>> namespaceLabel,
         Supplier<Read<Map<String, Profile>>> profiles,
-        ProfileGate gate) {
+        boolean unattendedIsGranted) {
     /** Pods with a profile of their own come first. The leader of a LeaderWorkerSet replica has the first name. */
     private static final Comparator<WorkloadPod> ORDER = Comparator.comparing(
                     (WorkloadPod pod) -> !pod.labels().containsKey(WorkloadPod.GROUP))
@@ -56,11 +57,13 @@ public record WorkloadFinder(
                         pods,
                         groups,
                         profileName(first).found().orElse(""),
-                        gated(profile(first), groups)));
+                        asGranted(profile(first))));
     }
 
-    private Read<Profile> gated(Read<Profile> read, List<ExistingGroup> groups) {
-        return read instanceof Read.Found<Profile> found ? new Read.Found<>(gate.apply(found.value(), groups)) : read;
+    private Read<Profile> asGranted(Read<Profile> read) {
+        return !unattendedIsGranted && read instanceof Read.Found<Profile> found
+                ? new Read.Found<>(found.value().withoutGrant())
+                : read;
     }
 
     private boolean isCandidate(WorkloadPod pod) {

@@ -63,6 +63,11 @@ public final class EmbeddedCluster implements AutoCloseable {
         return Serialization.unmarshal(yaml, ObjectNode.class);
     }
 
+    /** Returns the schema of a FailureGroup in this release's CRD. */
+    public static ObjectNode schema() throws IOException {
+        return crd().withObject("/spec/versions/0/schema/openAPIV3Schema");
+    }
+
     /** Waits until the condition holds. */
     public static void eventually(String what, Callable<Boolean> condition) {
         await(what).atMost(DEADLINE).pollInSameThread().until(condition);

@@ -32,6 +32,8 @@ import java.util.regex.Pattern;
 
 /** As much of an API server, on the loopback, as one watch or one Lease needs: objects by path, versions, conflicts, and refusals. */
 public final class TestingApi implements AutoCloseable {
+    private static final String OPEN_API = "/openapi/v3/apis/fusebox.dev/v1alpha1";
+
     /** Requests that are answered with 403: {@code "VERB path"}, such as {@code "watch /api/v1/nodes"}. */
     public final Set<String> forbidden = ConcurrentHashMap.newKeySet();
 
@@ -54,6 +56,7 @@ public final class TestingApi implements AutoCloseable {
     private final List<HttpExchange> watchers = new ArrayList<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final HttpServer server;
+    private Optional<JsonNode> statusFields = Optional.empty();
     private int version;
 
     /** Listens at once. */
@@ -84,6 +87,13 @@ public final class TestingApi implements AutoCloseable {
     /** Stores an object at that path and notifies the watchers. */
     public synchronized void put(String path, String yaml) throws IOException {
         store(path, Serialization.unmarshal(yaml, GenericKubernetesResource.class));
+    }
+
+    /** Publishes the schema of FailureGroups, and from now on refuses a status with a top-level field that it lacks. */
+    public synchronized void serveSchema(ObjectNode schema) throws IOException {
+        statusFields = Optional.of(schema.at("/properties/status/properties"));
+        Map<String, ?> components = Map.of("schemas", Map.of("dev.fusebox.v1alpha1.FailureGroup", schema));
+        put(OPEN_API, Serialization.asJson(Map.of("metadata", Map.of(), "components", components)));
     }
 
     /** Removes it. */
@@ -234,6 +244,15 @@ public final class TestingApi implements AutoCloseable {
             return;
         }
         JsonNode patch = Serialization.jsonMapper().readTree(exchange.getRequestBody());
+        Optional<String> undeclared = statusFields.flatMap(declared -> patch.path("status")
+                .propertyStream()
+                .map(Map.Entry::getKey)
+                .filter(name -> !declared.has(name))
+                .findFirst());
+        if (undeclared.isPresent()) {
+            answer(exchange, 500, status(500, "", ".status." + undeclared.get() + ": field not declared in schema"));
+            return;
+        }
         ObjectNode before = Serialization.jsonMapper().valueToTree(get(path).orElseThrow());
         JsonNode over = patch.path("metadata").path("resourceVersion");
         if (!over.isMissingNode() && !over.equals(before.path("metadata").path("resourceVersion"))) {

@@ -6,7 +6,6 @@ import dev.fusebox.operator.kubernetes.readers.PodReader;
 import dev.fusebox.operator.kubernetes.requests.Read;
 import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.operator.workload.NamespaceView;
-import dev.fusebox.operator.workload.ProfileGate;
 import dev.fusebox.operator.workload.Workload;
 import dev.fusebox.operator.workload.WorkloadFinder;
 import dev.fusebox.operator.workload.WorkloadPlan;
@@ -71,11 +70,7 @@ final class LabelledWorkload {
         pod.getMetadata().getAnnotations().put("batch.kubernetes.io/job-index-failure-count", String.valueOf(ofIndex));
         NamespaceView view = new NamespaceView(
                 List.of(WorkloadPod.of(pod, PodReader.fact(pod)).orElseThrow()), List.of());
-        Workload workload = new WorkloadFinder(
-                        view,
-                        Read.Absent::new,
-                        Read.Absent::new,
-                        new ProfileGate(true, () -> Optional.of(true), () -> Optional.of(true)))
+        Workload workload = new WorkloadFinder(view, Read.Absent::new, Read.Absent::new, true)
                 .find()
                 .getFirst();
         JsonNode object = parse(objectJson);

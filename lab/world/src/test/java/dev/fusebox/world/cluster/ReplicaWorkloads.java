@@ -1,8 +1,6 @@
 package dev.fusebox.world.cluster;
 
-import dev.fusebox.operator.workload.ProfileGate;
 import dev.fusebox.operator.workload.sync.GroupsByLabel;
-import java.util.Optional;
 
 /** The loop with which a leading replica reads workloads and disruption budgets, without its thread. */
 final class ReplicaWorkloads {
@@ -13,10 +11,7 @@ final class ReplicaWorkloads {
     static void start(World world, Replica replica, Informers informers) {
         GroupsByLabel.Environment environment = new GroupsByLabel.Environment(
                 true,
-                namespace -> new ProfileGate(
-                        world.grants.unattendedNamespaces().contains(namespace),
-                        () -> Optional.of(true),
-                        () -> Optional.of(true)),
+                namespace -> world.grants.unattendedNamespaces().contains(namespace),
                 replica.link::sendBesideRepairs,
                 (namespace, subject, event) -> world.log("  event " + event.reason() + ": " + event.message()),
                 replica::submit,

@@ -1,7 +1,6 @@
 package dev.fusebox.operator.kubernetes.releases;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.operator.kubernetes.requests.ErrorText;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -51,11 +50,8 @@ public final class DefinitionCheck {
 
     /** Returns the fields and values of the status that the API server's definition lacks. */
     static List<String> missing(KubernetesClient client) throws JsonProcessingException {
-        return ServedSchema.missing(served(client));
-    }
-
-    static JsonNode served(KubernetesClient client) throws JsonProcessingException {
-        return Serialization.jsonMapper().readTree(Objects.requireNonNullElse(client.raw(ServedSchema.PATH), "{}"));
+        String document = Objects.requireNonNullElse(client.raw(ServedSchema.PATH), "{}");
+        return ServedSchema.missing(Serialization.jsonMapper().readTree(document));
     }
 
     private Optional<String> check() {

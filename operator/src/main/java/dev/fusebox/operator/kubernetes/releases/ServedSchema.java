@@ -18,26 +18,21 @@ final class ServedSchema {
     /** The OpenAPI document of the FailureGroup. Unlike the CustomResourceDefinition, every account may read it. */
     static final String PATH = "/openapi/v3/apis/fusebox.dev/v1alpha1";
 
-    private static final String GROUP = "/components/schemas/dev.fusebox.v1alpha1.FailureGroup/properties";
-    private static final String STATUS = GROUP + "/status";
+    private static final String STATUS = "/components/schemas/dev.fusebox.v1alpha1.FailureGroup/properties/status";
 
     private ServedSchema() {}
 
     /** Returns the written fields and values that the document lacks; none if it does not describe the status. */
     static List<String> missing(JsonNode openApi) {
         JsonNode status = openApi.at(STATUS);
-        Stream<String> ofSpec = Release.specPaths().filter(path -> lacks(openApi, path));
         return status.has("properties")
-                ? Stream.concat(ofSpec, missing("status", FailureGroupStatus.class, status))
-                        .sorted()
-                        .toList()
+                ? missing("status", FailureGroupStatus.class, status).sorted().toList()
                 : List.of();
     }
 
-    /** Returns whether the document describes the FailureGroup without the field at that path of the spec. */
-    static boolean lacks(JsonNode openApi, String path) {
-        return openApi.at(STATUS).has("properties")
-                && openApi.at(GROUP + "/" + path.replace(".", "/properties/")).isMissingNode();
+    /** Returns whether an entry of {@link #missing(JsonNode)} is a field, and not a value as in {@code PATH=VALUE}. */
+    static boolean isField(String missing) {
+        return !missing.contains("=");
     }
 
     private static Stream<String> missing(String path, Type type, JsonNode schema) {

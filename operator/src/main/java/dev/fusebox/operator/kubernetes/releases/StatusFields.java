@@ -5,26 +5,24 @@ import dev.fusebox.operator.status.StatusComposer;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.lang.reflect.Field;
 import java.util.List;
-import java.util.stream.Stream;
 
-/** Finds and removes the fields of a status by paths such as {@code status.incidents.timeline}. Pure. */
+/** Removes fields from a status by paths such as {@code status.incidents.timeline}. Pure. */
 final class StatusFields {
     private static final String ROOT = "status.";
 
     private StatusFields() {}
 
-    static boolean isSet(FailureGroupStatus status, String path) {
-        return path.startsWith(ROOT) && visit(status, path.substring(ROOT.length()), false);
-    }
-
     /** The original may share parts with a cached group, so only a copy is changed. */
-    static FailureGroupStatus without(FailureGroupStatus original, Stream<String> paths) {
-        List<String> set = paths.filter(path -> isSet(original, path)).toList();
+    static FailureGroupStatus without(FailureGroupStatus original, List<String> paths) {
+        List<String> set = paths.stream()
+                .map(path -> path.substring(ROOT.length()))
+                .filter(path -> visit(original, path, false))
+                .toList();
         if (set.isEmpty()) {
             return original;
         }
         FailureGroupStatus status = StatusComposer.summary(original);
-        set.forEach(path -> visit(status, path.substring(ROOT.length()), true));
+        set.forEach(path -> visit(status, path, true));
         return status;
     }
 
@@ -49,7 +47,7 @@ final class StatusFields {
             }
             return names.length == 1 || visit(field.get(owner), names[1], remove);
         } catch (ReflectiveOperationException unknown) {
-            throw new IllegalArgumentException("the status has no field " + path + "; correct it in Release", unknown);
+            throw new IllegalArgumentException("the status has no field " + path, unknown);
         }
     }
 

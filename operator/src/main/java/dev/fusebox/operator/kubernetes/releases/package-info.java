@@ -1,4 +1,4 @@
-/** Which release added which field, and what may be written beside older replicas and definitions. */
+/** What the installed CustomResourceDefinition lacks: a replica's start waits for it, and a leader leaves it out. */
 @NullMarked
 package dev.fusebox.operator.kubernetes.releases;
 

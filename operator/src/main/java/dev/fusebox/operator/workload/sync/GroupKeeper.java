@@ -2,7 +2,6 @@ package dev.fusebox.operator.workload.sync;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.fusebox.operator.kubernetes.requests.ApiRequests.Reply;
 import dev.fusebox.operator.kubernetes.requests.Read;
 import dev.fusebox.operator.workload.ExistingGroup;
 import dev.fusebox.operator.workload.GroupHistory;
@@ -30,8 +29,6 @@ final class GroupKeeper {
 
     /** A finished job may stay for months, so after this time its workload is read as seldom as a running one. */
     private static final long ATTENTIVE_NANOS = TimeUnit.HOURS.toNanos(1);
-
-    private static final int UNPROCESSABLE = 422;
 
     private final NamespaceApi api;
     private final GroupRemover remover;
@@ -71,11 +68,7 @@ final class GroupKeeper {
         }
         ObjectNode patch = Retention.endPatch(group, wall.get());
         patch.withObjectProperty("metadata").put("resourceVersion", version);
-        Reply reply = api.patch(group.name(), patch);
-        // An older definition allows no change of the selector. The group then goes as under any other profile.
-        return reply.code() == UNPROCESSABLE
-                ? remover.release(group, version, idleNanos)
-                : GroupRemover.outcome(group, "keep it after its workload", reply);
+        return GroupRemover.outcome(group, "keep it after its workload", api.patch(group.name(), patch));
     }
 
     private boolean hasGone(ExistingGroup group, long idleNanos) {

@@ -5,7 +5,6 @@ import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.kubernetes.requests.ApiRequests;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.status.GroupEvent;
-import dev.fusebox.operator.workload.ProfileGate;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,7 +48,7 @@ public final class GroupsByLabel {
      * What all namespaces share.
      *
      * @param enabled whether groups are created and updated. Those that exist go with their workloads in any case
-     * @param gates by namespace
+     * @param unattendedIsGranted whether the chart's unattended.namespaces names a namespace
      * @param hub receives what the workloads say about their pods
      * @param mayWrite whether this replica leads, and its watches are up to date
      * @param clock monotonic nanoseconds
@@ -58,7 +57,7 @@ public final class GroupsByLabel {
      */
     public record Environment(
             boolean enabled,
-            Function<String, ProfileGate> gates,
+            Predicate<String> unattendedIsGranted,
             ApiRequests requests,
             Events events,
             Consumer<HubInput> hub,

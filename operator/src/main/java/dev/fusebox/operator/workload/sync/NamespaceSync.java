@@ -9,7 +9,6 @@ import dev.fusebox.operator.workload.ExistingGroup;
 import dev.fusebox.operator.workload.GroupHistory;
 import dev.fusebox.operator.workload.NamespaceView;
 import dev.fusebox.operator.workload.Profile;
-import dev.fusebox.operator.workload.ProfileGate;
 import dev.fusebox.operator.workload.Retention;
 import dev.fusebox.operator.workload.Workload;
 import dev.fusebox.operator.workload.WorkloadFinder;
@@ -213,8 +212,8 @@ final class NamespaceSync {
     }
 
     private List<Task> workloadTasks(NamespaceView view) {
-        ProfileGate gate = environment.gates().apply(namespace);
-        List<Workload> workloads = new ArrayList<>(new WorkloadFinder(view, label, profiles, gate).find());
+        boolean granted = environment.unattendedIsGranted().test(namespace);
+        List<Workload> workloads = new ArrayList<>(new WorkloadFinder(view, label, profiles, granted).find());
         workloads.sort(Comparator.comparingInt(workload -> workload.groups().size()));
         feed.retainRules(workloads);
         Map<WorkloadKey, String> kept = new HashMap<>();

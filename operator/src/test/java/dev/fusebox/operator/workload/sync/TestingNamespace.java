@@ -18,7 +18,6 @@ import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.operator.roster.WorkloadGap;
 import dev.fusebox.operator.roster.WorkloadState;
-import dev.fusebox.operator.workload.ProfileGate;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.net.URLDecoder;
@@ -54,8 +53,6 @@ final class TestingNamespace implements ApiRequests {
     private final Map<String, RunRules> rules = new HashMap<>();
     final PodIndex index = new PodIndex();
     boolean granted;
-    Optional<Boolean> progressLimitIsKnown = Optional.of(true);
-    Optional<Boolean> replicasKnowReplace = Optional.of(true);
     boolean leads = true;
     boolean podWatchWorks = true;
     boolean groupWatchWorks = true;
@@ -85,7 +82,7 @@ final class TestingNamespace implements ApiRequests {
                 () -> groupWatchWorks ? groups().stream() : Stream.empty(),
                 new GroupsByLabel.Environment(
                         enabled,
-                        namespace -> new ProfileGate(granted, () -> replicasKnowReplace, () -> progressLimitIsKnown),
+                        namespace -> granted,
                         this,
                         (namespace, subject, event) -> events.add(
                                 event.reason() + " " + subject.kind() + "/" + subject.name() + ": " + event.message()),

@@ -11,7 +11,6 @@ import dev.fusebox.operator.kubernetes.readers.SpecReader;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.Unattended;
 import dev.fusebox.operator.roster.WorkloadGap;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -111,38 +110,12 @@ class UnattendedProfileTest {
     }
 
     @Test
-    void lifelessLimitWaitsForTheUpgradeAndAFailedListKeepsIt() {
-        ml.replicasKnowReplace = Optional.of(false);
-        workloads.customProfile("extends: training, detection: {hang: {burnWhenLifelessAfterSeconds: 60}}");
-        start(CUSTOM);
-        assertThat(lifelessSeconds()).isZero();
-        ml.replicasKnowReplace = Optional.of(true);
-        ml.run(3);
-        ml.replicasKnowReplace = Optional.empty();
-        ml.restartOperator(true);
-        ml.run(3);
-        assertThat(lifelessSeconds()).isEqualTo(60);
-    }
-
-    @Test
-    void ownLifelessLimitWaitsForTheUpgradeAlsoWithoutTheGrant() {
+    void ownLifelessLimitAppliesAlsoWithoutTheGrant() {
         ml.granted = false;
-        ml.replicasKnowReplace = Optional.of(false);
         workloads.customProfile("extends: unattended, detection: {hang: {burnWhenLifelessAfterSeconds: 60}}");
         start(CUSTOM);
-        assertThat(lifelessSeconds()).isZero();
-        ml.replicasKnowReplace = Optional.of(true);
-        ml.run(3);
         assertThat(lifelessSeconds()).isEqualTo(60);
         assertThat(policy().unattended()).isEqualTo(Unattended.NOT_GRANTED);
-    }
-
-    @Test
-    void lifelessLimitThatARollbackHasDroppedReturns() {
-        start(UNATTENDED);
-        ml.editGroup("spec: {remediation: {replace: null}, detection: {hang: {burnWhenLifelessAfterSeconds: null}}}");
-        ml.run(3);
-        assertThat(lifelessSeconds()).isEqualTo(120);
     }
 
     @ParameterizedTest
@@ -154,35 +127,6 @@ class UnattendedProfileTest {
 
         assertThat(policy().maxSecondsWithoutProgress()).isEqualTo(7_200);
         assertThat(policy().mode()).isEqualTo(mode);
-    }
-
-    @Test
-    void progressLimitWaitsForTheUpgradeWhileReplacementsGoOn() {
-        ml.progressLimitIsKnown = Optional.of(false);
-        workloads.customProfile("extends: unattended, remediation: {maxSecondsWithoutProgress: 7200}");
-        start(CUSTOM);
-        ml.progressLimitIsKnown = Optional.empty();
-        ml.run(3);
-        assertThat(ml.group().getSpec().remediation.maxSecondsWithoutProgress).isNull();
-        assertThat(policy().maxSecondsWithoutProgress()).isEqualTo(3_300);
-        assertThat(policy().replace()).isTrue();
-
-        ml.progressLimitIsKnown = Optional.of(true);
-        ml.run(3);
-        ml.progressLimitIsKnown = Optional.empty();
-        ml.restartOperator(true);
-        ml.run(3);
-        assertThat(policy().maxSecondsWithoutProgress()).isEqualTo(7_200);
-    }
-
-    @Test
-    void progressLimitThatARollbackHasDroppedReturns() {
-        workloads.customProfile("extends: training, remediation: {maxSecondsWithoutProgress: 7200}");
-        start(CUSTOM);
-        ml.editGroup("spec: {remediation: {maxSecondsWithoutProgress: null}}");
-        ml.run(3);
-
-        assertThat(policy().maxSecondsWithoutProgress()).isEqualTo(7_200);
     }
 
     private int lifelessSeconds() {
@@ -201,42 +145,38 @@ class UnattendedProfileTest {
         assertBehavesAsTraining(Unattended.NOT_GRANTED);
     }
 
-    @Test
-    void replaceWaitsForTheLastOlderReplicaAndAFailedListChangesNothing() {
-        ml.replicasKnowReplace = Optional.of(false);
+    /** Releases 0.4.0 to 0.6.0 stored such a group, with the settings of training, while an older replica ran. */
+    @ParameterizedTest
+    @CsvSource({"true, ACTIVE", "false, NOT_GRANTED"})
+    void storedGroupThatAwaitsAnUpgradeOpensAndIsBroughtUpToDate(boolean granted, Unattended state) {
+        ml.granted = false;
         start(UNATTENDED);
-        assertBehavesAsTraining(Unattended.AWAITS_UPGRADE);
-        ml.replicasKnowReplace = Optional.empty();
-        ml.run(3);
-        assertBehavesAsTraining(Unattended.AWAITS_UPGRADE);
-        ml.replicasKnowReplace = Optional.of(true);
-        ml.run(3);
-        ml.replicasKnowReplace = Optional.empty();
+        ml.editGroup("metadata: {annotations: {fusebox.dev/unattended: AwaitsUpgrade}}");
+        assertThat(policy().replace()).isFalse();
+
+        ml.granted = granted;
         ml.restartOperator(true);
         ml.run(3);
-        assertThat(policy().replace()).isTrue();
+
+        assertThat(ml.group().getMetadata().getAnnotations()).containsEntry(Unattended.ANNOTATION, state.text());
+        assertThat(policy().replace()).isEqualTo(granted);
     }
 
     @Test
-    void replaceOfAnotherProfileNeedsNoGrantButWaitsForTheUpgrade() {
+    void replaceOfAnotherProfileNeedsNoGrant() {
         ml.granted = false;
-        ml.replicasKnowReplace = Optional.of(false);
         workloads.customProfile("extends: serving, remediation: {mode: Enforce, replace: true}");
         start(CUSTOM);
-        assertThat(applied().path("remediation")).isEqualTo(yaml("mode: Enforce"));
-        ml.replicasKnowReplace = Optional.of(true);
-        ml.run(3);
         assertThat(policy().replace()).isTrue();
         assertThat(policy().unattended()).isEqualTo(Unattended.NOT_ASKED);
     }
 
-    @ParameterizedTest
-    @CsvSource({"null, true", "false, false"})
-    void replaceThatARollbackHasDroppedReturnsButAPersonsFalseStays(String written, boolean replaces) {
+    @Test
+    void replaceThatAPersonHasSetToFalseStaysFalse() {
         start(UNATTENDED);
-        ml.editGroup("spec: {remediation: {replace: " + written + "}}");
+        ml.editGroup("spec: {remediation: {replace: false}}");
         ml.run(30);
-        assertThat(policy().replace()).isEqualTo(replaces);
+        assertThat(policy().replace()).isFalse();
     }
 
     @Test
