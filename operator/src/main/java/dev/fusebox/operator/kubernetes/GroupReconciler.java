@@ -2,8 +2,8 @@ package dev.fusebox.operator.kubernetes;
 
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
+import dev.fusebox.operator.kubernetes.definition.WritableStatus;
 import dev.fusebox.operator.kubernetes.events.EventQueue;
-import dev.fusebox.operator.kubernetes.releases.WritableStatus;
 import dev.fusebox.operator.kubernetes.requests.ErrorText;
 import dev.fusebox.operator.kubernetes.watches.DeniedPermissions;
 import dev.fusebox.operator.kubernetes.watches.PodListener;

@@ -1,4 +1,4 @@
-package dev.fusebox.operator.kubernetes.releases;
+package dev.fusebox.operator.kubernetes.definition;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.databind.JsonNode;

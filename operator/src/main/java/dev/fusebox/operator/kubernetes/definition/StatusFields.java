@@ -1,4 +1,4 @@
-package dev.fusebox.operator.kubernetes.releases;
+package dev.fusebox.operator.kubernetes.definition;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.operator.status.StatusComposer;

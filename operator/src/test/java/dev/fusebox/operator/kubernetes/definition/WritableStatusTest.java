@@ -1,4 +1,4 @@
-package dev.fusebox.operator.kubernetes.releases;
+package dev.fusebox.operator.kubernetes.definition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
