@@ -3,7 +3,6 @@ package facts
 import (
 	"encoding/json"
 	"slices"
-	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
