@@ -38,7 +38,6 @@ import java.util.stream.Collectors;
  * @param limits the workload's own limit on failures, and its back-off
  * @param graceSeconds the shortest termination grace period among the pods
  * @param devicesUnwatched whether a container with devices, such as GPUs, can crash without Fusebox restarting the job
- * @param oldAgents whether some agent is too old to fully support remediation.replace and the limits on hangs
  * @param gaps the settings of the workload that defeat the protection, such as a template that names its node
  */
 record GroupSetUp(
@@ -57,7 +56,6 @@ record GroupSetUp(
         OwnLimits limits,
         long graceSeconds,
         boolean devicesUnwatched,
-        boolean oldAgents,
         List<WorkloadGap> gaps) {
 
     /** The most names of containers that the status lists. */
@@ -124,7 +122,6 @@ record GroupSetUp(
                         .min()
                         .orElseThrow(),
                 pods.stream().anyMatch(GroupSetUp::hasUnwatchedDevices),
-                pods.stream().map(PodFact::uid).anyMatch(agents::predatesHardLeases),
                 around.gaps());
     }
 

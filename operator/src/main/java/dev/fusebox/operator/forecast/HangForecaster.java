@@ -69,13 +69,11 @@ record HangForecaster(Forecaster job, GroupSpec spec, GroupSetUp setUp, Observed
 
     /**
      * Returns the limits that are set: two that need watched PyTorch ranks, a fixed one, and the application check.
-     * When ranks are neither watched nor expected to be, the first two are left out. When an agent is too old to fully
-     * support the limit for a job without signs of life, that limit is left out.
+     * When ranks are neither watched nor expected to be, the first two are left out.
      */
     private Stream<HangLimit> hangLimits(Detection limits) {
         Stream<HangLimit> ofRanks = Stream.of(
-                        setUp.oldAgents() ? 0 : limits.getHangBurnWhenLifelessAfterSeconds(),
-                        limits.getHangBurnWhenAllWaitAfterSeconds())
+                        limits.getHangBurnWhenLifelessAfterSeconds(), limits.getHangBurnWhenAllWaitAfterSeconds())
                 .filter(seconds -> work.ranks() || awaitsRanks())
                 .map(seconds -> new HangLimit(
                         1_000L * seconds,
@@ -126,8 +124,6 @@ record HangForecaster(Forecaster job, GroupSpec spec, GroupSetUp setUp, Observed
                     ? "Not all ranks can be watched. The problem HangsNotRestarted says why."
                     : "Use fusebox.dev/run: torchrun, or set detection.hang.burnAfterSeconds.";
         }
-        return setUp.oldAgents()
-                ? "Replace the pods, so that they get the current agent."
-                : Suggestions.unattended(spec, setUp, "Set detection.hang.burnWhenLifelessAfterSeconds.");
+        return Suggestions.unattended(spec, setUp, "Set detection.hang.burnWhenLifelessAfterSeconds.");
     }
 }

@@ -40,6 +40,13 @@ public final class ProtectionTracker {
      */
     private static final long ORDINARY_STALL_MILLIS = 5_000;
 
+    private static final List<Protection.Forecast> WITH_OLD_AGENTS = Stream.of(Protection.Fault.values())
+            .map(fault -> Consequence.unknown(
+                            "An agent is older than 0.6.0. Fusebox repairs nothing, so the controller decides.",
+                            "Replace the pods that the condition Stalled names.")
+                    .of(fault, Forecaster.UNKNOWN))
+            .toList();
+
     private Optional<GroupSetUp> setUp = Optional.empty();
     private boolean hasRested;
     private ObservedWork work = ObservedWork.NOTHING;
@@ -85,7 +92,7 @@ public final class ProtectionTracker {
         return setUp.map(known -> new Protection(
                         known.containers(),
                         versions,
-                        forecasts,
+                        state.remediation().hasOldAgents() ? WITH_OLD_AGENTS : forecasts,
                         blockedRepairs,
                         gaps(spec, known),
                         weaknesses(spec, known),
@@ -163,8 +170,6 @@ public final class ProtectionTracker {
                                 && !known.isServer()
                                 && spec.fate() != Fate.NONE
                                 && Forecaster.frozenMillis(spec.detection()) < ORDINARY_STALL_MILLIS;
-                    case OLD_AGENTS ->
-                        known.oldAgents() && (replace || spec.detection().getHangBurnWhenLifelessAfterSeconds() > 0);
                 })
                 .collect(Collectors.toUnmodifiableSet());
     }

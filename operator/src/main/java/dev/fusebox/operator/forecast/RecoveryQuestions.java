@@ -53,6 +53,7 @@ record RecoveryQuestions(PodFact pod) {
                 List.of(new Site(pod, node, false, false, 2)),
                 List.of(),
                 false,
+                false,
                 0,
                 Set.of(),
                 RemediationPolicy.DEFAULT,

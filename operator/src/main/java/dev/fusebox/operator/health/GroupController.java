@@ -18,6 +18,7 @@ import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.health.input.NodeState;
+import dev.fusebox.operator.health.input.OldAgents;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
@@ -70,6 +71,7 @@ import java.util.stream.Collectors;
  */
 public final class GroupController {
     private final AgentStates agentStates;
+    private final OldAgents oldAgents;
     private final CommandBarrier barrier;
     private final CommandDeadlines fence;
     private final IncidentTracker incidents;
@@ -83,6 +85,9 @@ public final class GroupController {
     private final AgentNotifier notifier;
     private final RecoveryTracker recovery;
     private final GroupStateBuilder stateBuilder;
+    /** The spec as its owner wrote it. The epoch has {@linkplain #specInForce the one in force}. */
+    private GroupSpec spec;
+
     private List<HealthEvent> events = new ArrayList<>();
     private RemediationView remediation = RemediationView.EMPTY;
     private WorkloadState workload = WorkloadState.UNKNOWN;
@@ -107,7 +112,9 @@ public final class GroupController {
      */
     public GroupController(GroupSpec spec, RestoredStatus stored, AgentStates agentStates, long nowNanos) {
         OpenFailureCases cases = new OpenFailureCases(stored.cases());
+        this.spec = spec;
         this.agentStates = agentStates;
+        this.oldAgents = new OldAgents(agentStates, stored.oldAgents());
         this.fence = new CommandDeadlines(spec.key(), stored.fence(), agentStates, nowNanos);
         this.barrier = new CommandBarrier(spec.key(), agentStates, fence);
         this.epoch = new CurrentEpoch(spec, stored.life(), agentStates, cases, nowNanos);
@@ -124,9 +131,10 @@ public final class GroupController {
         this.roster = new RosterReviser(epoch, barrier);
         this.failures = new FailureRecorder(epoch, cases, incidents);
         this.timeline = new RecoveryRecorder(epoch, agentStates, cases, incidents);
-        this.formation = new EpochFormation(epoch, agentStates, barrier, nowNanos);
+        this.formation = new EpochFormation(epoch, agentStates, oldAgents, barrier, nowNanos);
         this.notifier = new AgentNotifier(epoch, agentStates, cases);
-        this.recovery = new RecoveryTracker(epoch, incidents, barrier, fence, this::lastVerdicts, stored.attempts());
+        this.recovery =
+                new RecoveryTracker(epoch, oldAgents, incidents, barrier, fence, this::lastVerdicts, stored.attempts());
         AvailabilityTracker availability = new AvailabilityTracker(agentStates, stored.degraded(), stored.incidents());
         this.stateBuilder = new GroupStateBuilder(epoch, formation.waiting(), cases, incidents, recovery, availability);
     }
@@ -140,6 +148,8 @@ public final class GroupController {
      * @return the messages to send, in order
      */
     public List<AgentPush> evaluate(Collection<PodFact> all, Set<String> nodesGone, long nowNanos, Instant wall) {
+        oldAgents.update(all, spec);
+        epoch.spec(specInForce());
         GroupPods pods = GroupPods.of(all, epoch.spec(), agentStates, wanted);
         Evaluation now = Evaluation.of(pods, nodesGone, nowNanos, wall);
         identifyEpoch(now);
@@ -218,9 +228,9 @@ public final class GroupController {
                 hasEpoch() ? members.uids() : Set.of(),
                 members::hasJoinedLate,
                 epoch.ended()::mayBeExcused,
-                members.hardLeaseFor(spec(), agentStates::predatesHardLeases),
+                members.hardLeaseFor(epoch.spec()),
                 () -> epoch.suspicions(now.candidates()).all());
-        fence.update(new FenceInput(now, spec(), current, sentSinceFenceUpdate, nodes, leading));
+        fence.update(new FenceInput(now, epoch.spec(), current, sentSinceFenceUpdate, nodes, leading));
         sentSinceFenceUpdate = List.of();
     }
 
@@ -259,7 +269,7 @@ public final class GroupController {
         SuspicionAggregator suspicions = failures.updateCases(now);
         timeline.observe(now, remediation);
         return stateBuilder
-                .build(now, suspicions, remediation, workload, nodes)
+                .build(now, suspicions, remediation.under(spec.remediation(), oldAgents.stalls()), workload, nodes)
                 .forNextLeader(fence.toStore(now.pods()), recovery.attempts());
     }
 
@@ -269,12 +279,18 @@ public final class GroupController {
 
     /** Returns the current spec. */
     public GroupSpec spec() {
-        return epoch.spec();
+        return spec;
+    }
+
+    /** Returns the spec by which the group runs. While it has {@link OldAgents}, that allows no repairs. */
+    public GroupSpec specInForce() {
+        return oldAgents.exist() ? spec.withoutRemediation() : spec;
     }
 
     /** Updates the spec. The settings for detecting failures take effect with the next epoch, all others at once. */
     public void spec(GroupSpec newer) {
-        epoch.spec(newer);
+        spec = newer;
+        epoch.spec(specInForce());
     }
 
     /** Sets the state that the workload's own object shows, such as that it is suspended. */

@@ -75,7 +75,7 @@ final class GroupStateBuilder {
      * {@code fence} and {@code attempts} are placeholders, because other classes know them and fill them in.
      *
      * @param suspicions the agents' combined reports about members that do not answer or have failed
-     * @param remediation what the repair planner has decided and done
+     * @param remediation what the repair planner has decided and done, under the policy that the spec asks for
      * @param nodes the state of each node, by name
      */
     GroupState build(
@@ -121,7 +121,7 @@ final class GroupStateBuilder {
                 cases.open(),
                 survivorsToReplace(),
                 epoch.fuse() == Fuse.INTACT ? "" : waiting.what(),
-                remediation.under(spec.remediation(), stalls(unschedulable, memberAvailability, now)),
+                remediation.under(remediation.policy(), stalls(unschedulable, memberAvailability, now)),
                 now.pods().failedToStart(spec),
                 unreplaced,
                 updateTimeLost(now, unreplaced),

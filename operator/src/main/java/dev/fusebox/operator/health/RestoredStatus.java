@@ -25,6 +25,7 @@ import java.util.Optional;
  * @param attempts the job's latest runs, from which the rules for recovery count repeated failures
  * @param degraded whether the condition Ready was False for another reason than a planned start of pods, as in a
  *     rollout. If so, the group counts as recovering from a failure until all its pods are healthy
+ * @param oldAgents whether some pod had an agent older than 0.6.0
  */
 public record RestoredStatus(
         EpochState life,
@@ -34,8 +35,9 @@ public record RestoredStatus(
         boolean hasStep,
         Optional<StoredFence> fence,
         Attempts attempts,
-        boolean degraded) {
-    /** Creates a status in which {@code degraded} is false. */
+        boolean degraded,
+        boolean oldAgents) {
+    /** Creates a status in which {@code degraded} and {@code oldAgents} are false. */
     public RestoredStatus(
             EpochState life,
             List<Incident> incidents,
@@ -44,7 +46,7 @@ public record RestoredStatus(
             boolean hasStep,
             Optional<StoredFence> fence,
             Attempts attempts) {
-        this(life, incidents, cases, timeLost, hasStep, fence, attempts, false);
+        this(life, incidents, cases, timeLost, hasStep, fence, attempts, false, false);
     }
 
     /** Returns a status that has only an epoch and its state, and no record of any failure. */

@@ -430,7 +430,7 @@ public final class Hub {
         Actions before = group.prepareRecovery(facts, planner.badNodes(), now.nanos());
         List<AgentPush> pushes = controller.evaluate(pods, facts.nodesGone(), now.nanos(), now.wall());
         RecoveryLog.newMatches(controller, before);
-        planner.note(group.spec(), controller.recovery().actions().notes());
+        planner.note(controller.specInForce(), controller.recovery().actions().notes());
         // The advice comes before the roster with which the commands start.
         controller.advice().forEach(advisor::send);
         send(pushes);

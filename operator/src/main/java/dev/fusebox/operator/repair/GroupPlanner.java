@@ -171,9 +171,11 @@ public final class GroupPlanner {
         blockingLimits = limits.against(spec.remediation());
         Situations situations = new Situations(group, limits, history, cluster);
         Map<String, Members> members = views.update(group.state(), suspects, cluster);
-        suspects.forEach((pod, evidence) ->
-                situations.addSuspect(pod, evidence, Objects.requireNonNull(members.get(pod.uid()))));
-        group.recovery().replacements().forEach(order -> situations.addReplacement(order, turns));
+        if (!group.state().remediation().hasOldAgents()) {
+            suspects.forEach((pod, evidence) ->
+                    situations.addSuspect(pod, evidence, Objects.requireNonNull(members.get(pod.uid()))));
+            group.recovery().replacements().forEach(order -> situations.addReplacement(order, turns));
+        }
         update(onNodes, situations.onNodes, now, events);
         update(onPods, situations.onPods, now, events);
         // When this operator does not lead, it makes no repairs, so the order also counts as refused.

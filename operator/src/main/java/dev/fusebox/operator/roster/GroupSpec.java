@@ -95,7 +95,7 @@ public record GroupSpec(
         return namespace + "/" + name;
     }
 
-    /** Returns a copy that allows no repairs, for use while the stored spec is invalid. */
+    /** Returns a copy that allows no repairs, for use while the stored spec is invalid, or an agent is too old. */
     public GroupSpec withoutRemediation() {
         return new GroupSpec(
                 namespace,

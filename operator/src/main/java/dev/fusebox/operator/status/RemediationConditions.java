@@ -42,10 +42,15 @@ final class RemediationConditions {
 
     /**
      * Returns RemediationAllowed. It is True whenever the planner has an action for the worker in mode Enforce.
-     * Otherwise it names the first obstacle: a setting, a stall that blocks all cases, a rule for one case, or for all.
+     * Otherwise it names the first obstacle: an old agent, a setting, a stall that blocks all cases, a rule for one
+     * case, or for all.
      */
     static ConditionDraft allowed(GroupState state) {
         RemediationView view = state.remediation();
+        if (view.hasOldAgents()) {
+            RemediationView.Stall old = view.stall().orElseThrow();
+            return not(ConditionReason.of(old.kind()), old.message());
+        }
         Optional<String> withheld = view.policy().unattended().whyWithheld();
         if (view.policy().mode() == Mode.OBSERVE && withheld.isPresent()) {
             return not(ConditionReason.UNATTENDED_NOT_APPLIED, withheld.get());

@@ -195,11 +195,6 @@ final class SetUpProblems {
                         ProblemReason.QUICK_TIMEOUTS,
                         "The profile has the quick timeouts of a server, so a pod that stalls for a few seconds restarts the whole job.",
                         "Use the profile training or unattended, or name one of them in your profile's field extends.");
-            case OLD_AGENTS ->
-                Problem.warning(
-                        ProblemReason.OLD_AGENTS,
-                        "Some agents are older than 0.4.0, so a lifeless job is not restarted, and a new pod waits for the whole fence time.",
-                        "Replace the pods, so that they get the current agent.");
         };
     }
 }

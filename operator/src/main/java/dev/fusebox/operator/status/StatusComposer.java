@@ -5,6 +5,7 @@ import dev.fusebox.api.v1alpha1.FenceStatus;
 import dev.fusebox.api.v1alpha1.IncidentStatus;
 import dev.fusebox.api.v1alpha1.ProblemStatus;
 import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.input.OldAgents;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.StoredFence;
 import java.time.Instant;
@@ -111,6 +112,14 @@ public final class StatusComposer {
                 .filter(condition -> ConditionReason.READY.equals(condition.getType()))
                 .anyMatch(ready -> "False".equals(ready.getStatus())
                         && IDLE.stream().noneMatch(idle -> idle.equals(ready.getReason())));
+    }
+
+    /** Returns whether the stored status shows an agent older than 0.6.0. An operator of 0.6.0 only lists its version. */
+    public static boolean tellsOfOldAgents(FailureGroupStatus stored) {
+        String reason = ConditionReason.of(RemediationView.Stall.Kind.OLD_AGENTS);
+        return stored.conditions.stream().anyMatch(condition -> reason.equals(condition.getReason()))
+                || (stored.protection != null
+                        && stored.protection.agentVersions.stream().anyMatch(OldAgents::isOld));
     }
 
     /** Returns the fields of a stored status that this class composes or keeps. The others have other writers. */

@@ -100,7 +100,7 @@ class ForecasterTest {
 
     @Test
     void fuseboxRunInAScriptCountsOnceAnAgentReportsIt() {
-        job.withoutSight().allPods(pod -> pod.command(CommandFact.PLAIN)).attach("a", "0.4.0");
+        job.withoutSight().allPods(pod -> pod.command(CommandFact.PLAIN)).attach("a", "0.7.0");
         job.agents.supervisors(
                 "a",
                 SupervisorReports.newBuilder()
@@ -213,12 +213,8 @@ class ForecasterTest {
     }
 
     @Test
-    void lifelessLimitNeedsWatchedRanksAndCurrentAgentsButAFixedLimitDoesNot() {
-        job.unattended().attach("a", "0.3.0");
-        assertThat(job.outcome(HANG)).isEqualTo(REPORT);
-
-        job.attach("a", "0.4.0");
-        job.withoutSight().allReport(job.options.setWatchRanks(false));
+    void lifelessLimitNeedsWatchedRanksButAFixedLimitDoesNot() {
+        job.unattended().withoutSight().allReport(job.options.setWatchRanks(false));
         assertThat(job.outcome(HANG)).isEqualTo(REPORT);
 
         job.detection.setHangBurnAfterSeconds(600);

@@ -28,7 +28,7 @@ class ProtectionTrackerTest {
     @Test
     void protectionStaysTheSameWhilePodsAndAgentsComeAndGo() {
         job.unattended().lastPod(pod -> pod.command(TestingJob.wrapped(new RunOptions("chief", true, true))));
-        job.pods.forEach(pod -> job.attach(pod.uid(), "0.4.0"));
+        job.pods.forEach(pod -> job.attach(pod.uid(), "0.7.0"));
         Protection atRest = job.protection();
         assertThat(atRest.wrappedContainers()).containsExactly("chief", "train");
 
@@ -43,16 +43,16 @@ class ProtectionTrackerTest {
 
     @Test
     void versionsAreDistinctAndAnEarlierOneStaysUntilEveryAgentHasNamedItsOwn() {
-        job.attach("a", "0.4.0");
-        job.attach("b", "0.4.0");
-        job.attach("c", "0.3.0");
-        assertThat(job.protection().agentVersions()).containsExactly("0.3.0", "0.4.0");
+        job.attach("a", "0.7.0");
+        job.attach("b", "0.7.0");
+        job.attach("c", "0.6.0");
+        assertThat(job.protection().agentVersions()).containsExactly("0.6.0", "0.7.0");
 
         job.pods.add(TestingPod.like(job.pods.removeLast(), "d").fact());
-        assertThat(job.protection().agentVersions()).containsExactly("0.3.0", "0.4.0");
+        assertThat(job.protection().agentVersions()).containsExactly("0.6.0", "0.7.0");
 
-        job.attach("d", "0.4.0");
-        assertThat(job.protection().agentVersions()).containsExactly("0.4.0");
+        job.attach("d", "0.7.0");
+        assertThat(job.protection().agentVersions()).containsExactly("0.7.0");
     }
 
     @Test
@@ -72,11 +72,10 @@ class ProtectionTrackerTest {
 
     @Test
     void podsAreWeakOnlyForWhatTheSpecAsks() {
-        job.allPods(pod -> pod.command(CommandFact.PLAIN).owner(Owner.NONE)).attach("a", "0.3.0");
+        job.allPods(pod -> pod.command(CommandFact.PLAIN).owner(Owner.NONE));
         assertThat(job.protection().weaknesses()).isEmpty();
         assertThat(job.unattended().protection().weaknesses())
-                .containsOnly(
-                        Weakness.REPLACES_WITHOUT_WRAPPER, Weakness.REPLACES_WITHOUT_CONTROLLER, Weakness.OLD_AGENTS);
+                .containsOnly(Weakness.REPLACES_WITHOUT_WRAPPER, Weakness.REPLACES_WITHOUT_CONTROLLER);
     }
 
     @Test

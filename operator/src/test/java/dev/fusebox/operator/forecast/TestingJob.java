@@ -91,7 +91,7 @@ final class TestingJob {
 
     /** Lets the agents, of which none has connected so far, and all probes report. */
     TestingJob running() {
-        pods.forEach(pod -> attach(pod.uid(), "0.5.0"));
+        pods.forEach(pod -> attach(pod.uid(), "0.7.0"));
         tracker.progressReported(
                 ProgressReport.newBuilder().setRanksWatched(true).build());
         return this;
@@ -166,11 +166,7 @@ final class TestingJob {
 
     void attach(String uid, String version) {
         agents.attached(
-                AgentHello.newBuilder()
-                        .setMember(uid)
-                        .setAgentVersion(version)
-                        .setHardLeases(!version.equals("0.3.0"))
-                        .build(),
+                AgentHello.newBuilder().setMember(uid).setAgentVersion(version).build(),
                 0);
     }
 

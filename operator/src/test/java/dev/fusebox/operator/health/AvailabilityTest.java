@@ -236,7 +236,8 @@ class AvailabilityTest {
                 false,
                 Optional.empty(),
                 Attempts.EMPTY,
-                true);
+                true,
+                false);
         cluster.controller = new GroupController(VirtualCluster.SPEC, stored, cluster.agentStates, cluster.nowNanos);
         cluster.run(MINUTE);
         cluster.controller.wanted(OptionalInt.of(3));

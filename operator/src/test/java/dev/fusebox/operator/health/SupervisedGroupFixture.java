@@ -28,6 +28,9 @@ abstract class SupervisedGroupFixture {
     static final CommandFact NOT_STARTED = new CommandFact(true, false, false, Optional.empty());
     static final int FIVE_MINUTES = 300_000;
 
+    /** The version that the agents state from now on. */
+    String version = "0.7.0";
+
     boolean releasedAgents;
     VirtualCluster cluster = new VirtualCluster();
 
@@ -43,6 +46,7 @@ abstract class SupervisedGroupFixture {
         AgentHello.Builder hello = AgentHello.newBuilder()
                 .setMember(uid(number))
                 .setNamespace("shop")
+                .setAgentVersion(version)
                 .setRunAdvice(!releasedAgents)
                 .addAllGroups(List.of(known))
                 .setSupervisors(SupervisorReports.getDefaultInstance());

@@ -6,15 +6,20 @@ import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Moment;
+import dev.fusebox.operator.repair.Job;
+import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.operator.roster.TestingSpec;
 import dev.fusebox.operator.rules.Grants;
+import dev.fusebox.operator.rules.RepairHistory;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.Cause;
+import dev.fusebox.proto.v1.CommandFailure;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
@@ -44,11 +49,15 @@ final class TestingJob {
     /** The messages about facts and rosters that each pod's agent has got. */
     final Map<String, List<OperatorMessage>> received = new HashMap<>();
 
+    /** What the hub has given the repair worker to do, in order. */
+    final List<Job> jobs = new ArrayList<>();
+
     private final PriorityQueue<Event> events =
             new PriorityQueue<>(Comparator.comparingLong(Event::atMillis).thenComparingLong(Event::order));
     private final Set<String> attached = new HashSet<>();
     private final Map<String, Long> epochs = new HashMap<>();
     private final int size;
+    private final String version;
     private final GroupSpec spec;
     private final Hub hub;
     private long nowMillis;
@@ -61,12 +70,19 @@ final class TestingJob {
     record Work(long messages, long evaluatedPods) {}
 
     TestingJob(int size) {
+        this(size, RemediationPolicy.DEFAULT, "0.7.0");
+    }
+
+    /** Creates a job that may use every right, and whose agents state that version. */
+    TestingJob(int size, RemediationPolicy policy, String version) {
         this.size = size;
-        this.spec = new TestingSpec().minMembers(size).spec();
-        this.hub = new Hub(Grants.DEFAULT, moment(), this::carryOut);
+        this.version = version;
+        this.spec = new TestingSpec().minMembers(size).policy(policy).spec();
+        Set<String> granted = Set.of(spec.namespace());
+        this.hub = new Hub(new Grants(granted, granted, true, true), moment(), this::carryOut);
         receive(new HubInput.RoleChanged(true));
         run(70_000);
-        receive(new HubInput.GroupRead(spec, RestoredStatus.of(new EpochState(0, Fuse.NONE)), Optional.empty()));
+        receive(new HubInput.GroupRead(spec, RestoredStatus.of(new EpochState(0, Fuse.NONE)), Optional.of(RepairHistory.empty(spec))));
     }
 
     static String uid(int pod) {
@@ -101,12 +117,35 @@ final class TestingJob {
         runUntil(new EpochState(1, Fuse.INTACT));
     }
 
-    /** Lets all agents report a burn. Their commands end within 3 s. */
+    /** Lets all attached agents report a burn. Their commands end within 3 s. */
     void burn() {
         for (int pod = 0; pod < size; pod++) {
             String uid = uid(pod);
+            if (!attached.contains(uid)) {
+                continue;
+            }
             after(50 * pod / size, () -> report(uid, 1, FuseState.BURNT));
             after(100 + 3_000 * pod / size, () -> supervisor(uid, SupervisorReport.State.WAITING));
+        }
+    }
+
+    /** Lets the last pod's command raise an error, which burns the fuse. */
+    void crash() {
+        CommandFailure.Builder failure = CommandFailure.newBuilder()
+                .setSymptom(CommandFailure.Symptom.RAISED)
+                .setBurntFuse(true);
+        failure.getGroupEpochBuilder().setGroup(spec.key()).setEpoch(1);
+        failure.getErrorBuilder().setExitCode(1);
+        idle(uid(size - 1), IdleSummary.newBuilder().setFailure(failure));
+        burn();
+    }
+
+    /** Lets the pod's agent report for two minutes that its application fails its check. */
+    void failCheck(int pod) {
+        IdleSummary.Builder summary = IdleSummary.newBuilder().setApplication(ApplicationState.APPLICATION_FAILED_STATE);
+        AgentMessage message = AgentMessage.newBuilder().setIdle(summary).build();
+        for (int millis = 0; millis < 120_000; millis += 10_000) {
+            after(millis, () -> receive(new HubInput.AgentReported(uid(pod), message)));
         }
     }
 
@@ -138,6 +177,7 @@ final class TestingJob {
         receive(new HubInput.AgentAttached(AgentHello.newBuilder()
                 .setMember(uid(pod))
                 .setNamespace(spec.namespace())
+                .setAgentVersion(version)
                 .setLeaveLists(leaveLists)
                 .setSupervisors(SupervisorReports.getDefaultInstance())
                 .build()));
@@ -222,6 +262,10 @@ final class TestingJob {
             }
             case HubEffect.Send(AgentPush push)
             when attached.contains(push.uid()) -> deliver(push.uid(), push.message());
+            case HubEffect.RunJob(Job job) -> {
+                jobs.add(job);
+                after(20, () -> receive(new HubInput.JobEnded(job, Result.DONE)));
+            }
             default -> {}
         }
     }
@@ -262,6 +306,7 @@ final class TestingJob {
             String last = uid(size - 1);
             report.getCauseBuilder()
                     .setKind(Cause.Kind.SIGNAL)
+                    .setTrigger(Cause.Trigger.COMMAND_FAILED)
                     .addSubjects(last)
                     .setOrigin(last);
         }

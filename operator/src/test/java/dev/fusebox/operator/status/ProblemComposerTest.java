@@ -205,7 +205,6 @@ class ProblemComposerTest {
                         "Warning PodsNotReplaceable",
                         "Warning PartlyWrapped",
                         "Warning NoRestartRule",
-                        "Warning OldAgents",
                         "Warning QuickTimeouts");
     }
 
@@ -256,7 +255,7 @@ class ProblemComposerTest {
         Protection.Forecast crash =
                 new Protection.Forecast(Protection.Fault.CRASH, Protection.Outcome.RESTART, "at once", "So.", "");
         FailureGroupStatus stored = first(HEALTHY.with(new Protection(
-                List.of("train"), List.of("0.4.0"), List.of(crash), List.of(), List.of(), Set.of(), false, "")));
+                List.of("train"), List.of("0.6.0"), List.of(crash), List.of(), List.of(), Set.of(), false, "")));
         assertThat(Groups.next(HEALTHY, stored).protection)
                 .usingRecursiveComparison()
                 .isEqualTo(stored.protection);

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Tells the pods of a group why their job has not started its next attempt (epoch) yet. That wait, until the old
@@ -45,6 +46,7 @@ public final class BarrierMessages {
     /** The last message that each agent was sent, by pod UID. */
     private final Map<String, OperatorMessage> sent = new HashMap<>();
 
+    private Set<String> toldToExit = Set.of();
     private Optional<Long> dueNanos = Optional.empty();
     private String shownReason = "";
     private long shownSinceNanos;
@@ -70,6 +72,7 @@ public final class BarrierMessages {
     public void epochBegins() {
         finished.epochBegins();
         sent.clear();
+        toldToExit = Set.of();
         shownReason = "";
         dueNanos = Optional.empty();
     }
@@ -80,9 +83,15 @@ public final class BarrierMessages {
      * @param endedEpoch the number of the last epoch; 0 before the first
      * @param reason what the group waits for, as text for the pods' logs
      * @param awaited the pods that hold up the next epoch
+     * @param mustExit the UIDs of the pods that are told that no epoch can begin, whatever the others are told
      */
     public List<AgentPush> update(
-            GroupSpec spec, long endedEpoch, String reason, List<AwaitedPod> awaited, Evaluation now) {
+            GroupSpec spec,
+            long endedEpoch,
+            String reason,
+            List<AwaitedPod> awaited,
+            Set<String> mustExit,
+            Evaluation now) {
         GroupPods pods = now.pods();
         long nowNanos = now.nowNanos();
         finished.update(Set.of(), pods);
@@ -90,7 +99,9 @@ public final class BarrierMessages {
         if (due || dueNanos.isEmpty()) {
             dueNanos = Optional.of(nowNanos + PERIOD_NANOS);
         }
-        if (!due) {
+        // When a supervisor has exited, its order is taken back at once, because its successor would follow it too.
+        boolean takesBack = !mustExit.containsAll(toldToExit);
+        if (!due && !takesBack) {
             return List.of();
         }
         if (shownReason.isEmpty() || nowNanos - shownSinceNanos >= pods.all().size() * REASON_NANOS_PER_POD) {
@@ -103,12 +114,17 @@ public final class BarrierMessages {
                 .setWaitingFor(shownReason)
                 .setExemptFromWait(AwaitedPod.isExemptFromWait(awaited))
                 .setCannotBegin(finished.leaveTooFew(pods, spec.minMembers()));
-        return toAgentsThatLack(OperatorMessage.newBuilder().setBarrier(status).build(), pods.all());
+        OperatorMessage usual = OperatorMessage.newBuilder().setBarrier(status).build();
+        OperatorMessage last = OperatorMessage.newBuilder()
+                .setBarrier(status.setCannotBegin(true))
+                .build();
+        toldToExit = mustExit;
+        return toAgentsThatLack(uid -> mustExit.contains(uid) ? last : usual, spec.key(), pods.all());
     }
 
-    /** Addresses the message to each connected agent that has a supervisor for the group, and lacks this message. */
-    private List<AgentPush> toAgentsThatLack(OperatorMessage message, Collection<PodFact> pods) {
-        String group = message.getBarrier().getGroup();
+    /** Addresses its message to each connected agent that has a supervisor for the group, and lacks that message. */
+    private List<AgentPush> toAgentsThatLack(
+            Function<String, OperatorMessage> messageFor, String group, Collection<PodFact> pods) {
         Map<String, OperatorMessage> before = Map.copyOf(sent);
         sent.clear();
         List<AgentPush> pushes = new ArrayList<>();
@@ -116,6 +132,7 @@ public final class BarrierMessages {
             String uid = pod.uid();
             if (agentStates.isAttached(uid)
                     && agentStates.supervisors(uid).of(group).findAny().isPresent()) {
+                OperatorMessage message = messageFor.apply(uid);
                 sent.put(uid, message);
                 if (!message.equals(before.get(uid))) {
                     pushes.add(new AgentPush(uid, message));

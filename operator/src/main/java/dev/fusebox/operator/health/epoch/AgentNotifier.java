@@ -161,7 +161,7 @@ public final class AgentNotifier {
         members.allow(epoch.spec(), now.pods().withoutRestart(isExcludedNode));
         // A hard lease (a time without contact after which a pod's job process is killed) and a ring seed (which sets
         // who watches whom) must apply to all members. So the roster omits each if an agent is too old for it.
-        members.chooseHardLease(agentStates::predatesHardLeases);
+        members.chooseHardLease();
         members.dropRingSeedFor(agentStates::predatesRingSeeds);
         boolean needsRoster =
                 switch (epoch.fuse()) {

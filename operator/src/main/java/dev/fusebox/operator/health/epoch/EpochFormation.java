@@ -7,6 +7,7 @@ import dev.fusebox.operator.health.barrier.CommandBarrier;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.GroupPods;
+import dev.fusebox.operator.health.input.OldAgents;
 import dev.fusebox.operator.roster.PodFact;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,7 @@ public final class EpochFormation {
     private final CommandBarrier barrier;
 
     private final BarrierMessages barrierMessages;
+    private final OldAgentCommands oldCommands;
     private final WaitReason waiting;
     private Set<String> lastReady = Set.of();
     /** When the set of ready pods last changed, or the last epoch ended. */
@@ -35,10 +37,12 @@ public final class EpochFormation {
 
     private int lacking;
 
-    public EpochFormation(CurrentEpoch epoch, AgentStates agentStates, CommandBarrier barrier, long nowNanos) {
+    public EpochFormation(
+            CurrentEpoch epoch, AgentStates agentStates, OldAgents oldAgents, CommandBarrier barrier, long nowNanos) {
         this.epoch = epoch;
         this.barrier = barrier;
         this.barrierMessages = new BarrierMessages(agentStates);
+        this.oldCommands = new OldAgentCommands(oldAgents, agentStates, barrier.fence());
         this.waiting = new WaitReason(new AbsenceReason(agentStates, epoch.number() > 0), nowNanos);
         this.lastChangeNanos = nowNanos;
     }
@@ -75,6 +79,7 @@ public final class EpochFormation {
      */
     public void advance(Evaluation now, Supplier<Optional<String>> otherWait) {
         barrier.update(now);
+        oldCommands.update(now.pods(), epoch.spec().key());
         Optional<String> awaited = otherWait.get();
         switch (epoch.phase()) {
             case TAKING_OVER -> waiting.on("the agents to connect to the operator's new leader");
@@ -94,7 +99,7 @@ public final class EpochFormation {
      * share one text: for a status write that is not overdue, for further pods to become ready, and for the pause that
      * lets the exits caused by the last failure pass.
      */
-    private void gather(Evaluation now, Optional<String> otherWait) {
+    private void gather(Evaluation now, Optional<String> recoveryWait) {
         GroupPods pods = now.pods();
         long nowNanos = now.nowNanos();
         if (pods.isIdle()) {
@@ -111,6 +116,7 @@ public final class EpochFormation {
         // epoch, so an overdue write is not waited for.
         boolean tooFewOut = epoch.members().leavesTooFewOut(uids(pods.candidates()), uids(next.members()), minMembers);
         boolean mayBegin = epoch.persisted().mayBegin(epoch.life(), epoch.burntNanos(), tooFewOut, nowNanos);
+        Optional<String> otherWait = recoveryWait.or(() -> oldCommands.awaited(next.readyUids()));
         if (!next.awaited().isEmpty() || next.ready().size() < minMembers) {
             waiting.onPods(pods.selected(), minMembers, next, epoch.number() > 0);
         } else if (otherWait.isPresent()) {
@@ -123,7 +129,9 @@ public final class EpochFormation {
             begin(next.members(), tooFewOut, nowNanos);
             return;
         }
-        now.pushes().addAll(barrierMessages.update(epoch.spec(), epoch.number(), waiting.what(), next.awaited(), now));
+        now.pushes()
+                .addAll(barrierMessages.update(
+                        epoch.spec(), epoch.number(), waiting.what(), next.awaited(), oldCommands.mustExit(), now));
     }
 
     /**

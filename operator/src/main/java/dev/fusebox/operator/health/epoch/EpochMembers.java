@@ -330,17 +330,15 @@ public final class EpochMembers {
 
     /**
      * Returns the hard lease that the spec asks for, in milliseconds. When a pod has had no answer from its peers or
-     * the operator for that long, the job's process in it is killed, so that it cannot run beside its replacement. When
-     * any member's agent is too old to give those answers, the result is 0, which means no hard lease.
+     * the operator for that long, the job's process in it is killed, so that it cannot run beside its replacement.
      */
-    public int hardLeaseFor(GroupSpec current, Predicate<String> predatesHardLeases) {
-        int length = ConfirmedContacts.hardLeaseMilliseconds(current, detection);
-        return length > 0 && uids().stream().anyMatch(predatesHardLeases) ? 0 : length;
+    public int hardLeaseFor(GroupSpec current) {
+        return ConfirmedContacts.hardLeaseMilliseconds(current, detection);
     }
 
     /** Puts the current hard lease into the roster, in a new revision if a roster with another value was sent. */
-    void chooseHardLease(Predicate<String> predatesHardLeases) {
-        int length = hardLeaseFor(newestSpec, predatesHardLeases);
+    void chooseHardLease() {
+        int length = hardLeaseFor(newestSpec);
         if (length != hardLeaseMilliseconds && !sentRevision.isEmpty()) {
             revision++;
         }

@@ -78,15 +78,15 @@ public final class AgentStates {
         String peerAddress = "";
         int peerPort;
         boolean peerTls;
-        /** This flag and the next five say which protocol features the agent's release has; see {@code AgentHello}. */
+        /** This flag and the next four say which protocol features the agent's release has; see {@code AgentHello}. */
         boolean readinessAndRanks;
 
         boolean runAdvice;
         boolean leaveLists;
         boolean departures;
-        boolean hardLeases;
         boolean ringSeeds;
         String version = "";
+        boolean oldVersion;
         Set<String> refusedGroups = Set.of();
         /** The pod's IP on the API server at the first call of {@link #address} after the hello. */
         Optional<String> addressAtHello = Optional.empty();
@@ -184,9 +184,9 @@ public final class AgentStates {
         agent.peerPort = hello.getPeerPort();
         agent.peerTls = hello.getPeerTls();
         agent.readinessAndRanks = hello.getReadinessAndRanks();
-        agent.hardLeases = hello.getHardLeases();
         agent.ringSeeds = hello.getRingSeeds();
         agent.version = VERSION.matcher(hello.getAgentVersion()).matches() ? hello.getAgentVersion() : "unknown";
+        agent.oldVersion = OldAgents.isOld(hello.getAgentVersion());
         agent.runAdvice = hello.getRunAdvice();
         agent.leaveLists = hello.getLeaveLists();
         agent.departures = hello.getDepartures();
@@ -223,11 +223,6 @@ public final class AgentStates {
         return agent(uid).filter(agent -> agent.readinessAndRanks).isPresent();
     }
 
-    /** Returns whether the agent is too old for hard leases, which kill a command whose pod gets no answers. */
-    public boolean predatesHardLeases(String uid) {
-        return agent(uid).filter(agent -> !agent.hardLeases).isPresent();
-    }
-
     /** Returns whether the agent is known to be too old to pick the peers to watch by the operator's seed. */
     public boolean predatesRingSeeds(String uid) {
         return agent(uid).filter(agent -> !agent.ringSeeds).isPresent();
@@ -245,6 +240,10 @@ public final class AgentStates {
 
     public Optional<String> version(String uid) {
         return agent(uid).map(agent -> agent.version).filter(version -> !version.isEmpty());
+    }
+
+    boolean hasOldVersion(String uid) {
+        return agent(uid).filter(agent -> agent.oldVersion).isPresent();
     }
 
     /** Returns whether the agent is attached, and can pass the operator's advice on to its supervisors. */

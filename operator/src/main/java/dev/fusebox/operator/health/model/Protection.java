@@ -102,8 +102,6 @@ public record Protection(
          * that.
          */
         NO_RESTART_RULE,
-        /** The spec has a setting that an agent does not know. */
-        OLD_AGENTS,
         /**
          * A job has the short timeouts meant for servers, so a pod that pauses for a few seconds restarts the whole
          * job.

@@ -62,6 +62,11 @@ public record RemediationView(
         return stalls.first();
     }
 
+    /** Returns whether an agent older than 0.6.0 keeps the group from all repairs, whatever the policy allows. */
+    public boolean hasOldAgents() {
+        return stalls.source() == Stalls.Source.OLD_AGENTS;
+    }
+
     /**
      * Returns the reasons that leave the group no action at all. Under {@code remediation.replace} the {@code limits}
      * are not among them, because pods can still be replaced.
@@ -80,6 +85,8 @@ public record RemediationView(
     public record Stall(Kind kind, String message) {
         /** Reasons of the condition Stalled. */
         public enum Kind {
+            /** A pod has an agent older than 0.6.0. */
+            OLD_AGENTS,
             /** spec.remediation.maxActions are spent. */
             BUDGET_EXHAUSTED,
 

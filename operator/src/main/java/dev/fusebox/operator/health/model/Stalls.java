@@ -18,6 +18,8 @@ public record Stalls(Source source, Optional<Stall> first) {
 
     /** The checks that find stalls, by precedence. Several of them report the same {@link Stall.Kind}. */
     public enum Source {
+        /** A pod has an agent older than 0.6.0, which turns all repairs off. */
+        OLD_AGENTS,
         /**
          * Under {@code reform: Manual}, a failed group waits for a person to set the annotation
          * {@code fusebox.dev/resume}.

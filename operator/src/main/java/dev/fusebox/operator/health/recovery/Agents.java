@@ -25,6 +25,9 @@ public interface Agents {
     /** Returns whether the agent is new enough to pass orders such as "exit" on to its supervisor. */
     boolean acceptsRunAdvice(PodFact pod);
 
+    /** Returns whether some pod of the job has an agent older than 0.6.0. */
+    boolean anyIsOld();
+
     /** Returns whether the agent has ever had a stream to this leader. */
     boolean hasConnected(PodFact pod);
 

@@ -38,6 +38,20 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
     },
 
     /**
+     * When some pod has an agent older than 0.6.0, the job is handed over at the end of every run, whatever has ended
+     * it. Otherwise Fusebox would restart a job for which it can neither replace a pod nor leave a node.
+     */
+    OLD_AGENTS {
+        @Override
+        public Optional<Remedy> match(JobFailure failure) {
+            return handOverIf(
+                    failure.oldAgents(),
+                    HandOver.Manner.ALL_EXIT,
+                    "A pod has an agent older than 0.6.0, so Fusebox does not restart the job.");
+        }
+    },
+
+    /**
      * When a program never gets going although a hand-over has restarted its containers, its commands go on as without
      * Fusebox. Otherwise a launcher that fails until its workers listen would never succeed, because Fusebox restarts
      * the workers with it.

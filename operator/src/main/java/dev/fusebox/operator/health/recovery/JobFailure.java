@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  *     restart of the commands, or the program has shown to be the cause
  * @param members the epoch's pods that are still there, on nodes that answer
  * @param requested whether the program has asked for the restart
+ * @param oldAgents whether some pod has an agent older than 0.6.0
  * @param userLimit the number of failures that the user allows with {@code --restarts} or {@code --give-up-after}; 0 if
  *     the user has set none
  * @param barred the remedies that are not available: the group's settings exclude them, or they were refused for this
@@ -35,6 +36,7 @@ public record JobFailure(
         List<Site> suspects,
         List<Site> members,
         boolean requested,
+        boolean oldAgents,
         int userLimit,
         Set<Rung> barred,
         RemediationPolicy policy,
@@ -68,6 +70,7 @@ public record JobFailure(
                                 seen,
                                 state),
                         seen.failure().requested(),
+                        seen.agents().anyIsOld(),
                         seen.commands().userLimit(),
                         barred,
                         seen.spec().remediation(),

@@ -21,7 +21,8 @@ import java.util.function.Supplier;
  * @param incidents the failures that have ended such attempts
  * @param lastVerdicts which pods the agents had declared failed at the group's last evaluation
  */
-record ObservedAgents(CurrentEpoch epoch, IncidentTracker incidents, Supplier<Verdicts> lastVerdicts, long nowNanos)
+record ObservedAgents(
+        CurrentEpoch epoch, boolean anyIsOld, IncidentTracker incidents, Supplier<Verdicts> lastVerdicts, long nowNanos)
         implements Agents {
 
     @Override

@@ -11,6 +11,7 @@ import dev.fusebox.operator.health.incident.ProgramFailure;
 import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.NodeState;
+import dev.fusebox.operator.health.input.OldAgents;
 import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.health.recovery.Actions;
 import dev.fusebox.operator.health.recovery.Agents;
@@ -41,6 +42,7 @@ import java.util.function.Supplier;
  */
 public final class RecoveryTracker {
     private final CurrentEpoch epoch;
+    private final OldAgents oldAgents;
     private final IncidentTracker incidents;
     private final CommandBarrier barrier;
     private final Fence fence;
@@ -64,12 +66,14 @@ public final class RecoveryTracker {
      */
     public RecoveryTracker(
             CurrentEpoch epoch,
+            OldAgents oldAgents,
             IncidentTracker incidents,
             CommandBarrier barrier,
             Fence fence,
             Supplier<Agents.Verdicts> verdicts,
             Attempts stored) {
         this.epoch = epoch;
+        this.oldAgents = oldAgents;
         this.incidents = incidents;
         this.barrier = barrier;
         this.fence = fence;
@@ -204,7 +208,7 @@ public final class RecoveryTracker {
                         epoch.members().uids(),
                         incidents.burntAsLifeless()),
                 now.pods(),
-                new ObservedAgents(epoch, incidents, verdicts, now.nowNanos()),
+                new ObservedAgents(epoch, oldAgents.exist(), incidents, verdicts, now.nowNanos()),
                 nodes,
                 new Observation.Barrier(unkillable.size() < unended.size(), unkillable, fence),
                 new Observation.FailureReport(

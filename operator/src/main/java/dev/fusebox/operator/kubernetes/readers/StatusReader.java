@@ -51,7 +51,8 @@ public final class StatusReader {
                 status.map(s -> s.recovery)
                         .map(stored -> StoredAttempts.read(stored, StatusReader::instant))
                         .orElse(Attempts.EMPTY),
-                StatusComposer.isDegraded(status));
+                StatusComposer.isDegraded(status),
+                status.filter(StatusComposer::tellsOfOldAgents).isPresent());
     }
 
     private static StoredFence fence(FenceStatus stored) {

@@ -239,7 +239,7 @@ final class Sentences {
             pod.asideUntilRestart = true;
         });
         onPods("has no agent", pod -> pod.injected = false);
-        onPods("has an agent of release 0.3.0", pod -> pod.oldAgent = true);
+        onPods("has an agent older than 0.6.0", pod -> pod.oldAgent = true);
         onPods("has a hand-written fusebox-run", pod -> pod.wrapped = false);
         onPods("runs? without fusebox-run", pod -> pod.supervised = false);
         onPods("keeps? crashing in the agent", pod -> pod.agentCrashes = true);

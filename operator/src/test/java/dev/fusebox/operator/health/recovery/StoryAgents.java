@@ -20,7 +20,12 @@ record StoryAgents(StoryJob job) implements Agents, Fence {
 
     @Override
     public boolean acceptsRunAdvice(PodFact pod) {
-        return of(pod).connected && !of(pod).oldAgent;
+        return of(pod).connected;
+    }
+
+    @Override
+    public boolean anyIsOld() {
+        return job.pods.values().stream().anyMatch(pod -> pod.oldAgent);
     }
 
     @Override
