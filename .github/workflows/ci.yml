@@ -25,7 +25,7 @@ jobs:
     steps:
     - uses: actions/checkout@v5
       with:
-        # The compatibility tests build earlier releases from the history.
+        # The compatibility tests build the last release from the history.
         fetch-depth: 0
         persist-credentials: false
     - uses: actions/setup-java@v5

@@ -1,10 +1,10 @@
 # Sourced after built.sh: builds an earlier release from the git history. The command's first argument selects it, by
-# its name in releases.tsv or by a commit. The default is the first release.
+# its name in releases.tsv or by a commit. The default is the last release.
 # shellcheck shell=sh disable=SC2154
 need git
 releases=$(grep -v '^#' "$root/testing/compat/releases.tsv")
 case ${1-} in
-  '' | -*) release=$(echo "$releases" | head -n 1 | cut -f 1) ;;
+  '' | -*) release=$(echo "$releases" | tail -n 1 | cut -f 1) ;;
   *) release=$1 && shift ;;
 esac
 commit=$(echo "$releases" | awk -v name="$release" '$1 == name { print $2 }')

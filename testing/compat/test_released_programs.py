@@ -1,24 +1,46 @@
-"""Programs that follow the documentation of a release, run against today's agent.
+"""Programs that follow the manual of the last release, run against today's agent.
 
-programs/RELEASE holds them. They stand for the programs of users, so a program there is never adapted to a later
-release. Each worker holds a lifeline, prints its rank, waits for a burn, prints it, and leaves.
+They stand for the programs of users, so they are never adapted to today's code. Each worker holds a lifeline, prints
+its rank, waits for a burn, prints it, and leaves. testing/upgrade runs the manifests and the reports.
 """
 
+import subprocess
+
 import pytest
+from client_programs import Clients, build
 from driver.agents import GROUP
-from released_clients import COMMITS, PROGRAMS, TODAY
+from last_release import COMMIT, PROGRAMS, RELEASE
+from several_processes import FAILED, JAVA, PYTHON, outcome_after_a_leave
 
 
-def releases_with(file):
-    return [release for release in COMMITS if (PROGRAMS / release / file).exists()]
+@pytest.fixture
+def pair(agent_home, local):
+    """The two members of a group, with default options."""
+    return local.start([agent_home] * 2)
 
 
-def with_both_clients(file):
-    """Each program runs with its own client and with today's. The newest also runs with the clients after it."""
-    releases, newest = list(COMMITS), releases_with(file)[-1]
-    cases = [(release, client) for release in releases_with(file) for client in (release, TODAY)]
-    cases += [(newest, client) for client in releases[releases.index(newest) + 1 :]]
-    return pytest.mark.parametrize(("release", "client"), cases)
+@pytest.fixture(scope="module")
+def released_sources(root, tmp_path_factory):
+    folder = tmp_path_factory.mktemp("release")
+    archive = subprocess.run(["git", "-C", root, "archive", f"--output={folder}/sources.tar", COMMIT, "client", "run"])
+    assert archive.returncode == 0, f"release {RELEASE} is not in this clone: run git fetch --unshallow"
+    build("tar", "-xf", "sources.tar", cwd=folder)
+    return folder
+
+
+@pytest.fixture(scope="module")
+def clients(root, released_sources, tmp_path_factory):
+    checkouts = {"released": released_sources, "today": root}
+    return {name: Clients(checkout, tmp_path_factory.mktemp(name)) for name, checkout in checkouts.items()}
+
+
+@pytest.fixture(params=["released", "today"])
+def supervisor_program(request, root, released_sources, fusebox_run, tmp_path):
+    if request.param == "today":
+        return fusebox_run
+    built = tmp_path / "fusebox-run"
+    build(root / "tools/go", "build", "-buildvcs=false", "-o", built, "./cmd/fusebox-run", cwd=released_sources / "run")
+    return built
 
 
 def assert_hears_a_burn_and_leaves(pair, command):
@@ -31,35 +53,30 @@ def assert_hears_a_burn_and_leaves(pair, command):
     assert own.get("/v1/groups")["leaving"]
 
 
-def test_every_release_in_the_table_has_programs():
-    assert {folder.name for folder in PROGRAMS.iterdir()} == COMMITS.keys()
+@pytest.mark.parametrize(("interpreter", "worker"), [("sh", "worker.sh"), ("node", "worker.mjs")])
+def test_worker_without_a_client_hears_a_burn_and_leaves(pair, interpreter, worker):
+    assert_hears_a_burn_and_leaves(pair, [interpreter, PROGRAMS / worker])
 
 
-@pytest.mark.parametrize("release", releases_with("worker.sh"))
-def test_curl_worker_of_a_release_hears_a_burn_and_leaves(pair, release):
-    assert_hears_a_burn_and_leaves(pair, ["sh", PROGRAMS / release / "worker.sh"])
+@pytest.mark.parametrize("client", ["released", "today"])
+@pytest.mark.parametrize("worker", ["worker.py", "Worker.java"])
+def test_worker_with_a_client_hears_a_burn_and_leaves(clients, pair, worker, client):
+    assert_hears_a_burn_and_leaves(pair, clients[client].command(PROGRAMS / worker))
 
 
-@pytest.mark.parametrize("release", releases_with("worker.mjs"))
-def test_node_worker_of_a_release_hears_a_burn_and_leaves(pair, release):
-    assert_hears_a_burn_and_leaves(pair, ["node", PROGRAMS / release / "worker.mjs"])
+@pytest.mark.parametrize(("ending", "outcome"), [("return", "Left"), ("raise", FAILED)])
+@pytest.mark.parametrize("source", [PYTHON, JAVA], ids=["python", "java"])
+def test_released_client_tells_a_normal_end_from_a_crash_after_another_process_has_left(
+    clients, agent_home, local, source, ending, outcome
+):
+    (agent,) = local.start([agent_home])
+    assert outcome_after_a_leave(agent, clients["released"].command(source), "block", ending) == outcome
 
 
-@with_both_clients("worker.py")
-def test_python_worker_of_a_release_hears_a_burn_and_leaves(clients, pair, release, client):
-    assert_hears_a_burn_and_leaves(pair, clients.python(client, PROGRAMS / release / "worker.py"))
-
-
-@with_both_clients("Worker.java")
-def test_java_worker_of_a_release_hears_a_burn_and_leaves(clients, pair, release, client):
-    assert_hears_a_burn_and_leaves(pair, clients.java(client, PROGRAMS / release / "Worker.java"))
-
-
-@with_both_clients("run.sh")
-def test_fusebox_run_line_of_a_release_gives_its_command_a_rank_and_leaves(clients, fusebox_run, pair, release, client):
+def test_fusebox_run_line_gives_its_command_a_rank_and_leaves(supervisor_program, pair):
     own, other = pair
-    built = fusebox_run if client == TODAY else clients.fusebox_run(client)
-    supervisor = own.start(["sh", PROGRAMS / release / "run.sh"], FUSEBOX_RUN=built)
+    supervisor = own.start(["sh", PROGRAMS / "run.sh"], FUSEBOX_RUN=supervisor_program)
     assert supervisor.line() == "rank 0 of 2 in epoch 1, leader 127.0.0.1:29400"
+    assert supervisor.line() == "member 0 of 2 in trainer, leader 127.0.0.1"
     assert supervisor.wait() == 0
     assert other.outcome() == "Left"

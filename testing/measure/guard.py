@@ -41,7 +41,7 @@ main()
 def run(python: str, fault: str) -> list[float]:
     """Break the last rank; the seconds after which each other one's collective raised."""
     with tempfile.TemporaryDirectory() as folder, LocalAgents(Path(folder)) as local:
-        agents = local.start([Path(tool("tools/launch/build-agent"))] * RANKS, detection=lambda _: {})
+        agents = local.start([Path(tool("tools/launch/build-agent"))] * RANKS, detection={})
         common = {"WORLD_SIZE": RANKS, "MASTER_ADDR": "127.0.0.1", "MASTER_PORT": free_port(), "OMP_NUM_THREADS": 1}
         common |= {"GLOO_SOCKET_IFNAME": "lo", "PYTHONPATH": ROOT / "client/python/src"}
         ranks = [agent.start([python, "-c", TRAIN], f"rank-{n}", RANK=n, **common) for n, agent in enumerate(agents)]

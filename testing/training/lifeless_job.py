@@ -61,7 +61,7 @@ class LifelessJob:
     def run(self, script: str, limit: int = LIMIT_SECONDS, path: str = "", **variables: object) -> None:
         """Runs the script in both members."""
         detection = PATIENT | {"hang": {"burnWhenLifelessAfterSeconds": limit}}
-        agents = self.local.start([self._agent_home] * 2, "--events", detection=lambda _: detection, fate="Notify")
+        agents = self.local.start([self._agent_home] * 2, "--events", detection=detection, fate="Notify")
         options = ["--torchrun", "--watch-ranks", "--agent-wait=5m", "--grace=1s", "--restarts=3", "--wait-for-all"]
         command = [self._fusebox_run, *options, "--", "sh", "-c", script]
         variables |= {

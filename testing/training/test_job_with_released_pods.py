@@ -1,10 +1,11 @@
-"""Pods of an earlier release and of this checkout share a group under fusebox-run. Builds that release with Maven."""
+"""Pods of the last release and of this checkout share a group under fusebox-run. Builds that release with Maven."""
 
 import os
 import signal
 
 import pytest
 from cluster_job import MOUNTED_SOURCES
+from last_release import RELEASE
 
 
 def agent_tags(job):
@@ -35,12 +36,11 @@ def assert_exchange_is_no_failure(job, index):
 
 @pytest.mark.long
 @pytest.mark.timeout(7200)
-@pytest.mark.parametrize("release", ["0.2.0", "0.3.0"])
 def test_group_of_released_and_new_pods_restarts_together_and_takes_an_exchange_for_no_failure(
-    release, empty_cluster, cluster_job, version
+    empty_cluster, cluster_job, version
 ):
     job = cluster_job
-    job.cluster.install(release=release)
+    job.cluster.install(release=RELEASE)
     # The ranks do not talk to each other and a join burns nothing, so only Fusebox can take an exchange for a failure.
     job.start(["python3", f"{MOUNTED_SOURCES}/idle.py"], 1, ["--on-join=continue"])
     job.until_training()
@@ -48,7 +48,7 @@ def test_group_of_released_and_new_pods_restarts_together_and_takes_an_exchange_
     assert_kill_restarts_all(job, 1)
 
     assert_exchange_is_no_failure(job, 0)
-    assert agent_tags(job) == [version, release, release]
+    assert agent_tags(job) == [version, RELEASE, RELEASE]
     assert_kill_restarts_all(job, 0)
     assert_kill_restarts_all(job, 2)
 

@@ -5,7 +5,7 @@ import time
 import pytest
 from driver.cluster import ONE_OPERATOR, SYSTEM, TIMEOUT
 from driver.manifests import one
-from released_clients import PROGRAMS
+from last_release import PROGRAMS
 
 pytestmark = pytest.mark.usefixtures("injection")
 # An agent counts the operator as away after two minutes.
@@ -19,7 +19,7 @@ def test_job_runs_on_after_an_uninstall_and_gets_pods_without_agents_after_a_cra
     def starts(after=0):
         return job.logs.lines("of 2 starts", after=after)
 
-    workload = one(cluster.read(PROGRAMS / "0.5.0/job.yaml"), "Job")
+    workload = one(cluster.read(PROGRAMS / "job.yaml"), "Job")
     workload["spec"]["template"]["spec"]["containers"][0]["env"] = OWN_RANKS
     cluster.install(ONE_OPERATOR, f"--set=unattended.namespaces={{{job.namespace}}}")
     job.apply([workload])

@@ -16,7 +16,7 @@ INSTALLED = CLUSTER | AGENT | BROWSER | {"curl", "jq"}
 NEW_CLUSTER = "./fusebox cluster down; ./fusebox cluster up"
 WITH_IMAGES = f"tools/launch/build-images; {NEW_CLUSTER}"
 ALL_BUILT = "target/images-built testing/demo/target/built testing/compat/target/built"
-BUILD_RELEASES = "grep -v '^#' testing/compat/releases.tsv | cut -f 1 | xargs -I @ testing/compat/build @ --images"
+BUILD_RELEASES = "testing/compat/build --images"
 DOWNLOADS = "tools/launch/build-images; plugin/build; run/build; tools/python-environment; tools/torch-environment"
 BUILD_CLUSTER = "./fusebox cluster build"
 ENVIRONMENTS = "tools/frameworks-packages; tools/vllm-environment; tools/oldest-kubernetes"
@@ -24,7 +24,7 @@ ENVIRONMENTS = "tools/frameworks-packages; tools/vllm-environment; tools/oldest-
 MODULES = "operator agent core api identity client/java testing/sample testing/cluster/harness"
 SOURCES = "checks checks/chart checks/manual quickstart training/referees measure/jobset measure/rivals"
 PAGES = "checks/page checks/dashboard"
-LOOPBACK = "compat checks/demo training/loopback"
+LOOPBACK = "compat checks/agent checks/demo training/loopback"
 
 
 def testing(folders: str) -> list[str]:

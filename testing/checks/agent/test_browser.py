@@ -6,12 +6,13 @@ import os
 import socket
 import socketserver
 import threading
+from pathlib import Path
 from urllib.parse import parse_qs, urlsplit
 
 from driver import until
 from driver.waiting import WAIT_SECONDS
-from released_clients import HERE
 
+PAGES = Path(__file__).resolve().parent / "http_clients"
 WAYS = ["fetch", "no-cors-post", "no-cors-get", "form", "image", "event-source", "web-socket", "navigation"]
 
 CHROMIUM_OPTIONS = [
@@ -54,7 +55,7 @@ def serve(handler, local):
 def test_every_kind_of_request_from_a_web_page_is_refused(agent, local, tmp_path):
     relay = serve(Relay, local)
     relay.agent_port, relay.statuses = agent.port, {}
-    pages = serve(functools.partial(http.server.SimpleHTTPRequestHandler, directory=HERE / "http_clients"), local)
+    pages = serve(functools.partial(http.server.SimpleHTTPRequestHandler, directory=PAGES), local)
     page = f"http://127.0.0.1:{pages.server_port}/page.html?agent=127.0.0.1:{relay.server_port}"
     as_root = ["--no-sandbox"] if os.geteuid() == 0 else []
 

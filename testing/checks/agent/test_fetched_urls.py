@@ -24,7 +24,7 @@ def test_webhook_cannot_hide_a_later_crash_when_the_client_header_is_required(st
     assert (status, agent.outcome()) == (403, "ApplicationFailed")
 
 
-def test_leave_with_fields_of_the_applications_own_is_accepted_as_in_earlier_releases(agent):
+def test_leave_with_fields_of_the_applications_own_is_accepted(agent):
     lifeline = agent.request("GET", "/v1/lifeline")
     status = agent.post("/v1/leave", {"exitCode": 0}, {"Content-Type": "application/json"})
     lifeline.close()

@@ -2,12 +2,14 @@
 
 import json
 import sys
+from pathlib import Path
 
 import pytest
+from client_programs import build, java, jdk_tool
+from driver import ROOT
 from driver.agents import GROUP
-from released_clients import HERE, ROOT, build, java, jdk_tool
 
-SOURCES = HERE / "http_clients"
+SOURCES = Path(__file__).resolve().parent / "http_clients"
 PYTHON_LIBRARIES = ["urllib", "requests", "httpx"]
 JAVA_CLASSES = ["HttpClient", "HttpURLConnection"]
 

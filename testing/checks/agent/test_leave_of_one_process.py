@@ -1,33 +1,7 @@
 """Two processes of a pod hold a lifeline each, and only the first leaves. How the second ends decides."""
 
 import pytest
-from released_clients import PROGRAMS, TODAY
-
-PYTHON = PROGRAMS / "0.1.0/one_of_several.py"
-JAVA = PROGRAMS / "0.1.0/OneOfSeveral.java"
-FAILED = "ApplicationFailed"
-
-
-def hold(agent, command):
-    process = agent.start(command)
-    assert process.line() == "held"
-    return process
-
-
-def end(process, ending):
-    if ending == "SIGKILL":
-        process.kill()
-    else:
-        process.tell(ending)
-        process.wait()
-
-
-def outcome_after_a_leave(agent, command, style, ending):
-    first, second = hold(agent, [*command, "block"]), hold(agent, [*command, style])
-    end(first, "leave")
-    assert first.wait() == 0
-    end(second, ending)
-    return agent.outcome()
+from several_processes import FAILED, JAVA, PYTHON, end, hold, outcome_after_a_leave
 
 
 @pytest.mark.parametrize(
@@ -43,7 +17,7 @@ def outcome_after_a_leave(agent, command, style, ending):
     ],
 )
 def test_normal_end_of_a_python_process_is_no_failure_after_another_has_left(clients, agent, style, ending):
-    assert outcome_after_a_leave(agent, clients.python(TODAY, PYTHON), style, ending) == "Left"
+    assert outcome_after_a_leave(agent, clients.command(PYTHON), style, ending) == "Left"
 
 
 @pytest.mark.parametrize(
@@ -61,50 +35,42 @@ def test_normal_end_of_a_python_process_is_no_failure_after_another_has_left(cli
     ],
 )
 def test_crash_of_a_python_process_is_a_failure_after_another_has_left(clients, agent, style, ending):
-    assert outcome_after_a_leave(agent, clients.python(TODAY, PYTHON), style, ending) == FAILED
+    assert outcome_after_a_leave(agent, clients.command(PYTHON), style, ending) == FAILED
 
 
 @pytest.mark.parametrize(("style", "ending"), [("block", "return"), ("block", "exit 0"), ("unclosed", "return")])
 def test_normal_end_of_a_java_process_is_no_failure_after_another_has_left(clients, agent, style, ending):
-    assert outcome_after_a_leave(agent, clients.java(TODAY, JAVA), style, ending) == "Left"
+    assert outcome_after_a_leave(agent, clients.command(JAVA), style, ending) == "Left"
 
 
 @pytest.mark.parametrize("ending", ["raise", "exit 1", "halt", "SIGKILL"])
 def test_crash_of_a_java_process_is_a_failure_after_another_has_left(clients, agent, ending):
-    assert outcome_after_a_leave(agent, clients.java(TODAY, JAVA), "block", ending) == FAILED
+    assert outcome_after_a_leave(agent, clients.command(JAVA), "block", ending) == FAILED
 
 
-@pytest.fixture(params=["python", "java"])
-def command_with(request, clients):
-    """Returns the command of the program, in each language, for a release of the client."""
-    if request.param == "python":
-        return lambda release: clients.python(release, PYTHON)
-    return lambda release: clients.java(release, JAVA)
-
-
-def test_normal_end_is_a_failure_when_no_process_has_left(command_with, agent):
-    end(hold(agent, [*command_with(TODAY), "block"]), "return")
+@pytest.mark.parametrize("source", [PYTHON, JAVA], ids=["python", "java"])
+def test_normal_end_is_a_failure_when_no_process_has_left(clients, agent, source):
+    end(hold(agent, [*clients.command(source), "block"]), "return")
     assert agent.outcome() == FAILED
 
 
-def test_leave_with_the_client_of_0_1_0_covers_the_other_process(command_with, agent):
-    assert outcome_after_a_leave(agent, command_with("0.1.0"), "block", "return") == "Left"
-
-
-def test_crash_with_the_client_of_0_2_0_is_a_failure_after_another_process_has_left(command_with, agent):
-    assert outcome_after_a_leave(agent, command_with("0.2.0"), "block", "raise") == FAILED
+def test_leave_that_names_no_process_covers_the_crash_of_another(clients, agent):
+    process = hold(agent, [*clients.command(PYTHON), "block"])
+    assert agent.post("/v1/leave") == 204
+    end(process, "raise")
+    assert agent.outcome() == "Left"
 
 
 def test_lifeline_held_by_curl_may_close_after_a_python_process_has_left(clients, agent):
     curl = hold(agent, ["curl", "-sN", f"{agent.endpoint}/v1/lifeline"])
-    end(hold(agent, [*clients.python(TODAY, PYTHON), "block"]), "leave")
+    end(hold(agent, [*clients.command(PYTHON), "block"]), "leave")
     curl.kill()
     assert agent.outcome() == "Left"
 
 
 def end_two_workers_beside_fusebox_run(clients, fusebox_run, agent, ending):
     supervisor = hold(agent, [fusebox_run, "--", "sh", "-c", "echo held; read -r line"])
-    worker = [*clients.python(TODAY, PYTHON), "block"]
+    worker = [*clients.command(PYTHON), "block"]
     first, second = hold(agent, worker), hold(agent, worker)
     end(first, "leave")
     end(second, ending)

@@ -5,7 +5,7 @@ import yaml
 from admission import AGENT_FROM, Admission, agent
 from driver import Json
 from driver.manifests import FUSEBOX_RUN, GROUP, RUN, pod_templates
-from released_clients import PROGRAMS
+from last_release import PROGRAMS, RELEASE
 
 
 def pod_of(command: list[str]) -> Json:
@@ -26,18 +26,18 @@ def test_command_that_comes_after_inject_is_wrapped_as_without_inject(admit: Adm
     assert agent(pod)["readinessProbe"] == agent(expected)["readinessProbe"]
 
 
-def test_command_that_comes_after_the_inject_of_0_5_0_is_wrapped_and_keeps_that_agent(admit: Admission) -> None:
-    (injected,) = pod_templates(yaml.safe_load((PROGRAMS / "0.5.0/injected-runtime.yaml").read_text(encoding="utf-8")))
+def test_command_that_comes_after_the_released_inject_is_wrapped_and_keeps_that_agent(admit: Admission) -> None:
+    (injected,) = pod_templates(yaml.safe_load((PROGRAMS / "injected-runtime.yaml").read_text(encoding="utf-8")))
     injected["metadata"]["name"] = "p"
     injected["metadata"]["labels"]["jobset.sigs.k8s.io/jobset-name"] = "train"
     injected["spec"]["containers"][0]["command"] = ["work"]
     pod = admit.dry_run(injected, "plain")
     command = pod["spec"]["containers"][0]["command"]
     assert (command[0], command[-1]) == (FUSEBOX_RUN, "work")
-    assert [each["image"] for each in pod["spec"]["initContainers"]] == ["fusebox/agent:0.5.0"]
+    assert [each["image"] for each in pod["spec"]["initContainers"]] == [f"fusebox/agent:{RELEASE}"]
 
 
-def test_command_stays_in_a_template_that_a_release_before_0_5_0_has_injected(admit: Admission) -> None:
+def test_command_stays_in_a_template_whose_agent_is_not_marked_as_injected(admit: Admission) -> None:
     injected = admit.inject(pod_of(["default"]))
     injected["spec"]["containers"][0]["command"] = ["work"]
     del injected["metadata"]["annotations"][AGENT_FROM]

@@ -57,8 +57,8 @@ def test_every_link_leads_to_an_existing_file_and_heading():
     assert not mistakes, "\n".join(mistakes)
 
 
-def test_every_link_that_a_release_shows_still_finds_its_page_and_heading():
-    links = find_all(r"^[^#\t]+\t([^#\n]+)#?(.*)$", read("testing/checks/manual/released-links.tsv"))
+def test_every_link_that_the_last_release_shows_still_finds_its_page_and_heading():
+    links = find_all(r"^([^#\n]+)#?(.*)$", read("testing/checks/manual/released-links.txt"))
     assert {page for page, _ in links} - set(PAGES) == set()
     assert {(page, anchor) for page, anchor in links if anchor and anchor not in anchors(read(page))} == set()
 

@@ -62,4 +62,6 @@ def test_pause_all_says_so_when_the_namespace_has_no_group(program):
 @pytest.mark.parametrize(("which", "annotations"), [("--all", {"unpaused"}), ("a/first", {"unpaused", "resume"})])
 def test_resume_lets_a_stalled_group_continue_only_when_it_is_named(program, which, annotations):
     program.output("resume", which)
-    assert set(program.groups()["a/first"]["metadata"]["annotations"]) == {f"fusebox.dev/{each}" for each in annotations}
+    assert set(program.groups()["a/first"]["metadata"]["annotations"]) == {
+        f"fusebox.dev/{each}" for each in annotations
+    }

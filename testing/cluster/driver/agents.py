@@ -15,7 +15,7 @@ from .process import Process
 from .waiting import WAIT_SECONDS, T
 
 GROUP = "trainer"
-# A busy machine must not make a member look unreachable. The agents of all releases know these settings.
+# A busy machine must not make a member look unreachable.
 PATIENT = {"suspicionTimeoutMilliseconds": 60_000, "startupGraceSeconds": 600}
 
 
@@ -84,16 +84,14 @@ class LocalAgents(contextlib.ExitStack):
         self.processes: dict[str, Process] = {}
         self.callback(waiting.until, "all processes to end", self._kill_descendants, poll_seconds=0.02)
 
-    def start(
-        self, homes: list[Path], *options: str, detection: Callable[[Path], Json] = lambda _: PATIENT, **roster: object
-    ) -> list[Agent]:
-        """Starts an agent from each home. `detection` gives the settings for a home, because releases differ."""
+    def start(self, homes: list[Path], *options: str, detection: Json = PATIENT, **roster: object) -> list[Agent]:
+        """Starts an agent from each home."""
         names = [f"m{number}" for number in range(len(homes))]
         addresses = {name: f"{self._hosts.get(name, '127.0.0.1')}:{host.free_port()}" for name in names}
         members = [{"id": name, "address": addresses[name], "node": f"node-{name}"} for name in names]
         for name, home in zip(names, homes):
             self.agents.append(Agent(self, f"http://127.0.0.1:{host.free_port()}"))
-            self._rosters.append({"group": GROUP, "members": members, "detection": detection(home)} | roster)
+            self._rosters.append({"group": GROUP, "members": members, "detection": detection} | roster)
             command = [home / "bin/fusebox-agent", "--roster", self.folder / f"{name}.json", "--self", name, *options]
             ports = ["--local-port", self.agents[-1].port, "--health-port", 0]
             self._commands[f"{name}-agent"] = [*command, "--insecure", *ports]

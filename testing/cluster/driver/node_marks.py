@@ -11,8 +11,6 @@ from .waiting import until
 TAINT, MARK, RECORD = "fusebox.dev/unreachable", "fusebox.dev/cordoned-by", "fusebox.dev/record"
 # The taint's effects on a closed node, and on one that is only the last choice.
 CLOSED, AVOIDED = "NoSchedule", "PreferNoSchedule"
-# Releases up to 0.5.0 count the relapses of a node in this annotation.
-_WAS_BAD = "fusebox.dev/was-bad"
 
 
 def read(name: str) -> Json:
@@ -53,7 +51,7 @@ def clear(name: str) -> None:
     def remove(node: Json) -> None:
         if effects(node):
             node["spec"]["taints"] = [taint for taint in node["spec"]["taints"] if taint["key"] != TAINT]
-        for key in MARK, RECORD, _WAS_BAD:
+        for key in MARK, RECORD:
             node["metadata"].get("annotations", {}).pop(key, None)
 
     change(name, remove)

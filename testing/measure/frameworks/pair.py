@@ -44,7 +44,7 @@ class Pair(LocalAgents):
     """Logs and checkpoints go into the folder."""
 
     def launch(self, command: list[object]) -> None:
-        agents = self.start([ROOT / "agent/target/fusebox-agent"] * 2, detection=lambda _: DETECTION, group="pair")
+        agents = self.start([ROOT / "agent/target/fusebox-agent"] * 2, detection=DETECTION, group="pair")
         self.members = [agent.start(command, f"member-{rank}", **ENVIRONMENT) for rank, agent in enumerate(agents)]
 
     def run_until(self, what: str, condition: Callable[[], bool]) -> None:

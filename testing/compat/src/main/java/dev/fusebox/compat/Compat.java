@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
         description = "Updates a group from agents of an earlier release to those of this checkout, one by"
                 + " one, on loopback; kills a member half way. The exit code is 0 if the update burnt"
                 + " nothing, and the kill was told to every other member, once. RELEASE is a name from"
-                + " testing/compat/releases.tsv, by default the first, or a commit.")
+                + " testing/compat/releases.tsv, by default the last, or a commit.")
 public final class Compat implements Callable<Integer> {
     @Option(names = "--members", paramLabel = "N", defaultValue = "6", description = "members of the group (6)")
     private int members;

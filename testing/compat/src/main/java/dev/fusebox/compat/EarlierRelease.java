@@ -1,6 +1,5 @@
 package dev.fusebox.compat;
 
-import dev.fusebox.harness.cluster.Chart;
 import dev.fusebox.harness.cluster.ClusterAccess;
 import dev.fusebox.harness.cluster.EmbeddedCluster;
 import dev.fusebox.harness.cluster.MemberPod;
@@ -16,16 +15,13 @@ import dev.fusebox.harness.observe.GroupWatch;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
-import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,12 +30,13 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Runs an earlier release into the state that the upgrade must take over: one group has lost a node, another has spent
- * its budget, and one action of the leader is not settled.
+ * Runs an earlier release into the state that the upgrade must take over: one group has lost a node, and another has
+ * spent its budget.
  */
 final class EarlierRelease implements AutoCloseable {
     static final String MARKER = "fusebox.dev/cordoned-by";
-    /** One on each node. The first release can begin an epoch before it has all votes against a node's second pod. */
+    static final String RIGHTS = "podActions.enabled=true,nodeActions.enabled=true";
+    /** One on each node. */
     static final int HOLDERS = 3;
 
     static final int SPENDERS = 3;
@@ -93,7 +90,6 @@ final class EarlierRelease implements AutoCloseable {
     static EarlierRelease installed(
             ClusterAccess access, Path before, String tag, EmbeddedCluster cluster, Progress progress) {
         progress.step("installing release " + tag);
-        // The groups go first, while an operator can still remove their finalizers.
         Stream.of(HOLDER_NAMESPACE, SPENDER_NAMESPACE)
                 .forEach(name -> new SampleWorkload(access.client(), before, name).delete());
         access.chart().uninstall();
@@ -105,11 +101,9 @@ final class EarlierRelease implements AutoCloseable {
                         "--ignore-not-found",
                         "--timeout=60s")
                 .run(KUBECTL);
-        access.kubectl("--namespace", Chart.NAMESPACE, "delete", "configmap", "fusebox-ledger", "--ignore-not-found")
-                .run(KUBECTL);
         ClusterAccess.images(before).forEach(cluster::load);
         ClusterAccess old = new ClusterAccess(before, access.client(), access.environment(), access.context());
-        access.chartOf(before).install("nodeActions.enabled=true", "image.tag=" + tag, "agentImage.tag=" + tag);
+        access.chartOf(before).install(RIGHTS, "image.tag=" + tag, "agentImage.tag=" + tag);
         return new EarlierRelease(access, old, tag, cluster, progress);
     }
 
@@ -140,7 +134,6 @@ final class EarlierRelease implements AutoCloseable {
             change(item, Map.of("mode", "Enforce", "podAction", "None", "nodeAction", "Cordon"));
             spread(item);
         });
-        // The first release takes an agent for failed that starts beside too many others.
         intact(holder, HOLDERS, 1);
         spender.workload().apply(SPENDERS, item -> {
             change(item, Map.of("mode", "Enforce", "maxActions", 1, "minIntervalSeconds", 0));
@@ -148,11 +141,6 @@ final class EarlierRelease implements AutoCloseable {
         });
         intact(spender, SPENDERS, 1);
         return node;
-    }
-
-    /** Returns whether the pod has an image of this release. */
-    boolean runsIn(Pod pod) {
-        return pod.getSpec().getContainers().getFirst().getImage().endsWith(":" + tag);
     }
 
     /** Returns when the leader may begin repairs. */
@@ -236,60 +224,12 @@ final class EarlierRelease implements AutoCloseable {
         }
     }
 
-    /** Simulates a leader that stopped after cordoning the node, but before clearing its recorded intent. */
-    void stopDuringAction(String node) {
-        progress.step("ending the earlier release in the middle of an action");
-        // Returns when its pods are gone; the upgrade makes another.
-        access.kubectl("--namespace", Chart.NAMESPACE, "delete", "deployment", Chart.OPERATOR, "--cascade=foreground")
-                .run(KUBECTL);
-        MemberPod pod = holder.workload().pods().stream()
-                .filter(member -> member.node().equals(node))
-                .findFirst()
-                .orElseThrow(() -> new CommandFailure("no member is left on " + node));
-        String[] marker = marker(node).split("/");
-        Map<String, Object> intent = new HashMap<>(Map.of(
-                "id",
-                marker[marker.length - 1],
-                "podUID",
-                pod.uid(),
-                "podName",
-                pod.name(),
-                "nodeName",
-                node,
-                "action",
-                "Cordon",
-                "resourceVersion",
-                "1",
-                "recordHash",
-                "1",
-                "leaderEpoch",
-                leaderEpoch(),
-                "deadline",
-                Instant.now().plusSeconds(30).truncatedTo(ChronoUnit.SECONDS).toString()));
-        resource(holder).editStatus(group -> {
-            Map<String, Object> status = new HashMap<>(group.get("status"));
-            status.put("intent", intent);
-            group.setAdditionalProperty("status", status);
-            return group;
-        });
-    }
-
     /** The group's FailureGroup on the API server. */
     Resource<GenericKubernetesResource> resource(Group group) {
         return old.client()
                 .genericKubernetesResources(GroupWatch.FAILURE_GROUPS)
                 .inNamespace(group.workload().namespace())
                 .withName(SampleWorkload.NAME);
-    }
-
-    /** Reads the FailureGroup that lost the node. */
-    GenericKubernetesResource holdersObject() {
-        return resource(holder).require();
-    }
-
-    private Object leaderEpoch() {
-        Object epoch = holdersObject().get("status", "leaderEpoch");
-        return epoch == null ? 0 : epoch;
     }
 
     /** Returns the operator's cordon annotation on the node; empty if there is none. */
@@ -309,11 +249,10 @@ final class EarlierRelease implements AutoCloseable {
             Stream.concat(pod.getContainers().stream(), pod.getInitContainers().stream())
                     .forEach(
                             container -> container.setImage(container.getImage().replaceFirst(":[^:]*$", ":" + tag)));
-            requestCpuForAgent(pod);
         }
     }
 
-    /** A busy machine must burn no fuse. In the first release, only a longer interval delays the verdict Isolated. */
+    /** A busy machine must burn no fuse. */
     private static void makePatient(HasMetadata item) {
         if (item instanceof GenericKubernetesResource group) {
             Map<String, Object> detection = new HashMap<>(group.get("spec", "detection"));
@@ -321,13 +260,6 @@ final class EarlierRelease implements AutoCloseable {
             detection.put("suspicionTimeoutMilliseconds", 5_000);
             SampleWorkload.setSpec(item, "detection", detection);
         }
-    }
-
-    /** Takes the step of docs/operate/upgrade.md for the first release. Every later release ships this request. */
-    private static void requestCpuForAgent(PodSpec pod) {
-        pod.getInitContainers().stream()
-                .filter(container -> container.getName().equals("fusebox-agent"))
-                .forEach(agent -> agent.getResources().getRequests().put("cpu", new Quantity("100m")));
     }
 
     static void intact(Group group, int members, long epoch) {

@@ -4,7 +4,6 @@ import dev.fusebox.harness.audit.OperatorAction;
 import dev.fusebox.harness.audit.OperatorActions;
 import dev.fusebox.harness.cluster.ClusterAccess;
 import dev.fusebox.harness.cluster.EmbeddedCluster;
-import dev.fusebox.harness.cluster.SampleWorkload;
 import dev.fusebox.harness.command.CommandFailure;
 import dev.fusebox.harness.command.Pause;
 import io.fabric8.kubernetes.api.model.Node;
@@ -53,11 +52,6 @@ final class UpgradeChecks {
 
     /** Returns whether all was taken over, and nothing done twice. */
     boolean check(String node) {
-        eventually(
-                "the old finalizer is taken off",
-                () -> earlier.holdersObject().getMetadata().getFinalizers().isEmpty());
-        eventually(
-                "the unsettled action is settled", () -> earlier.holdersObject().get("status", "intent") == null);
         eventually(
                 "the group without budget waits for a person",
                 () -> EarlierRelease.stalled(earlier.spender().newest()).equals("BudgetExhausted"));
@@ -110,7 +104,7 @@ final class UpgradeChecks {
         }
     }
 
-    /** Checks the actions since the last call. The removal of the earlier release's finalizer is ignored. */
+    /** Checks the actions since the last call. */
     private void expect(String what, List<String> wanted) {
         seen();
         check(what + ": " + done, done.equals(wanted));
@@ -118,10 +112,7 @@ final class UpgradeChecks {
     }
 
     private void seen() {
-        actions.next().stream()
-                .map(OperatorAction::text)
-                .filter(text -> !text.equals("patch failuregroups " + SampleWorkload.NAME))
-                .forEach(done::add);
+        actions.next().stream().map(OperatorAction::text).forEach(done::add);
     }
 
     private void check(String what, boolean condition) {

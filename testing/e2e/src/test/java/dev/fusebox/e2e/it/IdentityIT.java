@@ -57,7 +57,7 @@ class IdentityIT {
                 .getLog();
     }
 
-    /** Starts the agents without TLS, as the first release did. */
+    /** Starts the agents without TLS. */
     private static void inPlainText(HasMetadata item) {
         if (item instanceof Deployment deployment) {
             Container agent = deployment

@@ -52,14 +52,6 @@ public final class Chart {
         new Command(words, environment).run(INSTALL.plusSeconds(10));
     }
 
-    /** Returns to the previous revision, and returns when its operator is ready. */
-    public void rollBack() {
-        List<String> words = new ArrayList<>(List.of(helm.toString(), "rollback", RELEASE));
-        words.addAll(List.of("--namespace", NAMESPACE, "--wait", "--timeout", INSTALL.toSeconds() + "s"));
-        words.addAll(context);
-        new Command(words, environment).run(INSTALL.plusSeconds(10));
-    }
-
     public void uninstall() {
         List<String> words = new ArrayList<>(List.of(helm.toString(), "uninstall", RELEASE));
         words.addAll(List.of("--namespace", NAMESPACE, "--ignore-not-found", "--wait"));

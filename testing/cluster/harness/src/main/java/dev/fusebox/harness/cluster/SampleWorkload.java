@@ -103,7 +103,7 @@ public final class SampleWorkload {
         }
     }
 
-    /** Adds or removes the rule for restarts in place. The samples of earlier releases have it; today's does not. */
+    /** Adds or removes the rule for restarts in place. The sample lacks it, so that it applies on every version. */
     private static void setRestartInPlace(Deployment deployment, boolean enabled) {
         for (Container agent : deployment.getSpec().getTemplate().getSpec().getInitContainers()) {
             agent.getArgs().remove(RESTART_OPTION);

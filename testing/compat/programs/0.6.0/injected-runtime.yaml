@@ -30,7 +30,7 @@ spec:
                     readOnly: true
                 initContainers:
                 - name: fusebox-agent
-                  image: fusebox/agent:0.5.0
+                  image: fusebox/agent:0.6.0
                   args:
                   - --operator=fusebox-operator.fusebox-system.svc:7443
                   - --state-dir=/var/lib/fusebox

@@ -1,5 +1,5 @@
 #!/bin/sh
-# A worker that names its client and its process, and reports a step.
+# A worker that names its client and its process, reports a step, and marks silent work.
 set -eu
 api=$FUSEBOX_ENDPOINT/v1
 pipes=$(mktemp -d)
@@ -17,6 +17,7 @@ read -r _ <&4
 selves=$(curl -fsS -H 'Fusebox-Client: shell' -H "Fusebox-Process: $$" "$api/groups/trainer/await" |
   grep -o '"self":[a-z]*')
 curl -fsS -H 'Fusebox-Client: shell' -H "Fusebox-Process: $$" -d '{"step": 1}' "$api/progress"
+curl -fsS -H 'Fusebox-Client: shell' -d '{"seconds": 60, "id": "load"}' "$api/busy"
 echo "rank $(echo "$selves" | sed '/true/,$d' | wc -l) of $(echo "$selves" | wc -l)"
 while read -r line <&4 && [ "$line" != "event: fuse-burnt" ]; do :; done
 read -r data <&4

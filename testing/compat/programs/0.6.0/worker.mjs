@@ -7,7 +7,7 @@ async function call(route, options = {}) {
 
 const lifeline = (await call("lifeline")).body.getReader();
 const events = (await call("events")).body.pipeThrough(new TextDecoderStream()).getReader();
-const { members } = await (await call("groups/trainer/await?epoch=1")).json();
+const { members } = await (await call("groups/trainer/await?epoch=1&timeoutMilliseconds=60000")).json();
 await call("progress", { method: "POST" });
 console.log(`rank ${members.findIndex((member) => member.self)} of ${members.length}`);
 

@@ -7,4 +7,6 @@ spec:
   extends: unattended
   detection:
     hang: {burnWhenLifelessAfterSeconds: 900}
+  remediation:
+    maxSecondsWithoutProgress: 7200
   keepAfterEndSeconds: 604800

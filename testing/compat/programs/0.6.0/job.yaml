@@ -1,4 +1,5 @@
-# An unattended job with one pod for each node. The file /dev/shm/fail makes a pod's program fail once.
+# An unattended job with one pod for each node. The file /dev/shm/fail makes a pod's program fail once, with
+# the exit code that the file holds.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -7,12 +8,14 @@ spec:
   completionMode: Indexed
   completions: 2
   parallelism: 2
-  backoffLimitPerIndex: 3
+  backoffLimitPerIndex: 25
   maxFailedIndexes: 0
   podFailurePolicy:
     rules:
     - action: Ignore
       onPodConditions: [{type: DisruptionTarget}]
+    - action: FailJob
+      onExitCodes: {operator: In, values: [119]}
   template:
     metadata:
       labels:
@@ -34,6 +37,7 @@ spec:
         - -c
         - |
           echo "rank $RANK of $WORLD_SIZE starts in epoch $FUSEBOX_EPOCH"
-          until rm /dev/shm/fail 2>/dev/null; do sleep 1; done
+          until read -r code 2>/dev/null </dev/shm/fail; do sleep 1; done
+          rm /dev/shm/fail
           echo "ValueError: a bad batch" >&2
-          exit 3
+          exit "$code"
