@@ -153,15 +153,25 @@ class CertificateEnrolmentTest {
         assertThat(operator.tokens).hasSize(1);
     }
 
-    /** Includes an agent that started later, with a certificate that outlasts the others, and a restarted agent. */
     @Test
     void agentsAcceptEachOthersExpiredCertificatesWhileNoneCanRenew() throws GeneralSecurityException {
+        assertAcceptedWithoutRenewal(3);
+    }
+
+    @Test
+    @Tag("long")
+    void agentsAcceptEachOthersExpiredCertificatesWhileNoneCanRenewForAMonth() throws GeneralSecurityException {
+        assertAcceptedWithoutRenewal(30);
+    }
+
+    /** Includes an agent that started later, with a certificate that outlasts the others, and a restarted agent. */
+    private void assertAcceptedWithoutRenewal(int days) throws GeneralSecurityException {
         TlsCredentials first = start();
         thread.run(Duration.ofHours(10));
         TlsCredentials later = start(Optional.empty(), 2);
         thread.run(Duration.ofMinutes(45));
         operator.away = true;
-        for (int hour = 0; hour < 24 * 30; hour++) {
+        for (int hour = 0; hour < 24 * days; hour++) {
             assertThat(accept(first, later)).as("hour %d", hour).isTrue();
             thread.run(Duration.ofHours(1));
         }
@@ -191,13 +201,23 @@ class CertificateEnrolmentTest {
                 && other.accepts(one.own().orElseThrow().certificate(), name -> true);
     }
 
+    @Test
+    void twentyAgentsAcceptEachOtherWhileTheCertificateAuthorityRotates() throws GeneralSecurityException {
+        assertAcceptedDuringRotation(20);
+    }
+
+    @Test
+    @Tag("long")
+    void twoHundredAgentsAcceptEachOtherWhileTheCertificateAuthorityRotates() throws GeneralSecurityException {
+        assertAcceptedDuringRotation(200);
+    }
+
     /**
      * Each agent validates its neighbour's certificate as in a handshake, while authorities rotate and leaders change.
      */
-    @Test
-    void twoHundredAgentsAcceptEachOtherWhileTheCertificateAuthorityRotates() throws GeneralSecurityException {
+    private void assertAcceptedDuringRotation(int count) throws GeneralSecurityException {
         thread.run(Duration.ofDays(181));
-        List<TlsCredentials> agents = IntStream.range(0, 200)
+        List<TlsCredentials> agents = IntStream.range(0, count)
                 .mapToObj(i -> start(Optional.empty(), i))
                 .toList();
         Set<X509Certificate> signers = new HashSet<>();
