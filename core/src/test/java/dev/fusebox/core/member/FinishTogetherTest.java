@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,8 +78,18 @@ class FinishTogetherTest {
     }
 
     @Test
+    void lastOf200SeesAllLeavesAndNoLinkCarriesMoreThanAFewTables() {
+        assertFinishesWithFewTables(200);
+    }
+
+    @Test
+    @Tag("long")
     void lastOf512SeesAllLeavesAndNoLinkCarriesMoreThanAFewTables() {
-        VirtualGroup group = formed(512);
+        assertFinishesWithFewTables(512);
+    }
+
+    private static void assertFinishesWithFewTables(int members) {
+        VirtualGroup group = formed(members);
         Map<VirtualGroup.Path, Integer> tables = new HashMap<>();
         group.onSend((at, from, to, message) -> {
             if (message instanceof Message.Reliable reliable && reliable.payload() instanceof Message.LeaveTable) {
