@@ -17,6 +17,24 @@ BUILD_SECONDS = 3600
 ENVIRONMENT = {"CGO_ENABLED": "0", "GOWORK": "off", "GOFLAGS": ""}
 # The options of tools/go, so that the plugin and the cluster share their compiled packages.
 OPTIONS = ("-mod=readonly", "-trimpath", "-gcflags=all=-dwarf=false")
+# Without inlining, the compiler needs a quarter less time. These trees hold most of the code, but not the libraries in
+# which the cluster spends its time. The programs behave the same, so the cache's key leaves this out.
+_NOT_INLINED = (
+    "k8s.io/kubernetes",
+    "k8s.io/client-go",
+    "k8s.io/apiextensions-apiserver",
+    "k8s.io/kube-aggregator",
+    "k8s.io/dynamic-resource-allocation",
+    "k8s.io/metrics",
+    "sigs.k8s.io/controller-runtime",
+    "sigs.k8s.io/jobset",
+    "sigs.k8s.io/lws",
+    "github.com/containerd",
+    "github.com/coredns",
+    "github.com/quic-go",
+    "github.com/tetratelabs",
+    "go.opentelemetry.io",
+)
 
 
 def find() -> Path:
@@ -41,7 +59,8 @@ def find() -> Path:
 
 def build(go: Path, module: Path, *arguments: object) -> None:
     """`go build` in the module's folder."""
-    call(go, module, "build", *OPTIONS, *arguments)
+    faster = [f"-gcflags={tree}/...=-dwarf=false -l" for tree in _NOT_INLINED]
+    call(go, module, "build", *OPTIONS, *faster, *arguments)
 
 
 def call(go: Path, module: Path, verb: str, *arguments: object) -> str:
