@@ -14,7 +14,7 @@ REPORT = '''echo '<testsuite><testcase name="a"/></testsuite>' >"$REPORTS/a.xml"
 for name, suite in suites.BY_NAME.items():
     command = f"echo $0 >>suites; [ ! -f $0.sh ] || . ./$0.sh; {REPORT * suite.has_tests}"
     suites.BY_NAME[name] = replace(suite, command=command)
-suites.JAVA_LINT_WITH_IMAGES = suites.BY_NAME["java-lint"]
+suites.EXTRAS_WITH_IMAGES = suites.BY_NAME["build-extras"]
 suites.BY_NAME["long-upgrade"] = commands.pytest("long-upgrade", ["cases"], set())
 suites.BY_NAME["sources"] = commands.pytest("sources", ["cases"], set())
 suites.BY_NAME["long-modules"] = commands.junit("long-modules", "module", set(), suffix="Test")

@@ -112,7 +112,7 @@ def test_only_the_runner_prints_the_line_with_the_counts(root):
     assert set(found) - {"testing/checks/test_runner.py"} == {"tools/test/results.py"}
 
 
-@pytest.mark.parametrize("failing", ["lint", "modules", "operator"])
+@pytest.mark.parametrize("failing", ["build-extras", "modules", "operator"])
 def test_only_a_failure_before_the_cluster_keeps_later_suites_from_running(runner, failing):
     stages = tiers.QUICK + tiers.REST
     fakes = {name: reporting(name, FAILED if name == failing else PASSED) for name in tiers.names(stages)}

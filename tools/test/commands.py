@@ -10,6 +10,7 @@ from runner import Suite
 GOTESTSUM = "gotest.tools/gotestsum@v1.13.0"
 JAVA = {"jdk", "maven"}
 LONG_SECONDS = 4 * 3600
+_MAVEN = "mvn -B -Dstyle.color=never --no-transfer-progress --threads 1C -Pall-tests -DskipTests"
 # The last three options let the fuzzer replay its kept inputs.
 _JVM = "-ea -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED -Djazzer.hooks=false"
 # The optimising compiler pays only in a simulation. tools/launch/lab explains these options.
@@ -22,17 +23,28 @@ _COMPILE_KEPT_PASSES += ' -d "$REPORTS/classes" tools/test/junit/KeptPasses.java
 
 
 def maven(name: str, options: str, stamps: str = "") -> Suite:
-    """Compiles the modules, and runs no test. The stamps tell other commands that they need not build again."""
-    # Error Prone runs in the compiler, which would skip the classes that a build with -Pquick left.
-    classes = "" if "-Pquick" in options else "$(built '*classes')"
+    """Compiles without linters, and runs no test. The stamps tell other commands that they need not build again."""
     command = f"""
         built() {{ find . -path ./target -prune -o -path "*/target/$1" -prune -print; }}
-        rm -rf {classes} $(built test-classpath) $(built tests-built)
+        rm -f $(built test-classpath) $(built tests-built)
         touch "$REPORTS/began"
-        mvn -B -Dstyle.color=never --no-transfer-progress --threads 1C -Pall-tests -DskipTests {options} || exit 2
+        {_MAVEN} -Pquick {options} || exit 2
         for stamp in agent/target/built {stamps} $(built test-classpath | sed s/test-classpath/tests-built/); do
             cp -p "$REPORTS/began" "$stamp"
         done
+    """
+    return Suite(name, command, frozenset(JAVA), has_tests=False)
+
+
+def maven_linters(name: str) -> Suite:
+    """Error Prone runs in the compiler. It gets a copy of the sources, because other suites use the built classes."""
+    command = f"""
+        copy=$(mktemp -d)
+        trap 'rm -rf "$copy"' EXIT
+        trap 'exit 2' TERM
+        tar -cf - --exclude=target --exclude=.git . | tar -xf - -C "$copy"
+        cd "$copy"
+        {_MAVEN} -Pextras verify || exit 2
     """
     return Suite(name, command, frozenset(JAVA), has_tests=False)
 

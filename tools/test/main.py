@@ -99,8 +99,8 @@ def run(runner: Runner, chosen: list[Suite], options: argparse.Namespace) -> Non
     by_name = {suite.name: suite for suite in able}
     if by_name.keys() & {"plugin", "fusebox-run", "traces"}:
         use_race_detector(runner, options)
-    if "java-lint" in by_name and by_name.keys() & {"images", "end-to-end", "installed"}:
-        by_name["java-lint"] = suites.JAVA_LINT_WITH_IMAGES
+    if "build-extras" in by_name and by_name.keys() & {"images", "end-to-end", "installed"}:
+        by_name["build-extras"] = suites.EXTRAS_WITH_IMAGES
     if in_turn:
         runner.announce(able)
         runner.run(list(by_name.values()))

@@ -3,7 +3,7 @@
 import shlex
 from dataclasses import replace
 
-from commands import JAVA, go, junit, maven, pytest
+from commands import JAVA, go, junit, maven, maven_linters, pytest
 from runner import Suite
 
 NODE = {"nodejs", "npm"}
@@ -68,7 +68,7 @@ def with_priority(suite: Suite) -> Suite:
 
 
 _SUITES = [
-    maven("build-java", "-Pquick package"),
+    maven("build-java", "package"),
     junit("modules", MODULES, set(), suffix="Test"),
     junit("java-client", "client/java", set(), "tools/launch/build-agent"),
     pytest("probe", testing("checks/probe"), {"Linux"}),
@@ -78,10 +78,12 @@ _SUITES = [
     go("traces", "run", {"Linux"}, "-run=SimulatorsTraces ./internal/supervise"),
     go("fusebox-run", "run", AGENT, "-skip=SimulatorsTraces ./..."),
     pytest("python-client", ["client/python/tests"], JAVA | {"Linux"}),
-    pytest("lint", testing("checks/lint"), NODE | {"shellcheck", "go", "git", "clone"}),
-    maven("java-lint", "-Pextras verify", "testing/demo/target/built"),
+    maven("build-extras", "-Pextras package", "testing/demo/target/built"),
+    Suite("build-last-release", "testing/compat/build --images", frozenset(AGENT | HISTORY), has_tests=False),
+    in_idle_time(pytest("lint", testing("checks/lint"), NODE | {"shellcheck", "go", "git", "clone"})),
+    in_idle_time(maven_linters("java-lint")),
     junit("extras", "testing/demo testing/measure testing/measure/load", {"Linux"}, suffix="Test"),
-    pytest("sources", testing(SOURCES), NODE | {"Linux", "go", "git", "clone"}),
+    in_idle_time(pytest("sources", testing(SOURCES), NODE | {"Linux", "go", "git", "clone"})),
     pytest("kubectl", testing("checks/plugin"), NODE | {"Linux", "go"}),
     pytest("browser", testing(PAGES), BROWSER),
     pytest("clients", testing(LOOPBACK), AGENT | BROWSER | HISTORY | {"curl", "wget"}),
@@ -101,7 +103,7 @@ _SUITES = [
     on_new_cluster("installed", "checks/installed controllers controllers/servers training walkthrough"),
     on_new_cluster("unattended", "unattended unattended/oldest", nodes=8),
     on_new_cluster("upgrade", "upgrade", INSTALLED | HISTORY),
-    maven("build-images", "-Pquick,extras,images pre-integration-test", ALL_BUILT),
+    maven("build-images", "-Pextras,images pre-integration-test", ALL_BUILT),
     Suite("build-releases", BUILD_RELEASES, frozenset(AGENT | HISTORY), has_tests=False),
     Suite("build-controllers", f"{BUILD_CLUSTER} --controllers all", frozenset(CLUSTER), has_tests=False),
     Suite("downloads", f"{DOWNLOADS}; {ENVIRONMENTS}", frozenset(AGENT | NODE | {"micromamba"}), has_tests=False),
@@ -145,4 +147,4 @@ _SUITES = [
 ]
 BY_NAME = {suite.name: suite for suite in _SUITES}
 # Making the images on the way saves a second build.
-JAVA_LINT_WITH_IMAGES = maven("java-lint", "-Pextras,images verify", ALL_BUILT)
+EXTRAS_WITH_IMAGES = replace(BY_NAME["build-images"], name="build-extras")

@@ -29,13 +29,12 @@ QUICK = [
     ),
 ]
 REST = [
-    Stage(["java-lint", "lint build-kubernetes"], is_gate=True),
-    # Chromium aborts its requests when a network address comes or goes, as the cluster's do.
-    Stage(["browser"]),
+    # Chromium aborts its requests when a network address comes or goes, so it runs before any cluster starts.
+    Stage(["build-extras build-last-release", "browser build-kubernetes"], is_gate=True),
     # The suites on the cluster mostly wait, and these watch no pod with tight timeouts.
-    Stage(["upgrade operator", "clients sources", "extras control-plane kubectl"]),
-    # Any work of normal priority would starve the agents of these suites.
-    Stage(["six-agents unattended end-to-end installed", "images"]),
+    Stage(["upgrade operator", "clients kubectl", "extras control-plane"]),
+    # Any work of normal priority would starve the agents of the first lane, so the second takes only idle time.
+    Stage(["six-agents unattended end-to-end installed", "java-lint lint sources images"]),
 ]
 RELEASE = [
     # A build beside the tests would starve their agents, and one of the cluster holds the lock that each fault needs.
