@@ -99,7 +99,7 @@ def run(runner: Runner, chosen: list[Suite], options: argparse.Namespace) -> Non
     by_name = {suite.name: suite for suite in able}
     if by_name.keys() & {"plugin", "fusebox-run", "traces"}:
         use_race_detector(runner, options)
-    if "build-extras" in by_name and by_name.keys() & {"images", "end-to-end", "installed"}:
+    if "build-extras" in by_name and by_name.keys() & {"images", "end-to-end", "installed", "workloads"}:
         by_name["build-extras"] = suites.EXTRAS_WITH_IMAGES
     if in_turn:
         runner.announce(able)

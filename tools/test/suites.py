@@ -79,7 +79,7 @@ _SUITES = [
     go("fusebox-run", "run", AGENT, "-skip=SimulatorsTraces ./..."),
     pytest("python-client", ["client/python/tests"], JAVA | {"Linux"}),
     maven("build-extras", "-Pextras package", "testing/demo/target/built"),
-    Suite("build-last-release", "testing/compat/build --images", frozenset(AGENT | HISTORY), has_tests=False),
+    Suite("build-last-release", BUILD_RELEASES, frozenset(AGENT | HISTORY), has_tests=False),
     in_idle_time(pytest("lint", testing("checks/lint"), NODE | {"shellcheck", "go", "git", "clone"})),
     in_idle_time(maven_linters("java-lint")),
     junit("extras", "testing/demo testing/measure testing/measure/load", {"Linux"}, suffix="Test"),
@@ -100,9 +100,10 @@ _SUITES = [
     replacing_cluster(junit("operator", "operator", CLUSTER, NEW_CLUSTER)),
     junit("control-plane", "testing/measure/load", CLUSTER),
     replacing_cluster(junit("end-to-end", "testing/e2e", CLUSTER, WITH_IMAGES)),
-    on_new_cluster("installed", "checks/installed controllers controllers/servers training walkthrough"),
+    on_new_cluster("installed", "checks/installed"),
+    on_new_cluster("workloads", "checks/installed/dashboard controllers controllers/servers training walkthrough"),
     on_new_cluster("unattended", "unattended unattended/oldest", nodes=8),
-    on_new_cluster("upgrade", "upgrade", INSTALLED | HISTORY),
+    apart(on_new_cluster("upgrade", "upgrade", INSTALLED | HISTORY), f"{BUILD_CLUSTER}; {BUILD_RELEASES}"),
     maven("build-images", "-Pextras,images pre-integration-test", ALL_BUILT),
     Suite("build-releases", BUILD_RELEASES, frozenset(AGENT | HISTORY), has_tests=False),
     Suite("build-controllers", f"{BUILD_CLUSTER} --controllers all", frozenset(CLUSTER), has_tests=False),
@@ -116,7 +117,9 @@ _SUITES = [
     pytest("long-loopback", testing("training/loopback"), AGENT | {"curl", "openmpi-bin"}),
     replacing_cluster(pytest("long-embedded-cluster", testing("cluster/test"), CLUSTER)),
     then_down(replacing_cluster(junit("long-end-to-end", "testing/e2e", CLUSTER, WITH_IMAGES))),
-    then_down(on_new_cluster("long-installed", "checks/installed walkthrough", INSTALLED | HISTORY)),
+    then_down(
+        on_new_cluster("long-installed", "checks/installed checks/installed/dashboard walkthrough", INSTALLED | HISTORY)
+    ),
     replacing_cluster(
         pytest(
             "long-quickstart",

@@ -31,10 +31,11 @@ QUICK = [
 REST = [
     # Chromium aborts its requests when a network address comes or goes, so it runs before any cluster starts.
     Stage(["build-extras build-last-release", "browser build-kubernetes"], is_gate=True),
-    # The suites on the cluster mostly wait, and these watch no pod with tight timeouts.
-    Stage(["upgrade operator", "clients kubectl", "extras control-plane"]),
+    # The suites on the two clusters mostly wait, and watch no pod with tight timeouts. `clients` uses Chromium too, so
+    # it comes long after the machine's cluster has started.
+    Stage(["operator installed", "upgrade", "kubectl extras control-plane clients"]),
     # Any work of normal priority would starve the agents of the first lane, so the second takes only idle time.
-    Stage(["six-agents unattended end-to-end installed", "java-lint lint sources images"]),
+    Stage(["six-agents unattended end-to-end workloads", "java-lint lint sources images"]),
 ]
 RELEASE = [
     # A build beside the tests would starve their agents, and one of the cluster holds the lock that each fault needs.

@@ -3,6 +3,7 @@
 import hashlib
 import io
 import json
+import os
 import tarfile
 from pathlib import Path
 
@@ -27,13 +28,16 @@ def write(
     config_name = f"{hashlib.sha256(encoded).hexdigest()}.json"
     tags = [reference] if isinstance(reference, str) else reference
     manifest = [{"Config": config_name, "RepoTags": tags, "Layers": [f"{layer_digest}.tar"]}]
-    with tarfile.open(output, "w") as tar:
+    # The tests of another cluster may be loading the same archive, so it is replaced in one step.
+    partial = output.with_name(f"{output.name}.{os.getpid()}")
+    with tarfile.open(partial, "w") as tar:
         for name, content in (
             (config_name, encoded),
             (f"{layer_digest}.tar", layer),
             ("manifest.json", json.dumps(manifest).encode()),
         ):
             _add(tar, tarfile.TarInfo(name), content)
+    partial.replace(output)
 
 
 def _layer(files: dict[str, Path], links: dict[str, str]) -> bytes:
