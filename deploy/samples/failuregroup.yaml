@@ -39,7 +39,7 @@ spec:
     mode: Observe                            # Observe | DryRun | Enforce
     podAction: Restart                       # None | Restart | Evict | Delete
     forceDelete: false                       # of pods on a dead node; docs/guides/repairs.md states the risk
-    replace: false                           # lost pods and bad nodes, as under the profile unattended
+    replace: false                           # for a job or a model server, in place of podAction
     maxSecondsWithoutProgress: 3300          # for which a job that has worked may keep failing, in every mode
     patienceSeconds: 30                      # for the kubelet to mend a pod first
     nodeAction: None                         # None | Cordon | Taint | RemediationTemplate

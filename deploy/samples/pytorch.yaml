@@ -30,9 +30,7 @@ spec:
     refusedTimeoutMilliseconds: 0            # a killed pod
   remediation:
     mode: Enforce
-    podAction: Evict
-    # Kubernetes reports a frozen pod as healthy, so only its peers can give evidence.
-    actOnPeersOnly: true
+    replace: true   # a frozen pod, or one on a lost node, gets a successor
 ---
 apiVersion: v1
 kind: ConfigMap

@@ -44,7 +44,7 @@ class SampleJob(Job):
         return sum(each["restartCount"] for pod in self.pods() for key in lists for each in pod["status"].get(key, []))
 
     def allow_repairs(self, force_delete: bool) -> None:
-        """As docs/guides/repairs.md says."""
+        """With podAction, which a job without remediation.replace may use."""
         remediation = {"mode": "Enforce", "podAction": "Evict", **({"forceDelete": True} if force_delete else {})}
         self.patch_group(remediation=remediation)
 

@@ -46,13 +46,13 @@ class TestLostNode:
             stalled = job.until("the condition Stalled", lambda: job.group_is("Stalled"))
             bench.report(job, "a node is lost, no forceDelete: Stalled", time.time() - lost)
             assert stalled["reason"] == "ReplacementsCannotStart"
-            assert "forceDelete" in stalled["message"]
+            assert "remediation.replace" in stalled["message"]
             job.until("the alert", lambda: alerts.fires(promtool, "FuseboxGroupStalled", job, bench.folder))
             # The condition lasts for as long as the alert waits, and the advice in its message helps.
             assert not job.wait(lambda: job.running_after(lost) or not job.group_is("Stalled"), 60)
             advised = time.time()
-            job.allow_repairs(force_delete=True)
-            bench.report(job, "forceDelete is set then: all run again", job.until_running(advised))
+            job.patch_group(remediation={"replace": True})
+            bench.report(job, "replace is set then: all run again", job.until_running(advised))
 
         watched = [job for job in jobs if job.fusebox]
         lost = start_and_lose_node(bench, watched, force_delete=False)

@@ -44,6 +44,10 @@ spec:
       name: "Reason"
       priority: 0
       type: "string"
+    - jsonPath: ".status.type"
+      name: "Type"
+      priority: 0
+      type: "string"
     - jsonPath: ".status.step"
       name: "Step"
       priority: 0
@@ -524,13 +528,13 @@ spec:
                     x-kubernetes-list-type: "set"
                   podAction:
                     default: "Restart"
-                    description: "The repair of a failed pod. Restart restarts its\
-                      \ containers in place (see fate for side effects), and falls\
-                      \ back to Evict if the agent does not answer, the node's Lease\
-                      \ is stale, the agent's container has no restart rule, the node\
-                      \ has one of nodeConditions, or a device of the pod is unhealthy.\
-                      \ Evict and the Restart of a ready pod respect PodDisruptionBudgets;\
-                      \ Delete does not."
+                    description: "The repair of a failed pod, unless replace takes\
+                      \ its place. Restart restarts its containers in place (see fate\
+                      \ for side effects), and falls back to Evict if the agent does\
+                      \ not answer, the node's Lease is stale, the agent's container\
+                      \ has no restart rule, the node has one of nodeConditions, or\
+                      \ a device of the pod is unhealthy. Evict and the Restart of\
+                      \ a ready pod respect PodDisruptionBudgets; Delete does not."
                     enum:
                     - "Delete"
                     - "Evict"
@@ -565,13 +569,15 @@ spec:
                     - "name"
                     type: "object"
                   replace:
-                    description: "If true, a group under fusebox-run, or a LeaderWorkerSet's\
-                      \ replica under serving, gets a new pod for each lost one. A\
-                      \ job also leaves a node on which one pod keeps failing, whatever\
-                      \ podAction and nodeAction say, if the chart allows the taint.\
-                      \ In mode Enforce, unless fate is None, a command is killed\
-                      \ 30 s after its pod's last contact; longer detection timeouts\
-                      \ raise that time. Off if absent."
+                    description: "If true, a DistributedJob under fusebox-run, or\
+                      \ a ModelReplica of a LeaderWorkerSet, gets a new pod for each\
+                      \ lost one, and podAction, forceDelete and actOnPeersOnly have\
+                      \ no effect. A job also leaves a node on which one pod keeps\
+                      \ failing, whatever nodeAction says, if the chart allows the\
+                      \ taint. A ClusteredService keeps its podAction. In mode Enforce,\
+                      \ unless fate is None, a command is killed 30 s after its pod's\
+                      \ last contact; longer detection timeouts raise that time. Off\
+                      \ if absent."
                     type: "boolean"
                   restartDelayMilliseconds:
                     default: 0

@@ -24,7 +24,7 @@ type Group struct {
 		}
 	}
 	Status struct {
-		Fuse        string
+		Type, Fuse  string
 		Epoch, Step json.Number
 		Members     struct{ Selected, Healthy json.Number }
 		Conditions  []Condition

@@ -30,6 +30,7 @@ type statusRow struct {
 	Mode      string          `json:"mode,omitempty"`
 	Ready     string          `json:"ready,omitempty"`
 	Reason    string          `json:"reason,omitempty"`
+	Type      string          `json:"type,omitempty"`
 	Step      json.Number     `json:"step,omitempty"`
 	Created   time.Time       `json:"created"`
 	Problems  []statusProblem `json:"problems"`
@@ -59,8 +60,8 @@ func NewStatus(groups []Group, view View) Status {
 		row := statusRow{
 			Namespace: g.Namespace, Name: g.Name, Fuse: g.Status.Fuse, Epoch: g.Status.Epoch,
 			Members: g.Status.Members.Selected, Healthy: g.Status.Members.Healthy, Mode: g.Spec.Remediation.Mode,
-			Ready: ready.Status, Reason: ready.Reason, Step: g.Status.Step, Created: g.CreationTimestamp.UTC(),
-			Problems: []statusProblem{}, Pauses: g.Spec.Remediation.PauseRequests,
+			Ready: ready.Status, Reason: ready.Reason, Type: g.Status.Type, Step: g.Status.Step,
+			Created: g.CreationTimestamp.UTC(), Problems: []statusProblem{}, Pauses: g.Spec.Remediation.PauseRequests,
 		}
 		for _, p := range g.Status.Problems {
 			condition := Condition{p.Condition, g.Condition(p.Condition).Status, p.Reason, p.Message}
@@ -83,12 +84,12 @@ func (s Status) groupsText() string {
 	if s.view.Namespace != "" {
 		first = 1
 	}
-	rows := [][]string{strings.Fields("NAMESPACE NAME FUSE EPOCH MEMBERS HEALTHY MODE READY REASON STEP AGE")[first:]}
+	rows := [][]string{strings.Fields("NAMESPACE NAME FUSE EPOCH MEMBERS HEALTHY MODE READY REASON TYPE STEP AGE")[first:]}
 	var problems strings.Builder
 	for _, g := range s.Groups {
 		rows = append(rows, []string{
 			g.Namespace, g.Name, g.Fuse, g.Epoch.String(), g.Members.String(), g.Healthy.String(), g.Mode,
-			g.Ready, g.Reason, g.Step.String(), duration.HumanDuration(max(0, s.view.Now.Sub(g.Created))),
+			g.Ready, g.Reason, g.Type, g.Step.String(), duration.HumanDuration(max(0, s.view.Now.Sub(g.Created))),
 		}[first:])
 		for _, p := range g.Problems {
 			problems.WriteString(terminal.Sentence(g.Namespace+"/"+g.Name+" "+p.text(), s.view.Width))

@@ -8,6 +8,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -15,6 +16,8 @@ import com.tngtech.archunit.lang.ArchRule;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ProbeJudge;
 import dev.fusebox.operator.health.recovery.Remedy;
+import dev.fusebox.operator.roster.GroupType;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -43,6 +46,15 @@ class ArchitectureTest {
     private static final Pattern QUERIES =
             Pattern.compile("AgentStates[.](applicationHealthy|burn|connection|epochOf|isAttached|supervisors)"
                     + "|ClusterFacts[.](leases|node|nodeState|nodes|pod|podsIn|podsOn)|NodeLeaseTracker[.]freshness");
+
+    private static final Pattern ANY_CLASS = Pattern.compile(".*");
+
+    /** The facts that tell the types apart, each with the classes that need it for a rule about a single pod. */
+    private static final Map<String, Pattern> READERS_OF_SIGNS = Map.of(
+            "GroupSpec.readinessByConnections",
+            Pattern.compile("GroupSpec|ReadinessRules"),
+            "Containers.mayFinish",
+            Pattern.compile("Containers|CommandEvidence|FinishedMembers|EpochMembers|ExitQuestions"));
 
     @ArchTest
     static final ArchRule PACKAGES_HAVE_NO_CYCLES =
@@ -171,6 +183,30 @@ class ArchitectureTest {
                     "it is AgentStates.probed",
                     access -> access.getTargetOwner().isEquivalentTo(AgentStates.class)
                             && access.getName().equals("probed")));
+
+    /** A switch over the type reads its constants from a class that the compiler has generated. */
+    @ArchTest
+    static final ArchRule ONE_CLASS_CHOOSES_A_GROUPS_TYPE = noClasses()
+            .that()
+            .doNotBelongToAnyOf(GroupType.class)
+            .and()
+            .doNotHaveModifier(JavaModifier.SYNTHETIC)
+            .should()
+            .accessFieldWhere(
+                    DescribedPredicate.describe("it is a constant of GroupType", access -> access.getTargetOwner()
+                            .isEquivalentTo(GroupType.class)));
+
+    /** Beside GroupType, only the rule that a sign stands for may read it. */
+    @ArchTest
+    static final ArchRule NO_OTHER_CLASS_GUESSES_THE_TYPE_FROM_ITS_SIGNS = noClasses()
+            .that()
+            .doNotBelongToAnyOf(GroupType.class)
+            .should()
+            .accessTargetWhere(DescribedPredicate.describe(
+                    "it reads a sign of the type for another purpose", access -> !READERS_OF_SIGNS
+                            .getOrDefault(access.getTargetOwner().getSimpleName() + "." + access.getName(), ANY_CLASS)
+                            .matcher(access.getOriginOwner().getSimpleName())
+                            .matches()));
 
     @ArchTest
     static final ArchRule RECOVERY_HAS_NO_FIELD_THAT_CHANGES = fields().that()

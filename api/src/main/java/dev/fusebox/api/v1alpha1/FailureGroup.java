@@ -38,6 +38,7 @@ import java.util.List;
         name = "Reason",
         jsonPath = ".status.conditions[?(@.type==\"Ready\")].reason",
         type = Type.STRING)
+@AdditionalPrinterColumn(name = "Type", jsonPath = ".status.type", type = Type.STRING)
 @AdditionalPrinterColumn(name = "Step", jsonPath = ".status.step", type = Type.INTEGER)
 @AdditionalPrinterColumn(
         name = "Progress",

@@ -27,6 +27,11 @@ public final class FailureGroupStatus {
     @JsonPropertyDescription("The generation of the spec that this status describes.")
     public Long observedGeneration;
 
+    @Size(max = 64)
+    @JsonPropertyDescription("What the pods are: ClusteredService, DistributedJob or ModelReplica. Absent until the"
+            + " group has had a pod.")
+    public String type;
+
     @Min(0)
     @Max(9_007_199_254_740_991L)
     @JsonPropertyDescription("Only written by version 0.1.0: the term of the operator's leader.")

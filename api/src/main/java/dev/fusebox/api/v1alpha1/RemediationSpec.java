@@ -33,7 +33,8 @@ public final class RemediationSpec {
     public Mode mode = Mode.Observe;
 
     @Default("\"Restart\"")
-    @JsonPropertyDescription("The repair of a failed pod. Restart restarts its containers in place (see fate for side"
+    @JsonPropertyDescription("The repair of a failed pod, unless replace takes its place."
+            + " Restart restarts its containers in place (see fate for side"
             + " effects), and falls back to Evict if the agent does not answer, the node's Lease is stale, the agent's"
             + " container has no restart rule, the node has one of nodeConditions, or a device of the pod is"
             + " unhealthy. Evict and the Restart of a ready pod respect PodDisruptionBudgets; Delete does not.")
@@ -44,9 +45,10 @@ public final class RemediationSpec {
             "If true, a pod that terminates on a dead node is deleted by force, so that its controller replaces it. The peers must confirm the failure, which takes a group of more than two pods, and the fence time must pass. For clusters without fencing: if the node is only cut off, the program can then run twice, in some cases even under fusebox-run. Has no effect with podAction None. Off if absent.")
     public Boolean forceDelete;
 
-    @JsonPropertyDescription("If true, a group under fusebox-run, or a LeaderWorkerSet's replica under serving, gets a"
-            + " new pod for each lost one. A job also leaves a node on which one pod keeps failing, whatever podAction"
-            + " and nodeAction say, if the chart allows the taint. In mode Enforce, unless fate is None, a command is"
+    @JsonPropertyDescription("If true, a DistributedJob under fusebox-run, or a ModelReplica of a LeaderWorkerSet, gets"
+            + " a new pod for each lost one, and podAction, forceDelete and actOnPeersOnly have no effect. A job also"
+            + " leaves a node on which one pod keeps failing, whatever nodeAction says, if the chart allows the"
+            + " taint. A ClusteredService keeps its podAction. In mode Enforce, unless fate is None, a command is"
             + " killed 30 s after its pod's last contact; longer detection timeouts raise that time. Off if absent.")
     public Boolean replace;
 

@@ -32,6 +32,7 @@ final class CrdDocument {
             "Mode",
             "Ready",
             "Reason",
+            "Type",
             "Step",
             "Age",
             "Suspected",

@@ -31,7 +31,8 @@ class CrdTest {
         assertThat(CrdDocument.generated().getSpec().getVersions().get(0).getAdditionalPrinterColumns().stream()
                         .filter(c -> c.getPriority() == 0)
                         .map(CustomResourceColumnDefinition::getName))
-                .containsExactly("Fuse", "Epoch", "Members", "Healthy", "Mode", "Ready", "Reason", "Step", "Age");
+                .containsExactly(
+                        "Fuse", "Epoch", "Members", "Healthy", "Mode", "Ready", "Reason", "Type", "Step", "Age");
         assertThat(CrdDocument.generated().getSpec().getVersions().get(0).getAdditionalPrinterColumns().stream()
                         .filter(c -> c.getPriority() == 1)
                         .map(CustomResourceColumnDefinition::getName))

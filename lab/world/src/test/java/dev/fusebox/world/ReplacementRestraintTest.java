@@ -75,6 +75,18 @@ class ReplacementRestraintTest extends UnattendedScenario {
     }
 
     @Test
+    void podActionBesideReplaceRemovesNoPodThatTheRecoveryTableKeeps() {
+        start(UnattendedJob.Shape.of(SimOwner.JOB, 3), 6, Grants.DEFAULT);
+        job.group.edit("'reform':'Manual','remediation':{'podAction':'Evict','actOnPeersOnly':true}");
+        inject(LastingFault.POD_FROZEN, 0);
+
+        expectAfter(240);
+        assertThat(job.group.status().path("type").asText()).isEqualTo("DistributedJob");
+        assertThat(job.group.status().path("problems").findValuesAsText("reason"))
+                .contains("SettingIgnored");
+    }
+
+    @Test
     void ordinaryRightsSufficeForAReplacement() {
         start(UnattendedJob.Shape.of(SimOwner.JOB, 3), 6, Grants.DEFAULT);
         inject(LastingFault.NODE_LOST, 0);

@@ -65,13 +65,13 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
 
     /** Returns one forecast for each {@link Fault}, in the order of that enum. */
     List<Forecast> all() {
-        ServiceForecaster service = new ServiceForecaster(this, spec, setUp, repairs());
-        ReplicaForecaster replica = new ReplicaForecaster(this, spec, setUp);
-        Function<Fault, Forecast> needingAll = setUp.isModelServer(spec) ? replica::of : this::of;
-        return Stream.of(Fault.values())
-                .map(setUp.isClusteredService(spec) ? service::of : needingAll)
-                .map(this::onceStarted)
-                .toList();
+        Function<Fault, Forecast> ofType =
+                switch (spec.type().orElseThrow()) {
+                    case CLUSTERED_SERVICE -> new ServiceForecaster(this, spec, setUp, repairs())::of;
+                    case DISTRIBUTED_JOB -> this::of;
+                    case MODEL_REPLICA -> new ReplicaForecaster(this, spec, setUp)::of;
+                };
+        return Stream.of(Fault.values()).map(ofType).map(this::onceStarted).toList();
     }
 
     /**
@@ -80,7 +80,7 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
      */
     List<BlockedRepair> blockedRepairs() {
         boolean forms = setUp.wrapping() != Wrapping.NO_AGENT && setUp.pods() >= spec.minMembers();
-        return setUp.isClusteredService(spec) && forms ? repairs().blocked() : List.of();
+        return spec.isService() && forms ? repairs().blocked() : List.of();
     }
 
     private ServiceRepairs repairs() {
@@ -237,7 +237,7 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
             return new Consequence(
                     Outcome.UNKNOWN,
                     "The pod is evicted. A Job with a podFailurePolicy then waits for a person.",
-                    "Set remediation.forceDelete.");
+                    setUp.isSupervised() ? improve : "Set remediation.forceDelete.");
         }
         if (!setUp.isSupervised()) {
             return new Consequence(
@@ -299,7 +299,7 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
         return new Consequence(
                         Outcome.UNNOTICED,
                         "The pod stays on that node, and keeps failing there.",
-                        (acts(obstacle) && setUp.isSupervised()) || setUp.isModelServer(spec)
+                        (acts(obstacle) && setUp.isSupervised()) || spec.isReplica()
                                 ? crash().improve()
                                 : Suggestions.replace(spec, setUp, obstacle))
                 .of(Fault.BAD_NODE, NEVER);
@@ -384,7 +384,7 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
                 "The controller replaces the pod, and all programs start again by themselves.",
                 // A save is suggested only for a job that has not asked for one, and has no option that fusebox-run
                 // ignores, which could be a mistyped --save-within.
-                setUp.isServer()
+                spec.groupReadiness()
                                 || askedMillis > 0
                                 || !setUp.reports().ignored().isEmpty()
                         ? ""

@@ -136,29 +136,7 @@ record GroupSetUp(
 
     /** Returns whether remediation.replace would apply to the pods. */
     boolean isReplaceable(GroupSpec spec) {
-        return isSupervised() || spec.hasUnwrappedServerIn(weakest);
-    }
-
-    /** Returns whether the group is a replica under the profile serving, and has agents, but no fusebox-run. */
-    boolean isModelServer(GroupSpec spec) {
-        return spec.isServing() && isServer() && wrapping == Wrapping.NONE;
-    }
-
-    /** Returns whether the commands are meant to run for ever. */
-    boolean isServer() {
-        return !weakest.containers().mayFinish();
-    }
-
-    /**
-     * Returns whether the group is a service such as a replicated database, whose members keep serving when one fails:
-     * servers without {@code fusebox-run}, in a FailureGroup that a user has written (no label has created it) and that
-     * does not ask for {@code remediation.replace}. Any other group is forecast as a job, which needs all its members.
-     */
-    boolean isClusteredService(GroupSpec spec) {
-        return !spec.controllerRanks()
-                && isServer()
-                && !isSupervised()
-                && !spec.remediation().replace();
+        return isSupervised() || spec.recreatesReplicaOf(weakest);
     }
 
     /**

@@ -42,7 +42,7 @@ record HangForecaster(Forecaster job, GroupSpec spec, GroupSetUp setUp, Observed
 
     /** Unless its ranks are watched, a hung server cannot be told from an idle one. */
     private Forecast withoutLimit(Detection limits) {
-        if (setUp.isServer() && spec.groupReadiness() && !work.ranks()) {
+        if (spec.groupReadiness() && !work.ranks()) {
             return new Consequence(
                             Outcome.UNNOTICED,
                             "A hung engine goes unnoticed, and gets requests until its own probe fails.",
@@ -113,7 +113,7 @@ record HangForecaster(Forecaster job, GroupSpec spec, GroupSetUp setUp, Observed
             return Suggestions.RESUME;
         }
         // An idle server can look like a hung one, so a probe of its own is suggested instead of a limit on hangs.
-        if (setUp.isServer() && spec.groupReadiness()) {
+        if (spec.groupReadiness()) {
             return setUp.isSupervised() ? Suggestions.UNWRAP_SERVER : Suggestions.PROBE_SERVER;
         }
         if (!setUp.isSupervised()) {

@@ -167,7 +167,7 @@ public final class ProtectionTracker {
                     case QUICK_TIMEOUTS ->
                         spec.controllerRanks()
                                 && known.isSupervised()
-                                && !known.isServer()
+                                && !spec.groupReadiness()
                                 && spec.fate() != Fate.NONE
                                 && Forecaster.frozenMillis(spec.detection()) < ORDINARY_STALL_MILLIS;
                 })

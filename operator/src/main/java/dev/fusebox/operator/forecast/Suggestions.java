@@ -55,10 +55,7 @@ final class Suggestions {
         if (setUp.weakest().diagnosis(PodDiagnosis.Kind.NOT_WRAPPED).isPresent()) {
             return "Remove what keeps the label fusebox.dev/run from wrapping the command.";
         }
-        return setUp.isServer()
-                        && spec.groupReadiness()
-                        && !setUp.isSupervised()
-                        && (!spec.remediation().replace() || setUp.isReplaceable(spec))
+        return !spec.isJob() && spec.groupReadiness() && (!spec.remediation().replace() || setUp.isReplaceable(spec))
                 ? ""
                 : "Wrap the command of each pod template with the label fusebox.dev/run.";
     }
@@ -76,7 +73,7 @@ final class Suggestions {
             case NOT_GRANTED -> "Have the namespace added to the chart's unattended.namespaces.";
             case ACTIVE -> byHand;
             case NOT_ASKED ->
-                spec.controllerRanks() && !spec.groupReadiness() && !setUp.isServer()
+                spec.isJob() && spec.controllerRanks() && !spec.groupReadiness()
                         ? "Label the pod template fusebox.dev/group: unattended."
                         : byHand;
         };

@@ -76,6 +76,7 @@ public final class GroupController {
     private final CommandDeadlines fence;
     private final IncidentTracker incidents;
 
+    private final TypeTracker type;
     private final CurrentEpoch epoch;
     private final EpochTakeover takeover;
     private final RosterReviser roster;
@@ -85,8 +86,6 @@ public final class GroupController {
     private final AgentNotifier notifier;
     private final RecoveryTracker recovery;
     private final GroupStateBuilder stateBuilder;
-    /** The spec as its owner wrote it. The epoch has {@linkplain #specInForce the one in force}. */
-    private GroupSpec spec;
 
     private List<HealthEvent> events = new ArrayList<>();
     private RemediationView remediation = RemediationView.EMPTY;
@@ -112,12 +111,12 @@ public final class GroupController {
      */
     public GroupController(GroupSpec spec, RestoredStatus stored, AgentStates agentStates, long nowNanos) {
         OpenFailureCases cases = new OpenFailureCases(stored.cases());
-        this.spec = spec;
         this.agentStates = agentStates;
         this.oldAgents = new OldAgents(agentStates, stored.oldAgents());
         this.fence = new CommandDeadlines(spec.key(), stored.fence(), agentStates, nowNanos);
         this.barrier = new CommandBarrier(spec.key(), agentStates, fence);
-        this.epoch = new CurrentEpoch(spec, stored.life(), agentStates, cases, nowNanos);
+        this.type = new TypeTracker(spec, stored.type(), agentStates);
+        this.epoch = new CurrentEpoch(type.spec(), stored.life(), agentStates, cases, nowNanos);
         // When the stored status shows a training step, the tracker is told that this epoch reports steps, by which it
         // measures the job's progress. The value 0 stands for no epoch.
         TimeLostTracker timeLost = new TimeLostTracker(stored.timeLost(), stored.hasStep() ? epoch.number() : 0);
@@ -148,7 +147,8 @@ public final class GroupController {
      * @return the messages to send, in order
      */
     public List<AgentPush> evaluate(Collection<PodFact> all, Set<String> nodesGone, long nowNanos, Instant wall) {
-        oldAgents.update(all, spec);
+        type.update(all, epoch.fuse());
+        oldAgents.update(all, spec());
         epoch.spec(specInForce());
         GroupPods pods = GroupPods.of(all, epoch.spec(), agentStates, wanted);
         Evaluation now = Evaluation.of(pods, nodesGone, nowNanos, wall);
@@ -269,7 +269,13 @@ public final class GroupController {
         SuspicionAggregator suspicions = failures.updateCases(now);
         timeline.observe(now, remediation);
         return stateBuilder
-                .build(now, suspicions, remediation.under(spec.remediation(), oldAgents.stalls()), workload, nodes)
+                .build(
+                        now,
+                        suspicions,
+                        remediation.under(spec().remediation(), oldAgents.stalls()),
+                        workload,
+                        nodes,
+                        type.ignored())
                 .forNextLeader(fence.toStore(now.pods()), recovery.attempts());
     }
 
@@ -277,19 +283,24 @@ public final class GroupController {
         return state.map(GroupState::missing).orElse(List.of());
     }
 
-    /** Returns the current spec. */
+    /** Returns the spec as the user wrote it. */
+    public GroupSpec storedSpec() {
+        return type.stored();
+    }
+
+    /** Returns the spec as it applies to the group's type. */
     public GroupSpec spec() {
-        return spec;
+        return type.spec();
     }
 
     /** Returns the spec by which the group runs. While it has {@link OldAgents}, that allows no repairs. */
     public GroupSpec specInForce() {
-        return oldAgents.exist() ? spec.withoutRemediation() : spec;
+        return oldAgents.exist() ? spec().withoutRemediation() : spec();
     }
 
     /** Updates the spec. The settings for detecting failures take effect with the next epoch, all others at once. */
     public void spec(GroupSpec newer) {
-        spec = newer;
+        type.spec(newer);
         epoch.spec(specInForce());
     }
 

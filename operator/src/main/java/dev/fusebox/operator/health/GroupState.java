@@ -12,6 +12,8 @@ import dev.fusebox.operator.health.model.StoredFence;
 import dev.fusebox.operator.health.recovery.Attempts;
 import dev.fusebox.operator.health.suspicion.MissingMember;
 import dev.fusebox.operator.health.suspicion.Suspicion;
+import dev.fusebox.operator.roster.GroupType;
+import dev.fusebox.operator.roster.IgnoredSettings;
 import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.ProgressReport;
@@ -61,6 +63,8 @@ import java.util.stream.Stream;
  * @param attempts the job's latest epochs and how each ended, from which the rules for recovery count repeated failures
  * @param availability the members whose applications are still starting, and how many pods the group lacks since a
  *     failure
+ * @param type empty until the group has had a pod
+ * @param ignored the settings of the spec that have no effect in this group
  */
 public record GroupState(
         String key,
@@ -87,7 +91,9 @@ public record GroupState(
         Protection protection,
         Optional<StoredFence> fence,
         Attempts attempts,
-        Availability availability) {
+        Availability availability,
+        Optional<GroupType> type,
+        List<IgnoredSettings> ignored) {
 
     /** Returns a copy with the given report about the application's progress. */
     public GroupState with(ProgressReport known) {
@@ -131,7 +137,9 @@ public record GroupState(
                 forecast,
                 toStore,
                 attempts,
-                availability);
+                availability,
+                type,
+                ignored);
     }
 
     /** Returns all cases that may need a repair: open cases first, then replacements. */

@@ -26,6 +26,7 @@ import dev.fusebox.operator.health.suspicion.OpenFailureCases;
 import dev.fusebox.operator.health.suspicion.SuspicionAggregator;
 import dev.fusebox.operator.health.tracking.RecoveryTracker;
 import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.IgnoredSettings;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.WorkloadState;
 import dev.fusebox.proto.v1.ProgressReport;
@@ -83,7 +84,8 @@ final class GroupStateBuilder {
             SuspicionAggregator suspicions,
             RemediationView remediation,
             WorkloadState workload,
-            Function<String, NodeState> nodes) {
+            Function<String, NodeState> nodes,
+            List<IgnoredSettings> ignored) {
         GroupSpec spec = epoch.spec();
         EpochReports reports = epoch.reports();
         // A terminating pod stays in the epoch while its command saves its work. It is leaving all the same, so the
@@ -129,7 +131,9 @@ final class GroupStateBuilder {
                 Protection.UNKNOWN,
                 Optional.empty(),
                 Attempts.EMPTY,
-                memberAvailability);
+                memberAvailability,
+                spec.type(),
+                ignored);
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.StoredFence;
 import dev.fusebox.operator.health.recovery.Attempts;
+import dev.fusebox.operator.roster.GroupType;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,6 +27,7 @@ import java.util.Optional;
  * @param degraded whether the condition Ready was False for another reason than a planned start of pods, as in a
  *     rollout. If so, the group counts as recovering from a failure until all its pods are healthy
  * @param oldAgents whether some pod had an agent older than 0.6.0
+ * @param type empty if the group has never had a pod, or release 0.6.0 has written the status
  */
 public record RestoredStatus(
         EpochState life,
@@ -36,8 +38,9 @@ public record RestoredStatus(
         Optional<StoredFence> fence,
         Attempts attempts,
         boolean degraded,
-        boolean oldAgents) {
-    /** Creates a status in which {@code degraded} and {@code oldAgents} are false. */
+        boolean oldAgents,
+        Optional<GroupType> type) {
+    /** Creates a status that has no type, and in which {@code degraded} and {@code oldAgents} are false. */
     public RestoredStatus(
             EpochState life,
             List<Incident> incidents,
@@ -46,7 +49,7 @@ public record RestoredStatus(
             boolean hasStep,
             Optional<StoredFence> fence,
             Attempts attempts) {
-        this(life, incidents, cases, timeLost, hasStep, fence, attempts, false, false);
+        this(life, incidents, cases, timeLost, hasStep, fence, attempts, false, false, Optional.empty());
     }
 
     /** Returns a status that has only an epoch and its state, and no record of any failure. */

@@ -262,7 +262,8 @@ public final class Hub {
             }
             case HubInput.GroupInvalid(String key) ->
                 groups.get(key).ifPresent(group -> {
-                    group.controller().spec(group.spec().withoutRemediation());
+                    GroupController controller = group.controller();
+                    controller.spec(controller.storedSpec().withoutRemediation());
                     groups.markDirty(group);
                 });
             case HubInput.GroupDeleted(String key, String uid) ->

@@ -92,7 +92,7 @@ final class ManagedGroups {
                     floor > stored.life().epoch() ? RestoredStatus.of(new EpochState(floor, Fuse.NONE)) : stored;
             return new ManagedGroup(spec, from, facts.podsIn(spec.namespace()), agentStates, nowNanos);
         });
-        if (!group.spec().equals(spec)) {
+        if (!group.controller().storedSpec().equals(spec)) {
             group.updateSpec(spec, facts.podsIn(spec.namespace()));
         }
         byNamespace.add(spec.namespace(), group);

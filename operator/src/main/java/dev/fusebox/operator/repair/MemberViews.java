@@ -76,10 +76,10 @@ final class MemberViews {
         for (PodFact pod : suspects.keySet()) {
             Waits waits = failures.computeIfAbsent(
                     pod.uid(), uid -> new Waits(pod.containers().restarts(), nowNanos));
-            // When the command runs under fusebox-run, the group is a job that needs all its members. Keeping a failed
-            // member would keep nothing going, so none of the delays applies.
-            boolean service = !cluster.isSupervised(pod, state.key());
-            boolean otherAway = service && (podIsMissing || away.size() > (away.contains(pod.uid()) ? 1 : 0));
+            // When the command runs under fusebox-run, its failure has ended all commands. Keeping the member would
+            // keep nothing going, so none of the delays applies.
+            boolean mayServe = !cluster.isSupervised(pod, state.key());
+            boolean otherAway = mayServe && (podIsMissing || away.size() > (away.contains(pod.uid()) ? 1 : 0));
             waits.otherAwayNanos += otherAway ? nowNanos - waits.updatedNanos : 0;
             waits.updatedNanos = nowNanos;
             boolean slow = cluster.hears(pod)
@@ -95,8 +95,8 @@ final class MemberViews {
                             otherAway
                                     ? OptionalLong.of(TimeUnit.NANOSECONDS.toSeconds(waits.otherAwayNanos))
                                     : OptionalLong.empty(),
-                            service && othersWell > 0 ? cluster.now().secondsSince(waits.sinceNanos) : 0,
-                            service && slow && othersWell <= size / 2));
+                            mayServe && othersWell > 0 ? cluster.now().secondsSince(waits.sinceNanos) : 0,
+                            mayServe && slow && othersWell <= size / 2));
         }
         return views;
     }

@@ -49,7 +49,7 @@ final class ReplicaTurns {
     }
 
     private static boolean takesTurns(GroupSpec spec, PodFact pod, Removal removal) {
-        return removal.ground() == Removal.Ground.NO_ANSWER && pod.live() && spec.hasUnwrappedServerIn(pod);
+        return removal.ground() == Removal.Ground.NO_ANSWER && pod.live() && spec.recreatesReplicaOf(pod);
     }
 
     /** The owner's UID is that of the pod's StatefulSet, which differs between replicas. */

@@ -1,6 +1,7 @@
 package dev.fusebox.operator.repair;
 
 import dev.fusebox.operator.health.recovery.Replacement;
+import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.NodeMark;
 import dev.fusebox.operator.roster.PodFact;
@@ -28,9 +29,9 @@ import java.util.Optional;
  * Lists the actions that one review of a group considers: for each pod, at most one on the pod and one on its node.
  * Each is a {@link Situation}, which bundles the action with all facts that the rules need to allow or forbid it.
  *
- * <p>Actions have two sources. The group's {@code podAction} and {@code nodeAction} apply to each suspect, which is a
- * member that seems to have failed. Under {@code remediation.replace}, the rules for a job's recovery (the recovery
- * table) also order replacements of pods, and those take precedence.
+ * <p>A failed pod has one source of repairs: the recovery table under {@code remediation.replace}, and otherwise
+ * {@code podAction}, which {@link GroupSpec#forType} has then left in the spec. {@code nodeAction} and the fate apply
+ * beside either.
  */
 final class Situations {
     /** The actions on nodes, by the UID of the pod that is the reason for each. */
@@ -104,7 +105,8 @@ final class Situations {
                 pod,
                 cluster.facts().node(pod.node()),
                 cluster.now().wall());
-        // When podAction or nodeAction calls for an action on the same object, the replacement takes its place.
+        // When nodeAction or the fate RestartPods calls for an action on the same object, the replacement takes its
+        // place.
         (next.onNode() ? onNodes : onPods).put(pod.uid(), next);
     }
 

@@ -86,9 +86,11 @@ final class StuckPods {
     }
 
     private static String onDeadNode(PodFact pod, Optional<Decision> forced) {
+        String settings = pod.command().supervised()
+                ? "replace and mode Enforce"
+                : "forceDelete, mode Enforce and podAction Evict";
         String byFusebox = forced.map(StuckPods::obstacle)
-                .orElse(
-                        "With spec.remediation.forceDelete, mode Enforce and podAction Evict, Fusebox removes such a pod itself");
+                .orElse("With spec.remediation." + settings + ", Fusebox removes such a pod itself");
         return "Pod " + pod.name() + " is terminating on node " + pod.node() + ", which does not answer. "
                 + notReplaced(pod) + " Power the node off, then delete the Node, or taint it with"
                 + " node.kubernetes.io/out-of-service. " + byFusebox + ".";

@@ -26,6 +26,7 @@ import java.util.Optional;
  * @param controllerRanks whether ranks follow the indexes of the job's controller, by the annotation {@link #RANKS}
  * @param groupReadiness whether pods are ready only in an intact epoch of minMembers, by {@link #READINESS}
  * @param readinessByConnections whether the server's connections decide about a silent member, by {@link #READINESS_BY}
+ * @param type set by {@link #forType}; empty in a spec as it is stored, and until the group has had a pod
  */
 public record GroupSpec(
         String namespace,
@@ -43,7 +44,8 @@ public record GroupSpec(
         String resume,
         boolean controllerRanks,
         boolean groupReadiness,
-        boolean readinessByConnections) {
+        boolean readinessByConnections,
+        Optional<GroupType> type) {
     /** The maximum size of a group. */
     public static final int MAX_MEMBERS = 1_000;
 
@@ -97,6 +99,21 @@ public record GroupSpec(
 
     /** Returns a copy that allows no repairs, for use while the stored spec is invalid, or an agent is too old. */
     public GroupSpec withoutRemediation() {
+        Detection withoutBurns = detection.toBuilder()
+                .clearHangBurnAfterSeconds()
+                .clearHangBurnWhenAllWaitAfterSeconds()
+                .clearHangBurnWhenLifelessAfterSeconds()
+                .build();
+        return with(withoutBurns, RemediationPolicy.DEFAULT, type);
+    }
+
+    /** Returns the spec as it applies to a group of that type, which leaves each pod one source of repairs. */
+    public GroupSpec forType(Optional<GroupType> found) {
+        boolean leftToRecovery = found.filter(remediation::leavesPodsToRecovery).isPresent();
+        return with(detection, leftToRecovery ? remediation.withoutPodAction() : remediation, found);
+    }
+
+    private GroupSpec with(Detection itsDetection, RemediationPolicy policy, Optional<GroupType> itsType) {
         return new GroupSpec(
                 namespace,
                 name,
@@ -104,20 +121,17 @@ public record GroupSpec(
                 generation,
                 selector,
                 minMembers,
-                detection.toBuilder()
-                        .clearHangBurnAfterSeconds()
-                        .clearHangBurnWhenAllWaitAfterSeconds()
-                        .clearHangBurnWhenLifelessAfterSeconds()
-                        .build(),
+                itsDetection,
                 fate,
                 burnOnLeave,
                 reformsAutomatically,
-                RemediationPolicy.DEFAULT,
+                policy,
                 application,
                 resume,
                 controllerRanks,
                 groupReadiness,
-                readinessByConnections);
+                readinessByConnections,
+                itsType);
     }
 
     /** Returns an epoch's detection settings with this spec's hang settings. A hang never burns a paused group. */
@@ -147,25 +161,31 @@ public record GroupSpec(
         return true;
     }
 
-    /** Returns whether the group has the readiness of the profile serving, which marks its pods as servers. */
-    public boolean isServing() {
-        return groupReadiness && readinessByConnections;
+    public boolean isService() {
+        return type.filter(GroupType::isService).isPresent();
+    }
+
+    public boolean isJob() {
+        return type.filter(GroupType::isJob).isPresent();
+    }
+
+    public boolean isReplica() {
+        return type.filter(GroupType::isReplica).isPresent();
     }
 
     /**
-     * Returns whether the pod runs a server without {@code fusebox-run}, and its controller answers its loss with new
+     * Returns whether the group is a model server's replica, and the pod's controller answers its loss with new
      * pods for the whole replica. Such a pod can be replaced without a fence: all old pods go, and a server writes no
      * checkpoint. The workload's rules are known only for a live pod, so any other counts by its owner alone.
      */
-    public boolean hasUnwrappedServerIn(PodFact pod) {
-        return mayHaveUnwrappedServerIn(pod)
+    public boolean recreatesReplicaOf(PodFact pod) {
+        return mayRecreateReplicaOf(pod)
                 && (!pod.live() || pod.command().rules().recreatesAllPods());
     }
 
     /** Returns the same as far as the pod's object shows it, for a pod that was read without its workload. */
-    public boolean mayHaveUnwrappedServerIn(PodFact pod) {
-        CommandFact command = pod.command();
-        return isServing() && pod.owner().isLeaderWorkerSet() && !command.supervised() && !command.aside();
+    public boolean mayRecreateReplicaOf(PodFact pod) {
+        return isReplica() && pod.owner().isLeaderWorkerSet();
     }
 
     /** Returns whether the fate or the repair of a pod needs the restart rule on the agent's container. */

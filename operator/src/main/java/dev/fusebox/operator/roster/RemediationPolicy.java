@@ -10,7 +10,7 @@ import java.util.Set;
  * @param mode whether repairs are off, only reported, or carried out
  * @param podAction the action allowed on a pod
  * @param forceDelete whether a pod that terminates on a dead node may be deleted by force; never with podAction NONE
- * @param replace whether lost pods are replaced and bad nodes are left, whatever podAction and nodeAction say
+ * @param replace whether the recovery table replaces lost pods and leaves bad nodes, whatever nodeAction says
  * @param maxSecondsWithoutProgress how long a job that has worked may keep failing without progress, in every mode
  * @param patienceSeconds how long the kubelet gets to recover a pod first
  * @param nodeAction the action allowed on a node
@@ -78,6 +78,38 @@ public record RemediationPolicy(
     /** Returns whether the ladder may call for new pods and other nodes, if only in a dry run. */
     public boolean replacesPods() {
         return replace && mode != Mode.OBSERVE;
+    }
+
+    /**
+     * Returns whether the recovery table is the source of repairs for the pods of such a group, in place of podAction.
+     * The table has no rules for a service.
+     */
+    boolean leavesPodsToRecovery(GroupType type) {
+        return replace && !type.isService();
+    }
+
+    /** Returns a copy without podAction, and without the settings that only extend it. */
+    RemediationPolicy withoutPodAction() {
+        return new RemediationPolicy(
+                mode,
+                PodAction.NONE,
+                /* forceDelete= */ false,
+                replace,
+                maxSecondsWithoutProgress,
+                patienceSeconds,
+                nodeAction,
+                template,
+                maxUnhealthy,
+                restartDelayMilliseconds,
+                /* actOnPeersOnly= */ false,
+                maxActions,
+                windowSeconds,
+                minIntervalSeconds,
+                stormCooldownSeconds,
+                healthyDelaySeconds,
+                pauseRequests,
+                nodeConditions,
+                unattended);
     }
 
     /** Returns whether agents may restart their pods in place. */

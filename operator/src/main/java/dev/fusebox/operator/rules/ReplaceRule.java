@@ -50,7 +50,7 @@ public final class ReplaceRule {
             // server's pod has no successor before its forced deletion, so it is evicted at once: that takes it out of
             // its Service, and lets the replica's other pods end in the meantime.
             boolean open = now.node().filter(NodeFact::takesPods).isPresent();
-            boolean bringsNewPod = pod.ending() || !now.spec().mayHaveUnwrappedServerIn(pod);
+            boolean bringsNewPod = pod.ending() || !now.spec().mayRecreateReplicaOf(pod);
             found.add(Reason.NODE_STILL_READY, removal.ground() == Removal.Ground.SILENT_NODE && open && bringsNewPod);
             found.add(Reason.BACKING_OFF, backsOff(now, removal.id()));
         }

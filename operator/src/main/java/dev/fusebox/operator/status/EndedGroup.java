@@ -37,6 +37,7 @@ public final class EndedGroup {
     public static FailureGroupStatus status(FailureGroupStatus newest, long generation, Instant now) {
         FailureGroupStatus status = new FailureGroupStatus();
         status.observedGeneration = generation;
+        status.type = newest.type;
         status.epoch = newest.epoch;
         status.step = newest.step;
         status.incidents = newest.incidents;

@@ -4,6 +4,8 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.model.Protection.BlockedRepair;
 import dev.fusebox.operator.roster.CommandFact;
+import dev.fusebox.operator.roster.GroupType;
+import dev.fusebox.operator.roster.IgnoredSettings;
 import dev.fusebox.operator.roster.PodDiagnosis;
 import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import dev.fusebox.operator.roster.PodFact;
@@ -39,6 +41,8 @@ final class SetUpProblems {
         return Stream.of(
                         ofPolicy(state.remediation().policy()),
                         ofRepairs(state),
+                        state.type().stream()
+                                .flatMap(type -> state.ignored().stream().map(each -> ofIgnored(type, each))),
                         ofPods(state),
                         steppedAside(state).stream(),
                         ignoredOptions(protection).stream(),
@@ -87,6 +91,29 @@ final class SetUpProblems {
                                 + same.getKey().text() + " says: "
                                 + same.getKey().message() + ".",
                         ""));
+    }
+
+    private static Problem ofIgnored(GroupType type, IgnoredSettings ignored) {
+        String settings = String.join(" and ", ignored.settings());
+        String lead = "Fusebox ignores " + settings + " in this " + type.text();
+        String remove = "Remove " + settings + " from the group or its profile";
+        return switch (ignored.cause()) {
+            case REPLACE_IS_SET ->
+                Problem.warning(
+                        ProblemReason.SETTING_IGNORED,
+                        lead + ", because remediation.replace repairs its pods.",
+                        remove + ".");
+            case NOT_A_JOB ->
+                Problem.warning(
+                        ProblemReason.SETTING_IGNORED,
+                        lead + ", because no command runs under fusebox-run.",
+                        remove + ". If the pods run a job, label their template fusebox.dev/run instead.");
+            case CONTROLLER_RESTARTS ->
+                Problem.warning(
+                        ProblemReason.SETTING_IGNORED,
+                        lead + ", because the pods' own controller restarts them together.",
+                        remove + ".");
+        };
     }
 
     private static Stream<Problem> ofPods(GroupState state) {

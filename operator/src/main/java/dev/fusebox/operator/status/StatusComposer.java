@@ -8,6 +8,7 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.OldAgents;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.StoredFence;
+import dev.fusebox.operator.roster.GroupType;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -44,6 +45,7 @@ public final class StatusComposer {
             GroupState state, String profile, Optional<FailureGroupStatus> before, Instant now) {
         FailureGroupStatus status = new FailureGroupStatus();
         status.observedGeneration = state.generation();
+        status.type = state.type().map(GroupType::text).orElse(null);
         status.epoch = state.epoch() == 0 ? null : state.epoch();
         status.fuse = switch (state.fuse()) {
             case NONE -> null;
@@ -126,6 +128,7 @@ public final class StatusComposer {
     public static FailureGroupStatus summary(FailureGroupStatus stored) {
         FailureGroupStatus summary = new FailureGroupStatus();
         summary.observedGeneration = stored.observedGeneration;
+        summary.type = stored.type;
         summary.epoch = stored.epoch;
         summary.fuse = stored.fuse;
         summary.members = stored.members;

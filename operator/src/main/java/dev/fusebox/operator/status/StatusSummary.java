@@ -2,7 +2,9 @@ package dev.fusebox.operator.status;
 
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.roster.GroupType;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The parts of a status that users wait for: the columns of {@code kubectl get}, each condition's status and reason,
@@ -10,11 +12,17 @@ import java.util.List;
  * same line in {@code kubectl get --watch}.
  */
 public record StatusSummary(
-        long generation, int selected, int healthy, List<RemediationView.Done> done, List<String> conditions) {
+        long generation,
+        Optional<GroupType> type,
+        int selected,
+        int healthy,
+        List<RemediationView.Done> done,
+        List<String> conditions) {
     /** Returns the summary of the state. */
     public static StatusSummary of(GroupState state) {
         return new StatusSummary(
                 state.generation(),
+                state.type(),
                 state.selected().size(),
                 state.healthy(),
                 state.remediation().done(),

@@ -116,7 +116,7 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
         // The group is read last, so that only the record comes between the owner's wish and the effect.
         Read<GroupNow> group = api.group(plan.spec().key());
         Situation now = plan.reread(
-                spec(group),
+                spec(group).forType(plan.spec().type()),
                 found(group).history(),
                 subject,
                 node.found(),

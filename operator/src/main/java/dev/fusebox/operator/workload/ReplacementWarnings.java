@@ -1,6 +1,7 @@
 package dev.fusebox.operator.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.fusebox.operator.roster.GroupType;
 import dev.fusebox.operator.roster.WorkloadGap;
 import dev.fusebox.operator.roster.WrappedCommand;
 import dev.fusebox.operator.status.GroupEvent;
@@ -53,8 +54,10 @@ record ReplacementWarnings(Workload workload, List<WorkloadPod> members, Workloa
             return Optional.of(
                     "Fusebox only watches this kind, and replaces none of its pods. Use the profile training.");
         }
-        boolean isServer = profile.isForServers() && profile.readiness() && workload.isRecreatedWithoutWrapper(adapter);
-        if (!isServer && !members.stream().allMatch(WorkloadPod::supervised)) {
+        GroupType type = GroupType.of(
+                workload.pods(), WorkloadPod::supervised, pod -> false, profile.isForServers() && profile.readiness());
+        if (!(type.isReplica() && workload.isRecreatedWithoutWrapper(adapter))
+                && !members.stream().allMatch(WorkloadPod::supervised)) {
             return Optional.of(
                     "Fusebox replaces only pods whose command runs under fusebox-run, or servers whose LeaderWorkerSet recreates all pods. Unless a script of the image calls fusebox-run, label each pod template fusebox.dev/run, and check the group's condition MembersInjected.");
         }

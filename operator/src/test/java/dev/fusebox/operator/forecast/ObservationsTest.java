@@ -8,7 +8,6 @@ import dev.fusebox.operator.health.model.Protection.Outcome;
 import dev.fusebox.operator.health.model.Protection.Weakness;
 import dev.fusebox.operator.kubernetes.readers.BudgetReader;
 import dev.fusebox.operator.roster.DisruptionBudget;
-import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RunOptions;
 import dev.fusebox.proto.v1.ProgressReport;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -102,7 +101,7 @@ class ObservationsTest {
     void quickTimeoutsAreAWeaknessOfAJobButNotOfAServer() {
         job.detection.setSuspicionTimeoutMilliseconds(250).setUnresponsiveTimeoutMilliseconds(2_000);
         assertThat(job.protection().weaknesses()).containsOnly(Weakness.QUICK_TIMEOUTS);
-        job.allPods(pod -> pod.containers(PodFact.Containers.RUNNING));
+        job.spec.groupReadiness();
         assertThat(job.protection().weaknesses()).isEmpty();
     }
 }

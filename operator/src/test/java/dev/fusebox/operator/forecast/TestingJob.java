@@ -19,6 +19,7 @@ import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.DisruptionBudget;
 import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.GroupType;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.NodeStanding;
 import dev.fusebox.operator.roster.Owner;
@@ -166,13 +167,14 @@ final class TestingJob {
 
     void attach(String uid, String version) {
         agents.attached(
-                AgentHello.newBuilder().setMember(uid).setAgentVersion(version).build(),
-                0);
+                AgentHello.newBuilder().setMember(uid).setAgentVersion(version).build(), 0);
     }
 
     Protection protection() {
-        GroupSpec group =
+        GroupSpec stored =
                 spec.detection(detection.build()).policy(policy.policy()).spec();
+        GroupSpec group = stored.forType(Optional.of(
+                GroupType.of(stored, pods, pod -> agents.supervisors(pod.uid()).supervise(pod, stored.key()))));
         List<String> uids = pods.stream().map(PodFact::uid).toList();
         RemediationView view = new RemediationView(
                 group.remediation(), List.of(), Set.of(), Stalls.NONE, List.of(), against, List.of(), false);
@@ -201,7 +203,9 @@ final class TestingJob {
                 Protection.UNKNOWN,
                 Optional.empty(),
                 Attempts.EMPTY,
-                Availability.FULL);
+                Availability.FULL,
+                group.type(),
+                List.of());
         return tracker.update(
                 group, state, new ProtectionTracker.Surroundings(facts, agents, grants, forbidden, gaps, budgets));
     }

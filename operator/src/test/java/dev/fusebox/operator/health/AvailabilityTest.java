@@ -237,7 +237,8 @@ class AvailabilityTest {
                 Optional.empty(),
                 Attempts.EMPTY,
                 true,
-                false);
+                false,
+                Optional.empty());
         cluster.controller = new GroupController(VirtualCluster.SPEC, stored, cluster.agentStates, cluster.nowNanos);
         cluster.run(MINUTE);
         cluster.controller.wanted(OptionalInt.of(3));

@@ -135,6 +135,8 @@ class GroupStateTest {
                 Protection.UNKNOWN,
                 Optional.empty(),
                 Attempts.EMPTY,
-                Availability.FULL);
+                Availability.FULL,
+                Optional.empty(),
+                List.of());
     }
 }

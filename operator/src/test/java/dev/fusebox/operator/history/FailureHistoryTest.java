@@ -256,6 +256,8 @@ class FailureHistoryTest {
                 Protection.UNKNOWN,
                 Optional.empty(),
                 Attempts.EMPTY,
-                Availability.FULL);
+                Availability.FULL,
+                Optional.empty(),
+                List.of());
     }
 }

@@ -82,7 +82,9 @@ class StatusDebounceTest {
                 Protection.UNKNOWN,
                 Optional.empty(),
                 Attempts.EMPTY,
-                Availability.FULL);
+                Availability.FULL,
+                Optional.empty(),
+                List.of());
     }
 
     /** Returns an intact group in which a member has just been replaced. */

@@ -8,6 +8,7 @@ import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.ContainerStart;
 import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.GroupType;
 import dev.fusebox.operator.roster.NewPodRules.Placement;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.PodFact;
@@ -34,7 +35,8 @@ import org.junit.jupiter.api.Test;
 class ReplicaTurnsTest {
     private final ReplicaTurns turns = new ReplicaTurns();
     private final ClusterFacts facts = new ClusterFacts();
-    private final GroupSpec spec = new TestingSpec().readinessByConnections().spec();
+    private final GroupSpec spec =
+            new TestingSpec().type(GroupType.MODEL_REPLICA).spec();
     private final PodFact own =
             loading("own", "llm").labels(Map.of("app", "cart")).fact();
 

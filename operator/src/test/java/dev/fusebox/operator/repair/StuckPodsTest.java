@@ -21,13 +21,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A pod with a grace period of 60 s was deleted, and has no replacement. */
 class StuckPodsTest {
     private static Optional<Stall> stall(String ownerKind, Lease lease, int afterSeconds, Decision... decisions) {
+        return stall(true, ownerKind, lease, afterSeconds, decisions);
+    }
+
+    private static Optional<Stall> stall(
+            boolean supervised, String ownerKind, Lease lease, int afterSeconds, Decision... decisions) {
         CommandFact.Deletion deletion = new CommandFact.Deletion(Instant.EPOCH.plusSeconds(60), 60);
         PodFact pod = new TestingPod("u")
                 .named("train-1")
                 .on("gpu7")
                 .ending(true)
                 .owner(new Owner("v1", ownerKind, "train", "o"))
-                .command(new CommandFact(true, true, false, Optional.of(deletion)))
+                .command(new CommandFact(supervised, true, false, Optional.of(deletion)))
                 .fact();
         return StuckPods.stall(
                 List.of(pod), List.of(decisions), node -> lease, Instant.EPOCH.plusSeconds(afterSeconds));
@@ -66,7 +71,13 @@ class StuckPodsTest {
 
         Stall stall = stall(kind, Lease.EXPIRED, 30).orElseThrow();
         assertThat(stall.kind()).isEqualTo(Stall.Kind.REPLACEMENTS_CANNOT_START);
-        assertThat(stall.message()).contains("train-1", "gpu7", kind, "forceDelete");
+        assertThat(stall.message()).contains("train-1", "gpu7", kind, "remediation.replace");
+    }
+
+    @Test
+    void stallOfAPodWithoutFuseboxRunSuggestsForceDelete() {
+        assertThat(stall(false, "StatefulSet", Lease.EXPIRED, 30).orElseThrow().message())
+                .contains("remediation.forceDelete");
     }
 
     @ParameterizedTest

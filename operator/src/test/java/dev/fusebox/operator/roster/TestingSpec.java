@@ -23,6 +23,7 @@ public final class TestingSpec {
     private boolean controllerRanks;
     private boolean groupReadiness;
     private boolean readinessByConnections;
+    private Optional<GroupType> type = Optional.empty();
 
     public TestingSpec selector(List<LabelRequirement> requirements) {
         selector = requirements;
@@ -90,6 +91,12 @@ public final class TestingSpec {
         return this;
     }
 
+    /** For tests of classes that get the spec after the type was found. */
+    public TestingSpec type(GroupType found) {
+        type = Optional.of(found);
+        return this;
+    }
+
     public TestingSpec readinessByConnections() {
         readinessByConnections = true;
         return groupReadiness();
@@ -112,6 +119,7 @@ public final class TestingSpec {
                 resume,
                 controllerRanks,
                 groupReadiness,
-                readinessByConnections);
+                readinessByConnections,
+                type);
     }
 }

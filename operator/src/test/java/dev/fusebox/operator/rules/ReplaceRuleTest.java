@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.GroupType;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
@@ -112,13 +113,13 @@ class ReplaceRuleTest {
     @Test
     void serversPodOnASilentNodeIsEvictedAtOnceAndOnlyItsForcedDeletionWaits() {
         Consumer<Scene> server = s -> {
-            open(s).spec.readinessByConnections();
+            open(s).spec.type(GroupType.MODEL_REPLICA);
             s.pod.owner(new Owner("leaderworkerset.x-k8s.io/v1", "LeaderWorkerSet", "llm", "o"))
                     .command(CommandFact.PLAIN);
         };
         assertThat(obstacle(server)).isEmpty();
         assertThat(obstacle(server.andThen(s -> s.pod.ending(true)))).isEqualTo("NodeStillReady");
-        assertThat(obstacle(server.andThen(s -> s.pod.command(new CommandFact(true, true, false, Optional.empty())))))
+        assertThat(obstacle(server.andThen(s -> s.spec.type(GroupType.DISTRIBUTED_JOB))))
                 .isEqualTo("NodeStillReady");
     }
 

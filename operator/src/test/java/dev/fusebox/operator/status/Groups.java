@@ -78,7 +78,9 @@ final class Groups {
                 Protection.UNKNOWN,
                 Optional.empty(),
                 Attempts.EMPTY,
-                Availability.FULL);
+                Availability.FULL,
+                Optional.empty(),
+                List.of());
     }
 
     /** In that epoch, which burnt because of a. */
@@ -140,7 +142,9 @@ final class Groups {
                 Protection.UNKNOWN,
                 Optional.empty(),
                 Attempts.EMPTY,
-                Availability.FULL);
+                Availability.FULL,
+                Optional.empty(),
+                List.of());
     }
 
     /** Returns a group that member a burnt in epoch 1, with the case still open. */

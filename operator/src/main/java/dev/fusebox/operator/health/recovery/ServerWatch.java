@@ -28,8 +28,7 @@ record ServerWatch(boolean isServer, Map<String, Duration> loads, Stopwatch held
     static final String WORKER_INDEX = "leaderworkerset.sigs.k8s.io/worker-index";
 
     ServerWatch follow(Observation seen) {
-        if (seen.pods().all().stream().noneMatch(seen.spec()::hasUnwrappedServerIn)
-                || seen.pods().all().stream().anyMatch(seen.commands()::isSupervised)) {
+        if (seen.pods().all().stream().noneMatch(seen.spec()::recreatesReplicaOf)) {
             return NO_SERVER;
         }
         Map<String, Duration> known = new HashMap<>();

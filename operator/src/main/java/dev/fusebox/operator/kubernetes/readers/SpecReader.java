@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Converts a FailureGroup into a {@link GroupSpec}, without relying on the API server's validation. Pure. */
@@ -65,7 +66,8 @@ public final class SpecReader {
                 resume(annotations),
                 "controller".equals(annotations.get(GroupSpec.RANKS)),
                 "group".equals(annotations.get(GroupSpec.READINESS)),
-                "connections".equals(annotations.get(GroupSpec.READINESS_BY)));
+                "connections".equals(annotations.get(GroupSpec.READINESS_BY)),
+                Optional.empty());
     }
 
     private static String resume(Map<String, String> annotations) {

@@ -15,6 +15,7 @@ import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.StoredFence;
 import dev.fusebox.operator.health.model.Vote;
 import dev.fusebox.operator.health.recovery.Attempts;
+import dev.fusebox.operator.roster.GroupType;
 import dev.fusebox.operator.status.StatusComposer;
 import dev.fusebox.operator.status.StoredAttempts;
 import dev.fusebox.proto.ReleasedPhrases;
@@ -52,7 +53,8 @@ public final class StatusReader {
                         .map(stored -> StoredAttempts.read(stored, StatusReader::instant))
                         .orElse(Attempts.EMPTY),
                 StatusComposer.isDegraded(status),
-                status.filter(StatusComposer::tellsOfOldAgents).isPresent());
+                status.filter(StatusComposer::tellsOfOldAgents).isPresent(),
+                status.map(s -> s.type).flatMap(GroupType::named));
     }
 
     private static StoredFence fence(FenceStatus stored) {

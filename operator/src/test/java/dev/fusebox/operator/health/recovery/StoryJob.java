@@ -8,6 +8,7 @@ import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.GroupType;
 import dev.fusebox.operator.roster.NodeRecord;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
@@ -276,13 +277,15 @@ final class StoryJob {
     }
 
     private Observation observe() {
-        GroupSpec group = spec.minMembers(minMembers).policy(policy.policy()).spec();
+        GroupSpec stored = spec.minMembers(minMembers).policy(policy.policy()).spec();
         List<PodFact> all = pods.keySet().stream().map(this::fact).toList();
         List<PodFact> live = all.stream().filter(PodFact::live).toList();
         Map<String, PodFact> byUid = all.stream().collect(Collectors.toMap(PodFact::uid, pod -> pod));
         List<String> unkillable =
                 pods.keySet().stream().filter(name -> pod(name).unkillable).toList();
         StoryAgents agents = new StoryAgents(this);
+        GroupSpec group = stored.forType(Optional.of(
+                GroupType.of(stored, all, pod -> agents.supervisors(pod).supervise(pod, stored.key()))));
         Suspects suspect = new Suspects(
                 failure.suspects().what(),
                 failure.suspects().pods().stream()

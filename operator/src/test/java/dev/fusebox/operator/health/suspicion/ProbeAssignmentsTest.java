@@ -78,7 +78,9 @@ class ProbeAssignmentsTest {
                 Protection.UNKNOWN,
                 Optional.empty(),
                 Attempts.EMPTY,
-                Availability.FULL);
+                Availability.FULL,
+                Optional.empty(),
+                List.of());
     }
 
     private List<String> due(Set<String> attached, GroupState... groups) {

@@ -117,7 +117,8 @@ final class TestingOperator implements AutoCloseable {
                         "",
                         false,
                         false,
-                        false),
+                        false,
+                        Optional.empty()),
                 RestoredStatus.of(stored),
                 Optional.empty()));
     }
