@@ -37,14 +37,17 @@ def maven(name: str, options: str, stamps: str = "") -> Suite:
 
 
 def maven_linters(name: str) -> Suite:
-    """Error Prone runs in the compiler. It gets a copy of the sources, because other suites use the built classes."""
+    """Error Prone runs in the compiler. It gets a copy of the sources, because other suites use the built classes.
+
+    Packaging is left out. It starts agents to train their class archive, which could time out in idle time.
+    """
     command = f"""
         copy=$(mktemp -d)
         trap 'rm -rf "$copy"' EXIT
         trap 'exit 2' TERM
         tar -cf - --exclude=target --exclude=.git . | tar -xf - -C "$copy"
         cd "$copy"
-        {_MAVEN} -Pextras verify || exit 2
+        {_MAVEN} -Pextras test-compile spotless:check || exit 2
     """
     return Suite(name, command, frozenset(JAVA), has_tests=False)
 
