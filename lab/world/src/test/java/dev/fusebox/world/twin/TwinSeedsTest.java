@@ -22,8 +22,19 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class TwinSeedsTest {
     /** CI runs one seed for each first fault, and all that are marked here. */
-    private static final Map<Integer, KnownFault> UNDER_UNATTENDED =
-            Map.of(28, KnownFault.LATE_RESTART_WITHOUT_OPERATOR, 90858, KnownFault.LATE_RESTART_WITHOUT_OPERATOR);
+    private static final Map<Integer, KnownFault> UNDER_UNATTENDED = Map.of(
+            28,
+            KnownFault.LATE_RESTART_WITHOUT_OPERATOR,
+            90858,
+            KnownFault.LATE_RESTART_WITHOUT_OPERATOR,
+            920913,
+            KnownFault.NEW_JOB_IS_GIVEN_UP_EARLY,
+            921071,
+            KnownFault.NEW_JOB_IS_GIVEN_UP_EARLY,
+            921925,
+            KnownFault.NEW_JOB_IS_GIVEN_UP_EARLY,
+            922277,
+            KnownFault.NEW_JOB_IS_GIVEN_UP_EARLY);
 
     private static final Map<Integer, KnownFault> UNDER_TRAINING = Map.of(
             6,
