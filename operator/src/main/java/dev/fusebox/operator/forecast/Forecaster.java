@@ -32,9 +32,7 @@ import java.util.stream.Stream;
  * fault, so that the forecast follows them. A recovery is promised only once the pods have reported what it needs;
  * until then the outcome is Unknown.
  *
- * <p>Three terms recur. A burn is the end of the group's current attempt to run, of which all members are notified. The
- * spec's {@code fate} says what then happens to the members that did not fail. A command is wrapped, or supervised, if
- * it runs under {@code fusebox-run}, which restarts it after a burn.
+ * <p>The spec's {@code fate} says what happens after a burn to the members that did not fail.
  *
  * @param rules answers whether the rules for repairs would allow an action
  * @param work the signs of progress that the agents have seen, on which the detection of hangs depends

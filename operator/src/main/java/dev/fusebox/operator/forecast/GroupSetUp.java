@@ -20,16 +20,16 @@ import java.util.stream.Collectors;
 
 /**
  * The facts about a group's pods and workload that decide how well Fusebox can protect the job: whether the commands
- * run under the supervisor {@code fusebox-run}, how the pods are spread over nodes, whether they can be evicted, and so
- * on. {@link Forecaster} predicts from them what each kind of fault would do. Where pods differ, the least protected
- * one counts, so that the forecast holds whichever pod fails.
+ * run under a supervisor, how the pods are spread over nodes, whether they can be evicted, and so on.
+ * {@link Forecaster} predicts from them what each kind of fault would do. Where pods differ, the least protected one
+ * counts, so that the forecast holds whichever pod fails.
  *
  * @param weakest the pod for which the fewest repairs are allowed, and among equals the one whose workload survives the
  *     fewest evictions; the forecast assumes that this one fails
  * @param node the node of the weakest pod; empty if the operator does not watch nodes
  * @param hasWorkers whether the cluster has a node outside the control plane; if not, the rules allow repairs of pods
  *     on the control plane's nodes
- * @param pods the number of pods with a Fusebox agent, or of all pods if none has one
+ * @param pods the number of pods with an agent, or of all pods if none has one
  * @param minMembers the fewest members with which the group can run, which is 1 for a single replica
  * @param nodes the number of nodes that the pods run on; each unscheduled pod counts as one more
  * @param containers the names of the containers whose commands {@code fusebox-run} wraps, for the status
@@ -61,7 +61,7 @@ record GroupSetUp(
     /** The most names of containers that the status lists. */
     private static final int MAX_CONTAINERS = 8;
 
-    /** How many of the pods run their command under {@code fusebox-run}, which can restart it. */
+    /** How many of the pods run their command under a supervisor. */
     enum Wrapping {
         ALL,
         SOME,

@@ -10,9 +10,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Sums up what the Fusebox processes in a group's pods have reported about their own configuration. A pod has an agent,
- * and may have a supervisor, {@code fusebox-run}, which runs and restarts the job's command. The forecast of what a
- * fault would do promises a restart or a save only once these reports show that the pods can do it. Pure.
+ * Sums up what a group's agents and supervisors have reported about their own configuration. A pod may have no
+ * supervisor. The forecast of what a fault would do promises a restart or a save only once these reports show that the
+ * pods can do it. Pure.
  *
  * @param started whether at least one pod has reported: its agent has connected, and so has its supervisor if it has
  *     one

@@ -55,9 +55,9 @@ record ServiceForecaster(Forecaster job, GroupSpec spec, GroupSetUp setUp, Servi
     }
 
     /**
-     * When a server crashes, its peers still reach the Fusebox agent in its pod. So the repair that the spec sets in
-     * {@code podAction} applies only if that agent itself reports the failure, and the forecast promises it only once
-     * the health check that the agent runs against the server (the application check) is known to work.
+     * When a server crashes, its peers still reach its agent. So the repair that the spec sets in {@code podAction}
+     * applies only if that agent itself reports the failure, and the forecast promises it only once the health check
+     * that the agent runs against the server (the application check) is known to work.
      */
     private Consequence crash() {
         Consequence burn = burn();

@@ -27,7 +27,7 @@ record ServiceRepairs(GroupSpec spec, GroupSetUp setUp, Rehearsal rules) {
 
     /**
      * Returns the repair after a crash, which makes the pod unready and fails the health check
-     * ({@code detection.application}) that the Fusebox agent in the pod runs.
+     * ({@code detection.application}) that the agent runs.
      */
     Consequence crash() {
         return onPod(Scene.FAILED_APPLICATION, "If the check keeps failing, ");

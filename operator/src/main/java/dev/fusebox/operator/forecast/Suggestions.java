@@ -35,11 +35,10 @@ final class Suggestions {
     private Suggestions() {}
 
     /**
-     * Returns how to get every command wrapped, which means run under the supervisor {@code fusebox-run} that restarts
-     * it. There is no suggestion for a kind of workload whose commands Fusebox never restarts. Nor is there one for an
-     * unwrapped server whose pods are ready only while the whole group is, which is better left to its own liveness
-     * probe. Such a server does get the suggestion if the group sets {@code remediation.replace}, and that would
-     * otherwise not apply.
+     * Returns how to get every command wrapped. There is no suggestion for a kind of workload whose commands Fusebox
+     * never restarts. Nor is there one for an unwrapped server whose pods are ready only while the whole group is,
+     * which is better left to its own liveness probe. Such a server does get the suggestion if the group sets
+     * {@code remediation.replace}, and that would otherwise not apply.
      */
     static String wrap(GroupSpec spec, GroupSetUp setUp) {
         CommandFact command = setUp.weakest().command();

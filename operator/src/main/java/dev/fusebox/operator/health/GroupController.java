@@ -55,11 +55,9 @@ import java.util.stream.Collectors;
  * The operator's state machine for one FailureGroup: it decides when the group's pods start to run together, records
  * what has failed, and starts them again.
  *
- * <p>A group runs in numbered attempts, called epochs. The operator begins one by sending a roster, the list of its
- * members, to the Fusebox agent in each pod. The epoch's state is its fuse: forming while the agents connect to each
- * other, then intact, and burnt after the first failure. The agents detect a failure and burn the fuse by themselves.
- * The operator records that as an incident in the status, and opens a case, from which repairs are decided, for each
- * failed member.
+ * <p>The operator begins an epoch by sending a roster to each agent. The agents detect a failure and burn the fuse by
+ * themselves. The operator records that as an incident in the status, and opens a case, from which repairs are decided,
+ * for each failed member.
  *
  * <p>Two copies of a job must not run at once, so the next epoch waits until the job's command has ended in every pod.
  * That wait is the barrier. A command is killed when its pod has been out of contact for too long. So for a pod that
@@ -330,9 +328,8 @@ public final class GroupController {
     }
 
     /**
-     * Returns, by pod UID, the last evaluation's {@link RunAdvice} for {@code fusebox-run}, the wrapper that starts and
-     * ends the job's command, in the pods that got it through the label {@code fusebox.dev/run}. The message tells the
-     * wrapper how the workload behaves, and when to exit.
+     * Returns, by pod UID, the last evaluation's {@link RunAdvice} for each supervisor that its pod got through the
+     * label {@code fusebox.dev/run}. The message tells the supervisor how the workload behaves, and when to exit.
      */
     public Map<String, RunAdvice> advice() {
         return runAdvice;

@@ -29,10 +29,6 @@ import java.util.stream.Stream;
  * group's status, conditions and events are written from it, and the repair planner decides by it which pods to evict
  * and which nodes to cordon.
  *
- * <p>A group's pods are its members. They run together in numbered attempts, called epochs, and the first failure ends
- * (burns) an epoch. An epoch is intact from when its members have connected to each other until that failure. A Fusebox
- * agent in each pod watches some of the others, and reports to the operator.
- *
  * @param key the group's {@code namespace/name}
  * @param generation the generation of the spec that was evaluated
  * @param epoch the number of the current epoch; 0 before the first

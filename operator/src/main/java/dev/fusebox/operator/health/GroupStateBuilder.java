@@ -38,9 +38,8 @@ import java.util.function.LongPredicate;
 
 /**
  * Assembles the {@link GroupState} at the end of each evaluation of a FailureGroup, from the parts of the
- * {@link GroupController} that each know one aspect: the current attempt to run (epoch), the failed members (cases),
- * the records of failures (incidents), and the job's recovery. The status is written from the result, and repairs of
- * pods and nodes are decided by it.
+ * {@link GroupController} that each know one aspect: the current epoch, the cases, the incidents, and the job's
+ * recovery. The status is written from the result, and repairs of pods and nodes are decided by it.
  *
  * <p>Building also advances the trackers of what the group waits for, of pods that are starting, unschedulable or not
  * replaced, and of the time that failures have cost. So it is done once for each evaluation. Not thread-safe.

@@ -15,8 +15,7 @@ import java.util.Optional;
  * restart or a change of leader. The {@link GroupController} continues from these values, and learns the rest again
  * from the pods and their agents.
  *
- * @param life the number of the group's current attempt to run (epoch), and whether that is forming, intact or has
- *     ended by a failure
+ * @param life the number of the group's current epoch, and whether that is forming, intact or has ended by a failure
  * @param incidents the records of the latest failures, newest first
  * @param cases the failed members that are not yet back, replaced or gone
  * @param timeLost how much time failures have cost the job

@@ -32,7 +32,7 @@ final class UnreplacedPods {
      * recover while an old pod is still terminating, and later lose all its other pods. The old pod is then missed only
      * if there was another failure, because otherwise the job may just have been suspended.
      *
-     * @param fuse the state of the group's current attempt to run
+     * @param fuse the state of the group's current epoch
      * @param interrupted whether the job has not resumed since a failure
      */
     List<PodFact> update(GroupPods pods, GroupSpec spec, Fuse fuse, boolean interrupted, WorkloadState workload) {

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * here once, and shared by all groups.
  *
  * @param facts the watched pods, nodes and node Leases
- * @param agents the latest reports of the Fusebox agents in the pods
+ * @param agents the latest reports of the agents
  * @param stale the names of the nodes whose kubelet has not renewed the node's Lease for half its duration
  * @param answering those stale nodes on which a pod still answers its peers or the operator, so that they are not dead
  * @param bad the nodes that Fusebox has tainted because a job kept failing there
@@ -101,7 +101,7 @@ record ClusterView(
                 .isPresent();
     }
 
-    /** Returns whether the pod's command runs under the supervisor {@code fusebox-run} for the given group. */
+    /** Returns whether the pod's command runs under a supervisor for the given group. */
     boolean isSupervised(PodFact pod, String group) {
         return agents.supervisors(pod.uid()).supervise(pod, group);
     }

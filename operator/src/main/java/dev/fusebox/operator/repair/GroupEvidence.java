@@ -28,11 +28,11 @@ import java.util.stream.Collectors;
  * Finds the suspects of one group, which are the members that may need a repair now, and gathers the {@link Evidence}
  * about each for the rules that allow or forbid a repair. An instance serves one review of the group.
  *
- * <p>Evidence comes from the Fusebox agent in the suspect's own pod, from its node's Lease, and from peer probes: the
- * operator asks the agents of a few other members, the probers, whether they can reach the suspect.
+ * <p>Evidence comes from the agent in the suspect's own pod, from its node's Lease, and from peer probes: the operator
+ * asks the agents of a few other members, the probers, whether they can reach the suspect.
  *
- * <p>A group runs in attempts called epochs. When the members of an epoch declare one of them failed, that verdict ends
- * (burns) the epoch, and the operator opens a {@link Case} for the failed member.
+ * <p>When the members of an epoch declare one of them failed, that verdict burns the epoch, and the operator opens a
+ * {@link Case} for the failed member.
  */
 final class GroupEvidence {
     /** The most members that are asked to probe one pod. */

@@ -291,7 +291,7 @@ public final class GroupPlanner {
     /**
      * Records how the worker's attempt at a repair has ended.
      *
-     * @param incident the number of the group's attempt to run (epoch) whose failure the repair belongs to
+     * @param incident the number of the epoch whose failure the repair belongs to
      */
     void ended(Job.Repair job, Result result, long incident, Moment now) {
         Situation planned = job.situation();

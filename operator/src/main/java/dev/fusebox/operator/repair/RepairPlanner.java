@@ -81,8 +81,8 @@ public final class RepairPlanner {
     private volatile Optional<ClusterView> cluster = Optional.empty();
 
     /**
-     * Present while the worker has a job: the number of the group's attempt to run (epoch) whose failure the job is
-     * about, or 0 if it is no repair.
+     * Present while the worker has a job: the number of the epoch whose failure the job is about, or 0 if it is no
+     * repair.
      */
     private OptionalLong running = OptionalLong.empty();
 
@@ -241,10 +241,9 @@ public final class RepairPlanner {
     }
 
     /**
-     * Notes that a repair begins, and returns the epoch (the group's attempt to run) whose record of failure (incident)
-     * shall name the repair in the status. That is the epoch in which the pod failed, as the record of that failed
-     * member (its case) gives it. When a lost pod has no case, the newest incident gives the epoch if it names the pod.
-     * Otherwise the result is the epoch in which the repair was planned.
+     * Notes that a repair begins, and returns the epoch whose incident shall name the repair in the status. That is the
+     * epoch in which the pod failed, as its case gives it. When a lost pod has no case, the newest incident gives the
+     * epoch if it names the pod. Otherwise the result is the epoch in which the repair was planned.
      */
     private long begin(Situation planned) {
         if (planned.action().kind() == Action.Kind.EVICT) {

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * annotation on a node that was tainted for it. A new leader of the operator reads from these names what has been
  * tried, and continues each back-off.
  *
- * @param epoch the number of the job's attempt to run in which the removal was ordered
+ * @param epoch the number of the epoch in which the removal was ordered
  * @param rank a hash of the pod's place in its workload, such as its index, which its replacement shares; or
  *     {@link #ALL_RANKS}
  * @param round counts from 1: how often in a row this rank's pod was replaced or, for a move, this node was found bad

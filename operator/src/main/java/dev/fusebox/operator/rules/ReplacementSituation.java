@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param onNode whether the action is that taint
  * @param fitsQuota whether the {@link NodeQuota} allows the group's namespace to close that node
- * @param epoch the number of the job's attempt to run when the action was planned
+ * @param epoch the number of the current epoch when the action was planned
  * @param removal why the pod shall go, and the id under which that is recorded
  * @param cluster the counts of nodes and the administrator's permissions, which all groups share
  * @param history the group's past repairs; empty if {@code status.repairs} has not been written yet

@@ -7,10 +7,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A pod that keeps a job from starting its next attempt (epoch), with the reason that the group's status and the pods'
- * logs show. Either the pod's command, the job's process, may still run from the last epoch, or {@code fusebox-run},
- * the supervisor that starts and kills the command, is not yet ready to start the next one. The operator learns both
- * from the Fusebox agent in the pod.
+ * A pod that keeps a job from starting its next epoch, with the reason that the group's status and the pods' logs show.
+ * Either the pod's command may still run from the last epoch, or its supervisor is not yet ready to start the next one.
+ * The operator learns both from the pod's agent.
  *
  * @param name the pod's name, or a phrase that stands for deleted pods that only an earlier leader of the operator knew
  */

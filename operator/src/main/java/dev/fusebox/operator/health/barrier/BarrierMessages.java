@@ -18,9 +18,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Tells the pods of a group why their job has not started its next attempt (epoch) yet. That wait, until the old
- * processes have ended and all pods are ready, is called the barrier. Each pod's Fusebox agent passes the reason to its
- * supervisor, {@code fusebox-run}, which logs it while it waits to start the job's command.
+ * Tells the pods of a group why the barrier still holds up their next epoch. Each agent passes the reason to its
+ * supervisor, which logs it while it waits to start the job's command.
  *
  * <p>The message also says that the last epoch is over. When an agent has missed that end, its command would otherwise
  * keep running, and so hold up the next epoch. Not thread-safe; time is an argument.

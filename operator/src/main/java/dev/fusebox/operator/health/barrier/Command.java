@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What {@link CommandDeadlines} remembers about one pod's command, the job's process under {@code fusebox-run}. The
- * entry exists from the moment at which the command may have started until it is known to have ended.
+ * What {@link CommandDeadlines} remembers about one pod's command. The entry exists from the moment at which the
+ * command may have started until it is known to have ended.
  *
- * <p>A command belongs to one attempt of the job, an epoch. When that epoch ends for the pod, {@code fusebox-run} kills
- * the command within a known time, the fence time, even if the pod is cut off. When the pod is deleted, the command may
- * also use the pod's grace period to save a checkpoint. Times are monotonic.
+ * <p>A command belongs to one epoch. When that epoch ends for the pod, the supervisor kills the command within the
+ * fence time, even if the pod is cut off. When the pod is deleted, the command may also use the pod's grace period to
+ * save a checkpoint. Times are monotonic.
  */
 final class Command {
     /** Stands for a deadline that is not set, and so holds nothing up. */

@@ -19,13 +19,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Holds up a job's next attempt (epoch) until all its pods can start together, so that all its processes load the same
- * checkpoint and none meets a process of the last attempt. This wait is called the barrier.
+ * Holds up a job's next epoch until all its pods can start together, so that all its processes load the same checkpoint
+ * and none meets a process of the last epoch.
  *
- * <p>In each pod a supervisor, {@code fusebox-run}, starts the job's command once per epoch. The barrier opens when the
- * supervisor of each future member waits for the epoch, and no command of an earlier epoch can still run. Pods without
- * a supervisor pass at once. The barrier needs only the pods and the reports of their Fusebox agents, so a new leader
- * of the operator can continue it. Not thread-safe; time is an argument.
+ * <p>Each supervisor starts the job's command once per epoch. The barrier opens when the supervisor of each future
+ * member waits for the epoch, and no command of an earlier epoch can still run. Pods without a supervisor pass at once.
+ * The barrier needs only the pods and the reports of their agents, so a new leader of the operator can continue it. Not
+ * thread-safe; time is an argument.
  */
 public final class CommandBarrier {
     /**

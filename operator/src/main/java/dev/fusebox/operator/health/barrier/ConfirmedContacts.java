@@ -18,13 +18,12 @@ import java.util.function.Predicate;
  * Computes when the job's process (the command) in an unreachable pod must have been killed, in a group that replaces
  * lost pods. The job can then restart without the pod after about 30 s, instead of after the pod's whole grace period.
  *
- * <p>In such a group, the pod's supervisor, {@code fusebox-run}, kills the command a fixed time after the pod's last
- * confirmed contact. That time is the hard lease. The pod's Fusebox agent keeps asking for confirmation, and has it
- * when the operator answers, or half of the pod's witnesses do: the members with which it exchanges heartbeats. A
- * witness stops answering once its epoch (the job's current attempt) has ended, or goes on without the pod. This class
- * records the operator's own answers, and the last answer that each witness reports once it has stopped answering.
- * Together they give the latest possible time of the last contact. The proof is in docs/develop/fence.md. Not
- * thread-safe; time is an argument.
+ * <p>In such a group, the pod's supervisor kills the command a fixed time after the pod's last confirmed contact. That
+ * time is the hard lease. The pod's agent keeps asking for confirmation, and has it when the operator answers, or half
+ * of the pod's witnesses do: the members with which it exchanges heartbeats. A witness stops answering once its epoch
+ * has ended, or goes on without the pod. This class records the operator's own answers, and the last answer that each
+ * witness reports once it has stopped answering. Together they give the latest possible time of the last contact. The
+ * proof is in docs/develop/fence.md. Not thread-safe; time is an argument.
  */
 public final class ConfirmedContacts {
     /** The hard lease of a group whose detection timeouts are no longer than this. */
@@ -46,9 +45,9 @@ public final class ConfirmedContacts {
         private final Map<String, Answer> byWitness = new HashMap<>();
         /** When the operator last confirmed a contact, or may have under an earlier leader. */
         private long byOperatorNanos;
-        /** The pod's last request to the operator, if it says that the pod's epoch (attempt of the job) is over. */
+        /** The pod's last request to the operator, if it says that the pod's epoch is over. */
         private Optional<ContactRequest> afterEpoch = Optional.empty();
-        /** The revision of the last roster (list of members) that this leader has sent to the pod; 0 for none. */
+        /** The revision of the last roster that this leader has sent to the pod; 0 for none. */
         private long sentRevision;
         /** The revision of the epoch's last roster that told the pod to hold no hard lease; 0 for none. */
         private long liftedRevision;

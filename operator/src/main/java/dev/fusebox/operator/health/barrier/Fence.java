@@ -4,12 +4,12 @@ import dev.fusebox.operator.roster.PodFact;
 import java.util.Optional;
 
 /**
- * Answers until when a pod's command, the job's process under {@code fusebox-run}, may still run, even if the pod
- * cannot be reached. The operator asks before it restarts a job or deletes a pod by force, because an old process and
- * its replacement can overwrite each other's checkpoints. Making sure that the old one has stopped is called fencing.
+ * Answers until when a pod's command may still run, even if the pod cannot be reached. The operator asks before it
+ * restarts a job or deletes a pod by force, because an old process and its replacement can overwrite each other's
+ * checkpoints.
  *
- * <p>An answer is possible because {@code fusebox-run} kills the command by itself when its pod loses contact with the
- * other members. It does so within a known time, the sum of the timeout for detecting that loss and the command's grace
+ * <p>An answer is possible because the supervisor kills the command by itself when its pod loses contact with the other
+ * members. It does so within a known time, the sum of the timeout for detecting that loss and the command's grace
  * period. docs/develop/fence.md has the details. The methods only read, and times are monotonic.
  */
 public interface Fence {

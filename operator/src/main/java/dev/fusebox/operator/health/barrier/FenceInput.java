@@ -16,12 +16,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * What {@link CommandDeadlines} reads each time it works out until when a job's old processes (commands) may still run.
- * The job restarts only after that time, so that old and new processes never overlap, which is called fencing. The
- * reports of the Fusebox agents in the pods come separately.
+ * What {@link CommandDeadlines} reads each time it works out until when a job's old commands may still run. The job
+ * restarts only after that time, so that old and new processes never overlap. The agents' reports come separately.
  *
  * @param now the group's pods and the time
- * @param sent the messages to agents since the last input, which show the rosters (member lists) that pods may have
+ * @param sent the messages to agents since the last input, which show the rosters that pods may have
  * @param nodes gives a node's state by its name
  * @param leading whether this replica of the operator holds the leader's Lease
  */
@@ -33,7 +32,7 @@ public record FenceInput(
         Function<String, NodeState> nodes,
         boolean leading) {
     /**
-     * The group's current epoch, which is one attempt of the job to run.
+     * The group's current epoch.
      *
      * @param life the epoch's number, and whether its members still connect (forming), run (intact), or have stopped
      * @param inherited whether another leader of the operator began it

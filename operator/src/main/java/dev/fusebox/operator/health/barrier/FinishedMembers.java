@@ -9,7 +9,7 @@ import java.util.Set;
 /**
  * Finds out whether a job can no longer restart, because too many of its pods have completed their work. No controller
  * starts a completed pod again, so the group would never again have the {@code minMembers} pods that a restart needs.
- * {@link BarrierMessages} tells the remaining pods, which would otherwise keep waiting for a next attempt (epoch). Not
+ * {@link BarrierMessages} tells the remaining pods, which would otherwise keep waiting for a next epoch. Not
  * thread-safe.
  */
 final class FinishedMembers {

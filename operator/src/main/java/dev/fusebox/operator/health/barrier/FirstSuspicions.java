@@ -14,7 +14,7 @@ import java.util.Optional;
 final class FirstSuspicions {
     private Map<String, Long> suspectedSinceNanos = new HashMap<>();
 
-    /** When the operator learnt that the epoch had ended, which is called its burn. */
+    /** When the operator learnt of the epoch's burn. */
     private Optional<Long> burntNanos = Optional.empty();
 
     void onBurnt(long nowNanos) {

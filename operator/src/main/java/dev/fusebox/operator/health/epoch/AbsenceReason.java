@@ -7,12 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Explains to the user why a pod takes no part in its group's attempt to run (epoch). The text appears in the group's
- * status and events.
+ * Explains to the user why a pod takes no part in its group's epoch. The text appears in the group's status and events.
  *
- * <p>A pod must have a Fusebox agent, be scheduled, have that agent connect to the operator, have an application that
- * has neither failed nor finished, be reachable by its peers, and be done with the last epoch. The explanation names
- * the first requirement that the pod does not meet. This class only words the reason, and decides nothing. Pure; keeps
+ * <p>A pod must have an agent, be scheduled, have that agent connect to the operator, have an application that has
+ * neither failed nor finished, be reachable by its peers, and be done with the last epoch. The explanation names the
+ * first requirement that the pod does not meet. This class only words the reason, and decides nothing. Pure; keeps
  * nothing between evaluations.
  *
  * @param tookOver whether the group had an epoch under another leader of the operator, to which an agent may have been

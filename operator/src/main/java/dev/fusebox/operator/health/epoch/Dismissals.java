@@ -18,14 +18,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the Fusebox agent in a pod that it is no longer in a group, because the pod terminates or has ended, the
- * selector no longer matches it, or the group was deleted. Agents watch their peers without the operator, so an agent
- * keeps a group until it gets this message, a dismissal.
+ * Tells a pod's agent that it is no longer in a group, because the pod terminates or has ended, the selector no longer
+ * matches it, or the group was deleted. Agents watch their peers without the operator, so an agent keeps a group until
+ * it gets this message, a dismissal.
  *
- * <p>The class tracks every agent that may still hold the group, from any of the group's attempts to run (epochs). When
- * a dismissed agent reconnects and names the group again, the dismissal is repeated. A live pod that the selector
- * matches is never dismissed, even if the current epoch leaves it out, because it may join later. Not thread-safe; time
- * is an argument.
+ * <p>The class tracks every agent that may still hold the group, from any of the group's epochs. When a dismissed agent
+ * reconnects and names the group again, the dismissal is repeated. A live pod that the selector matches is never
+ * dismissed, even if the current epoch leaves it out, because it may join later. Not thread-safe; time is an argument.
  */
 public final class Dismissals {
     /**

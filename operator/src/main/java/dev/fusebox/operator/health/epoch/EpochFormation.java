@@ -15,10 +15,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Starts a group's next attempt to run, an epoch, at first and after each failure. It waits until enough pods are
- * ready, and no process of the last epoch can still run; {@link CommandBarrier}, the barrier, judges the processes. It
- * normally also waits until the group's status records the end of the last epoch, because otherwise an old and a new
- * leader of the operator could each start a part of the group.
+ * Starts a group's next epoch, at first and after each failure. It waits until enough pods are ready, and no process of
+ * the last epoch can still run; {@link CommandBarrier} judges the processes. It normally also waits until the group's
+ * status records the end of the last epoch, because otherwise an old and a new leader of the operator could each start
+ * a part of the group.
  *
  * <p>The new epoch is forming while its members connect to each other, and becomes intact once all the members with
  * which it began report that they have. While the group waits, this class records the reason for the status, and sends

@@ -10,10 +10,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A view of what the Fusebox agent in each pod has reported about its own part in one epoch, a group's attempt to run.
- * A report about any other epoch counts as no report, so that old state is never taken for an acknowledgement of this
- * one. An epoch is forming while its members connect to each other, and then intact until a failure ends it. Agents are
- * identified by their pod's UID.
+ * A view of what each agent has reported about its own part in one epoch. A report about any other epoch counts as no
+ * report, so that old state is never taken for an acknowledgement of this one. Agents are identified by their pod's
+ * UID.
  *
  * @param group the FailureGroup's key, as namespace/name
  * @param epoch the epoch's number

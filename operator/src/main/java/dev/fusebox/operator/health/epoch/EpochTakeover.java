@@ -14,12 +14,12 @@ import java.util.Set;
 import java.util.function.LongFunction;
 
 /**
- * Lets a new leader of the operator continue a group's running epoch (its current attempt to run), so that a change of
- * leader does not restart the job.
+ * Lets a new leader of the operator continue a group's running epoch, so that a change of leader does not restart the
+ * job.
  *
- * <p>The status stores the epoch's number and state, but not its members. So the new leader waits for the pods' Fusebox
- * agents to connect, and restores the member list, the roster, from those that report the epoch. The rules are in
- * operator/DESIGN.md, "Taking over an epoch".
+ * <p>The status stores the epoch's number and state, but not its members. So the new leader waits for the agents to
+ * connect, and restores the roster from those that report the epoch. The rules are in operator/DESIGN.md, "Taking over
+ * an epoch".
  *
  * @param barrier knows how long the job's processes get between SIGTERM and SIGKILL, which the roster tells the agents
  * @param firstErrors gives the error that ended the epoch with a given number, which the next epoch's roster repeats

@@ -3,14 +3,13 @@ package dev.fusebox.operator.health.epoch;
 import dev.fusebox.operator.health.model.Fuse;
 
 /**
- * Where a FailureGroup is in its cycle, which decides what the operator does next. A group runs in attempts, called
- * epochs: it gathers ready pods, forms an epoch from them, and stays intact until a failure ends the epoch ("burns its
- * fuse"). Then it gathers again. The phase is not stored; the operator derives it anew in each pass over the group.
+ * Where a FailureGroup is in its cycle, which decides what the operator does next. A group gathers ready pods, forms an
+ * epoch from them, and stays intact until a failure burns its fuse. Then it gathers again. The phase is not stored; the
+ * operator derives it anew in each pass over the group.
  */
 public enum GroupPhase {
     /**
-     * A new leader of the operator waits for the pods' Fusebox agents to connect and report the epoch. It sends no
-     * member list yet.
+     * A new leader of the operator waits for the agents to connect and report the epoch. It sends no member list yet.
      */
     TAKING_OVER,
     /** No epoch is under way. The next one begins when enough pods are ready. */

@@ -14,12 +14,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Decides which pods may be members of a group's attempt to run (epoch), and which absent pods are worth waiting for. A
- * pod that is frozen, cut off or still failing must stay out, because the epoch's members would never all connect to
- * each other (form), or would fail again at once.
+ * Decides which pods may be members of a group's epoch, and which absent pods are worth waiting for. A pod that is
+ * frozen, cut off or still failing must stay out, because the epoch's members would never all connect to each other
+ * (form), or would fail again at once.
  *
- * <p>The evidence is what each pod's Fusebox agent reports, and whether it is attached, that is, connected to the
- * operator. A burn is the end of an epoch by a failure. Pure; keeps nothing between evaluations.
+ * <p>The evidence is what each pod's agent reports, and whether it is attached, that is, connected to the operator.
+ * Pure; keeps nothing between evaluations.
  *
  * @param group the FailureGroup's key, as namespace/name
  * @param epoch the number of the current epoch

@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A preview of a group's next attempt to run (epoch): which pods would be its members if it began now, and which pods
- * hold it up. {@link EpochFormation} builds one in each pass over the group while the group waits. Pure; keeps nothing
- * between evaluations.
+ * A preview of a group's next epoch: which pods would be its members if it began now, and which pods hold it up.
+ * {@link EpochFormation} builds one in each pass over the group while the group waits. Pure; keeps nothing between
+ * evaluations.
  *
- * @param eligibility judges whether a pod's Fusebox agent and application are fit to take part
+ * @param eligibility judges whether a pod's agent and application are fit to take part
  * @param barrier judges whether the job's old processes have ended, and its new ones can start
  * @param ready the pods that pass both checks
  * @param awaited the pods whose old processes may still run, or whose new ones cannot start yet
@@ -57,9 +57,9 @@ record NextEpoch(
     /**
      * Returns whether the pause after the failure has yet to pass. Under {@code fate: Notify}, Fusebox only tells the
      * other applications of a failure, and restarts none. The pause is then skipped if no further application will go
-     * down: each pod's supervisor, {@code fusebox-run}, already waits for the next epoch, or the failure was an
-     * unreachable member. The verdict Isolated counts as unreachable too, because a member that is cut off gets it when
-     * its own report arrives before those of its peers.
+     * down: each pod's supervisor already waits for the next epoch, or the failure was an unreachable member. The
+     * verdict Isolated counts as unreachable too, because a member that is cut off gets it when its own report arrives
+     * before those of its peers.
      */
     boolean isTooSoon() {
         boolean unreachable = eligibility.cases().stream()

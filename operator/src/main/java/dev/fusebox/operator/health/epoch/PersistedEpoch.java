@@ -3,15 +3,14 @@ package dev.fusebox.operator.health.epoch;
 import dev.fusebox.operator.health.model.EpochState;
 
 /**
- * Decides when a group may start its next attempt to run (epoch), given what the API server has stored in the group's
- * status. It also infers an outage of the API server from a status write that stays pending.
+ * Decides when a group may start its next epoch, given what the API server has stored in the group's status. It also
+ * infers an outage of the API server from a status write that stays pending.
  *
- * <p>Normally an epoch's number is stored before the Fusebox agent in any pod receives it, and the epoch's end (its
- * burn) before the next epoch begins. Otherwise an old and a new leader of the operator could each begin an epoch with
- * a part of the group. There are two shortcuts. When an epoch leaves out fewer than {@code minMembers} pods, another
- * leader has too few for an epoch of its own, so the group need not wait for slow writes. When the burn's write is only
- * queued behind those of other groups, one write stores the burn and the next epoch together. Not thread-safe; time is
- * an argument.
+ * <p>Normally an epoch's number is stored before any agent receives it, and the epoch's burn before the next epoch
+ * begins. Otherwise an old and a new leader of the operator could each begin an epoch with a part of the group. There
+ * are two shortcuts. When an epoch leaves out fewer than {@code minMembers} pods, another leader has too few for an
+ * epoch of its own, so the group need not wait for slow writes. When the burn's write is only queued behind those of
+ * other groups, one write stores the burn and the next epoch together. Not thread-safe; time is an argument.
  */
 public final class PersistedEpoch {
     /**
@@ -26,7 +25,7 @@ public final class PersistedEpoch {
     /** The time that watches may need to reconnect after an outage. Until then, the cached pods may be stale. */
     static final long WATCH_RECONNECT_NANOS = 35_000_000_000L;
 
-    /** The epoch's number and state (its fuse), as the API server has stored them. */
+    /** The epoch's number and fuse, as the API server has stored them. */
     private EpochState stored;
     /** When the stored state was last seen to equal the current one. */
     private long upToDateNanos;

@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Finds two failures of a group's members that Kubernetes shows, but that the Fusebox agents in the pods may not see:
- * the application's container restarted while its agent kept running, or the pod's node was deleted. Each is reported
- * once, and the agents then end the group's current attempt to run (epoch). Not thread-safe; time is an argument.
+ * Finds two failures of a group's members that Kubernetes shows, but that the agents may not see: the application's
+ * container restarted while its agent kept running, or the pod's node was deleted. Each is reported once, and the
+ * agents then end the epoch. Not thread-safe; time is an argument.
  *
  * <p>The kubelet reports a restart seconds late. So a restart is ignored when it appears soon after the member joined,
  * its agent reconnected, or the API server recovered. Otherwise a restart that followed the last failure, or that

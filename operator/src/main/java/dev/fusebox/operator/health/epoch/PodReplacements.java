@@ -15,9 +15,8 @@ import java.util.stream.Collectors;
 
 /**
  * Chooses the pods to replace under {@code fate: RestartPods}, where the failure of one member gives all the others new
- * pods too. These are the surviving pods whose Fusebox agents have reported that the failure ended the group's attempt
- * to run (epoch), which is called a burn. The operator's repair planner does the replacing, within the group's budget
- * for repairs.
+ * pods too. These are the surviving pods whose agents have reported the burn. The operator's repair planner does the
+ * replacing, within the group's budget for repairs.
  *
  * <p>The next epoch waits while there are pods to replace. When the planner will replace none of them, or no pod has
  * gone for {@link #PATIENCE_NANOS}, the group goes on with its old pods, whose applications have only been told of the

@@ -13,14 +13,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Adds and removes the members of a group's running attempt (epoch) as its pods come and go. The list of members is the
- * roster, and each change of it is a revision.
+ * Adds and removes the members of a group's running epoch as its pods come and go. Each change of the roster is a
+ * revision.
  *
  * <p>An epoch is forming until its first members, those with which it began, have all connected to each other. When it
  * loses one that it needs in that time, this class gives it up, so that the group begins a new epoch.
  *
- * @param barrier knows whether a pod's supervisor, {@code fusebox-run}, waits for the epoch, or may have started the
- *     job's process (its command)
+ * @param barrier knows whether a pod's supervisor waits for the epoch, or may have started its command
  */
 public record RosterReviser(CurrentEpoch epoch, CommandBarrier barrier) {
     /**
@@ -30,8 +29,8 @@ public record RosterReviser(CurrentEpoch epoch, CommandBarrier barrier) {
      * supervisor, as in a restart of its pod: all commands must start together, and only a new epoch waits for that
      * supervisor.
      *
-     * <p>When any member reports that the epoch has formed, it goes on, and the Fusebox agents in the pods decide
-     * whether the loss is a failure.
+     * <p>When any member reports that the epoch has formed, it goes on, and the agents decide whether the loss is a
+     * failure.
      *
      * @param missing the members that have never answered their peers
      */

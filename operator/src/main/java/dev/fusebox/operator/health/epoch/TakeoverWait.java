@@ -10,9 +10,9 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Makes a new leader of the operator wait for the Fusebox agents of a group to connect, before it changes anything. The
- * stored status does not list the members of the group's current attempt to run (epoch), so only the agents can say who
- * they are. {@link EpochTakeover} restores the members when this wait is over. Not thread-safe; time is an argument.
+ * Makes a new leader of the operator wait for a group's agents to connect, before it changes anything. The stored
+ * status does not list the members of the current epoch, so only the agents can say who they are. {@link EpochTakeover}
+ * restores the members when this wait is over. Not thread-safe; time is an argument.
  */
 final class TakeoverWait {
     /** How long agents get to connect to a new leader before the group goes on without them. */

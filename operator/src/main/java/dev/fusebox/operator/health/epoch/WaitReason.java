@@ -24,8 +24,7 @@ import java.util.stream.Collectors;
 
 /**
  * Tells the user what a group is waiting for before it can run, with a reason for each awaited pod. The text goes into
- * the group's status. A group runs in attempts, called epochs, and waits both before an epoch begins and while its
- * members connect.
+ * the group's status. A group waits both before an epoch begins and while its members connect.
  *
  * <p>Waiting is no failure. When it takes long, this class also produces an event that names the pods. When it looks
  * like a deadlock that only a person can end, it produces a stall, the reason for the group's condition Stalled. Not

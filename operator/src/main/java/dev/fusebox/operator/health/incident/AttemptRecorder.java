@@ -26,10 +26,9 @@ import java.util.stream.Stream;
  * Records each attempt of a job to run, so that the rules for recovery can tell a job that gets further from one that
  * keeps failing, and a bad pod or node from a bad program.
  *
- * <p>An attempt is also called an epoch, and the failure that ends one leaves a record, called an incident. This class
- * condenses the newest incident into an {@link Attempt}: how long the commands ran, which training step they reached,
- * which error ended them, and the suspect, which is the pod that alone caused the failure. Not thread-safe; time is an
- * argument.
+ * <p>This class condenses the newest incident into an {@link Attempt}: how long the commands ran, which training step
+ * they reached, which error ended them, and the suspect, which is the pod that alone caused the failure. Not
+ * thread-safe; time is an argument.
  */
 public final class AttemptRecorder {
     /** The most UIDs of the pods' owners that are stored to recognise the job. */
@@ -63,8 +62,7 @@ public final class AttemptRecorder {
     /**
      * Returns the attempts with the newest incident, as far as it is known now. When the pods belong to a new job of
      * the same name, the record begins anew, so that the old job's failures do not count against it. When no command
-     * runs under {@code fusebox-run}, the wrapper through which Fusebox restarts commands, there is no recovery to
-     * decide, and nothing is recorded.
+     * runs under a supervisor, there is no recovery to decide, and nothing is recorded.
      */
     public Attempts update(Attempts known, Evaluation now) {
         List<PodFact> selected = now.pods().selected();

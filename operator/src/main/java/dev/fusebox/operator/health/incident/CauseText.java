@@ -9,20 +9,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Writes the sentence that users read in an incident's {@code cause}, such as "Unreachable train-1 (2 of 2 votes)". An
- * incident is the status's record of one failure of a group. The sentence has a keyword, the names of the pods
- * concerned, and details in brackets. The cause has already been decided by {@link Explanation}. Pure.
+ * Writes the sentence that users read in an incident's {@code cause}, such as "Unreachable train-1 (2 of 2 votes)". The
+ * sentence has a keyword, the names of the pods concerned, and details in brackets. The cause has already been decided
+ * by {@link Explanation}. Pure.
  *
- * @param known the evidence about the group's failed attempt to run, which supplies pod names, errors and the kubelet's
+ * @param known the evidence about the group's failed epoch, which supplies pod names, errors and the kubelet's
  *     descriptions of terminated containers
  */
 record CauseText(EpochEvidence known) {
-    /**
-     * The sentence is also sent to the Fusebox agents in the pods, in a message that has room for this many characters.
-     */
+    /** The sentence is also sent to the agents, in a message that has room for this many characters. */
     private static final int MAX_LENGTH = 300;
 
-    /** Describes the cause that the agents have reported for a burn, which is the end of the group's attempt to run. */
+    /** Describes the cause that the agents have reported for a burn. */
     String of(Cause burn) {
         String word =
                 switch (burn.getKind()) {

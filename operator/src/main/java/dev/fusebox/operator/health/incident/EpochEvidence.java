@@ -20,9 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Collects everything that the operator learns about the failures in one epoch, which is one attempt of a group of pods
- * to run. From this evidence, {@link Explanation} derives why the epoch ended. The agents in the pods call that end a
- * burn, and each of them reports it.
+ * Collects everything that the operator learns about the failures in one epoch. From this evidence, {@link Explanation}
+ * derives why the epoch ended. Each agent reports the burn.
  *
  * <p>Reports arrive in any order, some of them after their pods are gone, so this class keeps its own copy of the
  * members' names and addresses. Pods are identified by their UIDs. Not thread-safe; time is an argument.

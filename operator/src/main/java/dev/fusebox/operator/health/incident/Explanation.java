@@ -16,8 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The operator's answer to why an epoch, which is one attempt of a group of pods to run, has ended: which pods failed,
- * how, and when. The record of the failure in the FailureGroup's status (the incident) is written from it.
+ * The operator's answer to why an epoch has ended: which pods failed, how, and when. The incident is written from it.
  *
  * <p>The agents in the pods report an epoch's end as a burn, with the cause that they saw first. That cause often names
  * the wrong pod, for example one whose command failed only because its peer was deleted. So {@link #of} checks it
@@ -132,8 +131,8 @@ record Explanation(
         }
         Map<String, PodLoss> losses = new HashMap<>(known.verdicts);
         // When a pod's own command has failed, the peers' conclusion that the pod has failed (a verdict) is no separate
-        // loss of the pod. It follows from the command's failure: when fusebox-run, the command's wrapper, stops
-        // restarting it, it closes its connection to the agent, and the pod ends.
+        // loss of the pod. It follows from the command's failure: when the supervisor stops restarting the command, it
+        // closes its connection to the agent, and the pod ends.
         losses.values()
                 .removeIf(loss -> known.reports.get(loss.uid()) instanceof CommandReport own
                         && (own.isFatal() || loss.verdict() == VerdictKind.APPLICATION_FAILED));

@@ -8,9 +8,8 @@ import java.util.Collection;
 import java.util.Collections;
 
 /**
- * How the pods of an incident failed, as the status shows it in the field {@code how}. An incident is the record of one
- * failure that ended a group's attempt to run. Several kinds are told apart by what the other pods (the peers) see when
- * they try to reach the failed pod's agent, which is the Fusebox container in it.
+ * How the pods of an incident failed, as the status shows it in the field {@code how}. Several kinds are told apart by
+ * what the other pods (the peers) see when they try to reach the failed pod's agent.
  */
 enum FailureKind {
     /** A signal killed a process, or connections to the agent's port are refused. */
@@ -35,7 +34,7 @@ enum FailureKind {
     LEFT,
     /** Nothing failed: the commands restarted to take in a new member. */
     JOINED,
-    /** An application asked for the attempt to end. */
+    /** An application asked for the epoch to end. */
     REQUESTED,
     /** The evidence fits none or several of the other kinds. */
     UNCLEAR;

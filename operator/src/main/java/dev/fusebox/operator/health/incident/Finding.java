@@ -6,10 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The answer of {@link CauseRule} to which pod caused the failures of a job's commands in one epoch (one attempt to
- * run). It gives the status the cause of the failure and the first error, which is the one that caused the others. It
- * also tells each pod's supervisor, the wrapper {@code fusebox-run}, whether the failure counts against its limit of
- * restarts ({@code --restarts}).
+ * The answer of {@link CauseRule} to which pod caused the failures of a job's commands in one epoch. It gives the
+ * status the cause of the failure and the first error, which is the one that caused the others. It also tells each
+ * pod's supervisor whether the failure counts against its limit of restarts ({@code --restarts}).
  *
  * @param subjects the UIDs of the pods that the cause names; for an unclear cause, up to two candidates
  * @param loss what happened to the pod, if the kind is {@link Kind#POD_LOST}
@@ -44,8 +43,8 @@ record Finding(
     }
 
     /**
-     * Returns the finding in the form in which the Fusebox agents in the pods report why an epoch ended, so that it can
-     * replace their cause.
+     * Returns the finding in the form in which the agents report why an epoch ended, so that it can replace their
+     * cause.
      */
     Cause cause() {
         Cause.Builder cause = Cause.newBuilder().addAllSubjects(subjects);

@@ -9,8 +9,8 @@ import java.util.Optional;
  * Implements the count behind the option {@code fusebox-run --give-up-after N}, which ends a job that fails N times in
  * a row with the same exit code at the same training step.
  *
- * <p>When one pod of a job fails, the others soon fail too. So only the first error of each attempt to run (epoch) is
- * compared, which is the one that caused the others. Pure.
+ * <p>When one pod of a job fails, the others soon fail too. So only the first error of each epoch is compared, which is
+ * the one that caused the others. Pure.
  */
 final class FirstErrors {
     private FirstErrors() {}

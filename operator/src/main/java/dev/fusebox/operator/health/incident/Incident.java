@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The record of one failure of a group, as the FailureGroup's status shows it. A group runs in numbered attempts,
- * called epochs. The first failure ends, or burns, the epoch, and the agent in each pod then notifies its application.
- * Each burn leaves one incident.
+ * The record of one failure of a group, as the FailureGroup's status shows it. Each burn leaves one incident.
  *
  * @param epoch the number of the epoch that ended
  * @param cause the cause as a sentence for users

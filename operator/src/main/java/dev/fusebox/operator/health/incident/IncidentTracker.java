@@ -33,10 +33,9 @@ import java.util.stream.Stream;
  * Keeps the record of a group's latest failure up to date, so that users and the rules for recovery learn what caused
  * it.
  *
- * <p>A group of pods runs in numbered attempts, called epochs. The first failure ends, or burns, the epoch, and the
- * Fusebox agent in each pod reports that to the operator. This class opens an {@link OpenIncident} at the first report,
- * and revises its cause as more evidence arrives, because the pod that reports first has often failed only because
- * another did. Earlier incidents are kept only in the FailureGroup's status.
+ * <p>Each agent reports a burn to the operator. This class opens an {@link OpenIncident} at the first report, and
+ * revises its cause as more evidence arrives, because the pod that reports first has often failed only because another
+ * did. Earlier incidents are kept only in the FailureGroup's status.
  *
  * <p>Two kinds of incident must not affect a job. When the burn was only part of a suspension or deletion of the whole
  * job, the incident is withdrawn, so that the status omits it. When the job has been created again under the same name,
@@ -349,8 +348,8 @@ public final class IncidentTracker {
     }
 
     /**
-     * Returns the message that tells each pod's supervisor, the wrapper {@code fusebox-run} that restarts its command,
-     * what caused the newest incident and which pods are at fault. Empty unless failures of commands ended that epoch.
+     * Returns the message that tells each pod's supervisor what caused the newest incident and which pods are at fault.
+     * Empty unless failures of commands ended that epoch.
      *
      * @param usesUpRestarts false if no supervisor shall count the failure against its {@code --restarts}
      */

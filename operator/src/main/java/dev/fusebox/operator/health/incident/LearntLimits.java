@@ -18,10 +18,10 @@ import java.util.concurrent.TimeUnit;
 /**
  * Remembers how long a job may pause before it counts as hung, so that this knowledge outlives the job's pods.
  *
- * <p>When no process of a job shows a sign of life for a certain time, the Fusebox agents in its pods end its attempt
- * to run (epoch), and the job restarts. Two things raise that limit. A pause that has ended by itself raises it for
- * good, and the agents report that floor. A restart raises it for a time, as a {@link LimitTrial}. This class puts both
- * into each epoch's settings, from which a new leader of the operator reads them back. Not thread-safe.
+ * <p>When no process of a job shows a sign of life for a certain time, the agents end its epoch, and the job restarts.
+ * Two things raise that limit. A pause that has ended by itself raises it for good, and the agents report that floor. A
+ * restart raises it for a time, as a {@link LimitTrial}. This class puts both into each epoch's settings, from which a
+ * new leader of the operator reads them back. Not thread-safe.
  */
 public final class LearntLimits {
     /** The highest limit. Agents refuse an epoch's settings if they exceed it. */

@@ -9,8 +9,7 @@ import dev.fusebox.proto.v1.VerdictKind;
  *
  * @param uid the pod's UID
  * @param name the pod's name
- * @param verdict the loss in the terms in which the Fusebox agents in the pods report a pod's end, such as left or
- *     unreachable
+ * @param verdict the loss in the terms in which the agents report a pod's end, such as left or unreachable
  * @param failure Kubernetes' description of why the pod has failed, for display; empty unless the kind is FAILED
  * @param seenNanos when the operator learnt of the loss, on its monotonic clock
  */

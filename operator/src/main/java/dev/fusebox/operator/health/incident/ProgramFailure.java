@@ -25,8 +25,7 @@ public record ProgramFailure(String podName, int exitCode, boolean killed, boole
             Set.of(FailureKind.HUNG, FailureKind.REQUESTED, FailureKind.UNHEALTHY);
 
     /**
-     * Returns the program's failure that an incident (the record of why the job stopped) shows; empty if something else
-     * has interrupted the job.
+     * Returns the program's failure that an incident shows; empty if something else has interrupted the job.
      *
      * <p>When Fusebox has restarted the job because it showed no sign of life for some time, that is no failure: the
      * pause may have been healthy, such as a silent checkpoint, and Fusebox doubles the time allowed, so that a healthy
@@ -34,7 +33,7 @@ public record ProgramFailure(String podName, int exitCode, boolean killed, boole
      */
     static Optional<ProgramFailure> of(OpenIncident incident) {
         FailureKind how = incident.explanation.how();
-        // This is the time allowed without a sign of life, if exceeding it has ended the job's attempt; otherwise 0.
+        // This is the time allowed without a sign of life, if exceeding it has ended the epoch; otherwise 0.
         int limit = incident.burn.getLifelessLimitSeconds();
         if (incident.countedError.isEmpty()
                 && (!WITHOUT_EXIT.contains(how) || (limit > 0 && limit < LearntLimits.MAX_SECONDS))) {

@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Records in the {@link Timeline} of a group's newest incident (the status's record of a failure) how the job recovers:
- * when the old commands had ended, a pod was repaired, the next epoch (attempt to run) began, and the job worked again.
- * Users see these times in the status. This class only observes the recovery, and decides nothing about it.
+ * Records in the {@link Timeline} of a group's newest incident how the job recovers: when the old commands had ended, a
+ * pod was repaired, the next epoch began, and the job worked again. Users see these times in the status. This class
+ * only observes the recovery, and decides nothing about it.
  *
  * @param cases the members that have been declared failed, and are not yet back or replaced
  */
@@ -45,8 +45,8 @@ public record RecoveryRecorder(
 
     /** Adds the stages of the recovery that were reached since the last call. */
     public void observe(Evaluation now, RemediationView remediation) {
-        // While a new leader of the operator is still learning the epoch's state from the Fusebox agents in the pods,
-        // it cannot tell how far the recovery has got.
+        // While a new leader of the operator is still learning the epoch's state from the agents, it cannot tell how
+        // far the recovery has got.
         if (epoch.phase() != GroupPhase.TAKING_OVER) {
             incidents.ofThisRun().ifPresent(incident -> observe(incident, now, remediation));
         }
@@ -96,8 +96,8 @@ public record RecoveryRecorder(
 
     /**
      * Returns whether the commands in the surviving pods have ended. Members that are disconnected or have been
-     * declared failed are left out, because they may never report the end of their command. When all wrappers have yet
-     * to report (their state is EXPECTED), nothing shows an end, so the result is false.
+     * declared failed are left out, because they may never report the end of their command. When all supervisors have
+     * yet to report (their state is EXPECTED), nothing shows an end, so the result is false.
      */
     private boolean haveCommandsEnded(Evaluation now) {
         List<Supervisor> states = supervisors(
@@ -111,8 +111,8 @@ public record RecoveryRecorder(
     }
 
     /**
-     * Returns the state of {@code fusebox-run}, the wrapper that starts and ends the command, in each of the pods that
-     * has one and is a member. When a new leader does not know the members of the failed epoch, all the pods count.
+     * Returns the state of the supervisor in each of the pods that has one and is a member. When a new leader does not
+     * know the members of the failed epoch, all the pods count.
      */
     private List<Supervisor> supervisors(Stream<PodFact> pods) {
         Set<String> members = epoch.members().uids();

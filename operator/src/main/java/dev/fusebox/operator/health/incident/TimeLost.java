@@ -40,7 +40,7 @@ public record TimeLost(
         STEP,
         /** The program reports no steps, but its PyTorch processes or its network traffic show that it works. */
         PROGRESS,
-        /** The job's progress cannot be seen, so it counts as working once all members have joined its next attempt. */
+        /** The job's progress cannot be seen, so it counts as working once all members have joined the next epoch. */
         INTACT_EPOCH
     }
 
@@ -48,7 +48,7 @@ public record TimeLost(
      * An interruption that has not ended.
      *
      * @param since its start, on the wall clock, so that another leader of the operator can end it
-     * @param epoch the number of the attempt whose failure began it
+     * @param epoch the number of the epoch whose failure began it
      * @param members the group's size at that failure
      * @param awaits the sign that will end it
      */

@@ -18,12 +18,11 @@ import java.util.function.LongPredicate;
 /**
  * Measures how much time failures and hangs cost one group's job, for {@code status.timeLost}.
  *
- * <p>It measures each gap from the job's last progress to its next. If a failure ends the job's current attempt in that
- * gap (the epoch "burns"), the gap is an interruption. Otherwise it is a hang, provided that the Fusebox agents in the
- * pods have reported one. Progress is seen in the training steps that the program reports, in its PyTorch processes
- * (ranks) if Fusebox watches them, or in its network traffic. No time counts twice. When the job's progress cannot be
- * seen, an interruption lasts from the first sign of the failure until a later epoch is intact, which means that all
- * its members have joined.
+ * <p>It measures each gap from the job's last progress to its next. If the epoch burns in that gap, the gap is an
+ * interruption. Otherwise it is a hang, provided that the agents have reported one. Progress is seen in the training
+ * steps that the program reports, in its PyTorch processes (ranks) if Fusebox watches them, or in its network traffic.
+ * No time counts twice. When the job's progress cannot be seen, an interruption lasts from the first sign of the
+ * failure until a later epoch is intact.
  *
  * <p>The result has start times instead of growing durations, so a job that works causes no status write. Not
  * thread-safe; time is an argument.

@@ -12,13 +12,12 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Collects when each stage of one failure and its recovery happened, for the {@code timeline} of an incident, the
- * record of that failure in the FailureGroup's status.
+ * Collects when each stage of one failure and its recovery happened, for the {@code timeline} of an incident.
  *
- * <p>Times are taken on the monotonic clock of the operator's leader. The Fusebox agents in the pods report how long
- * ago something happened, so no wall clocks are compared. The status stores only the offsets between the points. So
- * when a new leader continues a stored timeline, it can add no points until {@link #align} has tied the offsets to its
- * own clock. Not thread-safe.
+ * <p>Times are taken on the monotonic clock of the operator's leader. The agents report how long ago something
+ * happened, so no wall clocks are compared. The status stores only the offsets between the points. So when a new leader
+ * continues a stored timeline, it can add no points until {@link #align} has tied the offsets to its own clock. Not
+ * thread-safe.
  */
 final class Timeline {
     /** The most points that the CustomResourceDefinition allows in a timeline. */

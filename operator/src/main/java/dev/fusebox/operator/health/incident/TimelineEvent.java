@@ -4,8 +4,7 @@ import dev.fusebox.operator.rules.Reason;
 
 /**
  * The stages of a failure and of the job's recovery, in their usual order. An incident in the FailureGroup's status has
- * a timeline with the time of each stage that was observed. A failure ends the group's current attempt to run, called
- * an epoch, and the agent in each pod then notifies its application.
+ * a timeline with the time of each stage that was observed.
  */
 public enum TimelineEvent {
     /** The job's last training step before the failure, or else its last known progress. */
@@ -32,7 +31,7 @@ public enum TimelineEvent {
     NEXT_EPOCH,
     /** All members had joined the new epoch. */
     INTACT,
-    /** The wrapper {@code fusebox-run} ran its command again in every pod. */
+    /** The supervisor ran its command again in every pod. */
     COMMANDS_STARTED,
     /** A job that reports no training steps worked again, as its PyTorch processes or its network traffic showed. */
     FIRST_PROGRESS,

@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The pods of a FailureGroup at one moment, sorted into the sets that the operator's rules work with. It also says how
- * many members the group needs to begin an epoch, its attempt to run.
+ * many members the group needs to begin an epoch.
  *
  * @param all the pods that concern the group, including terminating and finished ones
  * @param byUid the same pods, by UID
  * @param selected the pods that the selector matches and that are neither terminating nor finished, sorted by name
- * @param candidates the selected pods that could be members, which takes a Fusebox agent and an IP address
+ * @param candidates the selected pods that could be members, which takes an agent and an IP address
  * @param minMembers the fewest members with which an epoch forms; it is lower than the spec's value for a single
  *     replica, and for some jobs whose pods finish one by one
  * @param wanted the replicas that the pods' StatefulSets and Deployments want; empty for other owners
@@ -55,9 +55,8 @@ public record GroupPods(
     /**
      * Returns whether a workload's only replica may form an epoch alone, although the default {@code minMembers} is 2.
      * It needs an epoch because the agent checks the application's health only in one. When the spec sets another
-     * {@code minMembers}, that value applies. When the pod's command runs under {@code fusebox-run}, the wrapper that
-     * starts it with each epoch, the pod may not form one alone, because a distributed job must not start with too few
-     * pods.
+     * {@code minMembers}, that value applies. When the pod's command runs under a supervisor, which starts it with each
+     * epoch, the pod may not form one alone, because a distributed job must not start with too few pods.
      */
     private static boolean isSingleReplica(
             List<PodFact> selected, GroupSpec spec, AgentStates agentStates, OptionalInt wanted) {
@@ -68,9 +67,9 @@ public record GroupPods(
     }
 
     /**
-     * Returns a filter that keeps supervised and unsupervised commands from sharing an epoch. {@code fusebox-run}
-     * normally supervises a command, and gives it its number in the job (its rank). Where Fusebox cannot help, it
-     * "steps aside", and the command runs with a rank of its own, which need not fit the epoch's.
+     * Returns a filter that keeps supervised and unsupervised commands from sharing an epoch. The supervisor normally
+     * gives a command its number in the job (its rank). Where Fusebox cannot help, it "steps aside", and the command
+     * runs with a rank of its own, which need not fit the epoch's.
      *
      * <p>When some pods have stepped aside, they stay out while any supervised command runs. Otherwise the supervised
      * pods stay out, because they are about to step aside too. When no pod has stepped aside yet, only those stay out

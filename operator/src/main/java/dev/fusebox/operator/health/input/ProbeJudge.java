@@ -15,9 +15,9 @@ import java.util.stream.Stream;
  * Decides whether a pod that was declared failed is still unreachable. The operator asks before it repairs or replaces
  * the pod, and before it lets the pod back into its group.
  *
- * <p>The evidence is peer probes: the Fusebox agents of other pods, the probers, keep trying to connect to the pod's
- * agent, and report the result. They are unrelated to the kubelet's probes. No other class reads these results, so all
- * decisions agree on which ones count. Pure.
+ * <p>The evidence is peer probes: the agents of other pods, the probers, keep trying to connect to the pod's agent, and
+ * report the result. They are unrelated to the kubelet's probes. No other class reads these results, so all decisions
+ * agree on which ones count. Pure.
  *
  * @param nowNanos the monotonic time at which the results are judged
  */

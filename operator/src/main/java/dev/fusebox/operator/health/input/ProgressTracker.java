@@ -7,9 +7,9 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Keeps the latest report about whether a job makes progress or hangs, for the group's status. The reports come from
- * the Fusebox agents in the job's pods, mainly from the coordinator: the one agent that collects the progress of all
- * members. They change with every training step, so this class also limits how often they cause a status write. Not
- * thread-safe; time is an argument.
+ * the job's agents, mainly from the coordinator: the one agent that collects the progress of all members. They change
+ * with every training step, so this class also limits how often they cause a status write. Not thread-safe; time is an
+ * argument.
  */
 public final class ProgressTracker {
     /** How long a report stays valid. Agents repeat it every 10 s, so this allows for one lost report. */
@@ -25,8 +25,8 @@ public final class ProgressTracker {
     private long reportedNanos;
     private long changedNanos;
     /**
-     * How many of the pauses that {@link #lifelessPauses()} sums have been counted for the job's current attempt to run
-     * (epoch). Each report repeats the epoch's total, so only an increase is added.
+     * How many of the pauses that {@link #lifelessPauses()} sums have been counted for the current epoch. Each report
+     * repeats the epoch's total, so only an increase is added.
      */
     private int pausesOfEpoch;
 
@@ -91,7 +91,7 @@ public final class ProgressTracker {
      * Adapts a report to a workload that serves requests. The state {@code NO_MEMBER_NAMED} means a pause for which no
      * pod was found to be the cause. When a server has such a pause without a sign of a hang, it is merely idle, and so
      * counts as progressing. The operator makes this correction because an agent can tell a server from a job only when
-     * the command runs under the wrapper {@code fusebox-run}.
+     * the command runs under a supervisor.
      */
     public static ProgressReport ofServer(ProgressReport report) {
         return report.getState() == ProgressReport.State.NO_MEMBER_NAMED && !showsHang(report)

@@ -5,9 +5,8 @@ import dev.fusebox.proto.v1.VerdictKind;
 import java.util.Optional;
 
 /**
- * One agent's report of a burn, with what the operator knows about its arrival. A burn is the end of a group's attempt
- * to run, of which the Fusebox agent in each pod notifies its application. The operator uses these reports to explain
- * the failure, and to show how soon each member learnt of it.
+ * One agent's report of a burn, with what the operator knows about its arrival. The operator uses these reports to
+ * explain the failure, and to show how soon each member learnt of it.
  *
  * @param notifiedNanos when the agent notified its application, on the operator's monotonic clock. It is late by the
  *     time that the report was on its way, and empty if unknown

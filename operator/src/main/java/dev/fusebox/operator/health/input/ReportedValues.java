@@ -4,8 +4,8 @@ import dev.fusebox.proto.v1.TimedStep;
 import java.util.Optional;
 
 /**
- * Validates the ages and training steps that the Fusebox agents in the pods report, before they go into a group's
- * status. A value that is out of range is dropped, because the API server would otherwise refuse the whole status.
+ * Validates the ages and training steps that the agents report, before they go into a group's status. A value that is
+ * out of range is dropped, because the API server would otherwise refuse the whole status.
  */
 public final class ReportedValues {
     private static final long MAX_AGE_MILLIS = 30 * 86_400_000L;

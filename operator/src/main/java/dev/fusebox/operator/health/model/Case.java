@@ -11,8 +11,8 @@ import java.util.List;
  *
  * <p>Members are watched by other members, their observers, which vote against a member that they cannot reach. A case
  * opens when the agents conclude that the member has failed, which is a verdict, and keeps the evidence of that moment.
- * It outlives the group's attempt to run (epoch), and stays open until the member takes part in a new epoch that has
- * formed without a failure, or its pod ends.
+ * It outlives the epoch, and stays open until the member takes part in a new epoch that has formed without a failure,
+ * or its pod ends.
  *
  * @param uid the UID of the member's pod
  * @param name the pod's name

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.health.model;
 
 /**
- * The state of a group's current attempt to run (epoch), as the operator knows it. Like an electrical fuse, it burns at
- * the first failure of any member, and stays burnt. The group then needs a new epoch, with a new fuse.
+ * The state of a group's current epoch, as the operator knows it. Like an electrical fuse, it burns at the first
+ * failure of any member, and stays burnt. The group then needs a new epoch, with a new fuse.
  */
 public enum Fuse {
     /** No epoch has begun, or the operator has dropped the last one without a failure, as when all its members left. */

@@ -11,7 +11,7 @@ public sealed interface HealthEvent {
     /** A member cannot be reached by a peer that watches it, but has not been declared failed. */
     record Suspected(String name) implements HealthEvent {}
 
-    /** The Fusebox agents in the group's pods have declared a member failed. The case is the record of that failure. */
+    /** The group's agents have declared a member failed. */
     record Failed(Case opened) implements HealthEvent {}
 
     /** A failed member runs with the rest of its group again. */

@@ -10,9 +10,8 @@ import java.util.Set;
  * kind of fault, and which settings keep it from doing more. The operator derives this from the group's spec, pods and
  * workload, and shows it in the status.
  *
- * @param wrappedContainers the names of the containers whose commands run under {@code fusebox-run}, the wrapper that
- *     starts them again after a failure
- * @param agentVersions the releases of the Fusebox agents in the pods
+ * @param wrappedContainers the names of the containers whose commands run under a supervisor
+ * @param agentVersions the releases of the group's agents
  * @param forecasts one for each {@link Fault}, in that order; empty until the group has had a pod
  * @param blockedRepairs for a group of servers, the repairs that its spec asks for, but that a safety rule would block
  *     after any fault

@@ -14,8 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * A snapshot of what the repair planner has decided and done about one group's failed members. The group's status,
- * conditions and events are written from it. An action is one thing done to a pod or a node, such as an eviction, and a
- * case is the record of one failed member.
+ * conditions and events are written from it. An action is one thing done to a pod or a node, such as an eviction.
  *
  * @param policy what the group's {@code spec.remediation} allows
  * @param decisions the newest decisions about each open case
@@ -108,10 +107,7 @@ public record RemediationView(
             LIFELESS_RESTART,
             /** The selector matches more pods than a group can have. */
             TOO_MANY_MEMBERS,
-            /**
-             * The operator refuses some of the Fusebox agents in the group's pods, because it has as many as it can
-             * serve.
-             */
+            /** The operator refuses some of the group's agents, because it has as many as it can serve. */
             AGENT_LIMIT_REACHED,
             /**
              * Most agents do not reach the operator, or each other, so a pod's silence does not show that it has
@@ -127,16 +123,16 @@ public record RemediationView(
      * An action that ended.
      *
      * @param caseUid the UID of the failed pod that it was about
-     * @param epoch the number of the group's attempt to run in which that pod first failed
+     * @param epoch the number of the epoch in which that pod first failed
      * @param action the action's name
      * @param result how it ended, one CamelCase word
-     * @param note whole sentences for the message of the incident (the status's record of the failure), or empty
+     * @param note whole sentences for the message of the incident, or empty
      */
     public record Done(String caseUid, long epoch, String action, String result, Instant at, String note) {
         /**
-         * Returns whether this action belongs to the failure that ended (burnt) the attempt {@code burntEpoch}. One
-         * faulty pod can end several attempts. So the action belongs to it when its pod first failed in that attempt,
-         * or when its pod had failed earlier, caused this failure too, and was acted on afterwards.
+         * Returns whether this action belongs to the failure that burnt the epoch {@code burntEpoch}. One faulty pod
+         * can end several epochs. So the action belongs to it when its pod first failed in that epoch, or when its pod
+         * had failed earlier, caused this failure too, and was acted on afterwards.
          *
          * @param podUids the pods that caused the failure
          */

@@ -35,8 +35,8 @@ public record Stalls(Source source, Optional<Stall> first) {
         /** A pod that the job needs cannot finish terminating. */
         STUCK_POD,
         /**
-         * Most Fusebox agents in the pods do not reach the operator, or each other. A pod's silence then does not show
-         * that it has failed, so no silent pod is replaced.
+         * Most agents do not reach the operator, or each other. A pod's silence then does not show that it has failed,
+         * so no silent pod is replaced.
          */
         UNREACHABLE_AGENTS,
         /** The spec asks for actions on nodes, which an administrator has not allowed for the group's namespace. */
@@ -49,7 +49,7 @@ public record Stalls(Source source, Optional<Stall> first) {
         GIVEN_UP,
         /** Pods that the group needs fit no node. */
         UNSCHEDULABLE_PODS,
-        /** Something keeps {@code fusebox-run}, the wrapper around the job's command in each pod, from starting it. */
+        /** Something keeps the supervisors from starting the job's command. */
         WRAPPED_COMMANDS,
         /** The job shows no sign of life after its restart. */
         LIFELESS_RESTART,

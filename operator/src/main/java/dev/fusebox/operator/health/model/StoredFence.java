@@ -8,12 +8,12 @@ import java.util.UUID;
 
 /**
  * The content of {@code status.fence}, by which one leader of the operator tells the next which pods may be running the
- * job's command. Fencing means making sure that the old commands have ended before the job restarts, so that two copies
- * never run at once. A pod that was deleted by force can still run its command until Fusebox's wrapper in that pod
- * kills it for lack of contact, so a new leader that cannot find one of these pods delays the job's restart until that
- * command must have been killed. See docs/develop/fence.md, "A new leader".
+ * job's command. The old commands must have ended before the job restarts, so that two copies never run at once. A pod
+ * that was deleted by force can still run its command until its supervisor kills it for lack of contact, so a new
+ * leader that cannot find one of these pods delays the job's restart until that command must have been killed. See
+ * docs/develop/fence.md, "A new leader".
  *
- * @param epoch the number of the job's attempt to run for which the record was written
+ * @param epoch the number of the epoch for which the record was written
  * @param pods the {@linkplain #hash hashes} of the pods that may run a command in that epoch or the next
  * @param fenceMilliseconds how long a command can run on after its pod has lost contact with its peers
  * @param gracePeriodSeconds the longest termination grace period of these pods

@@ -14,9 +14,6 @@ import java.util.stream.Stream;
  * What the operator is to do now to recover one job, as the {@link RecoveryTable} has decided from its rules (rows).
  * The actions are repeated at each decision until they have had their effect; only the events are given once.
  *
- * <p>An epoch is one attempt of the job's commands to run together. In a hand-over, the commands exit, so that the
- * workload's own controller acts.
- *
  * @param forFailure the replacement that a failure of the program calls for, which the next epoch waits for
  * @param forStuckJob the replacements of pods that stopped answering or cannot end (lost pods), and of those whose
  *     program shows no sign of life after a restart. They go on during a hand-over too

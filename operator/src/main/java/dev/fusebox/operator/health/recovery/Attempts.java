@@ -12,11 +12,9 @@ import java.util.stream.Stream;
  * further between its failures, and which remedies have been tried, so that they can choose a stronger one or give up.
  * {@code status.recovery} stores it, so it outlives the job's pods and the operator's leader.
  *
- * <p>Each common start of the job's commands is a numbered epoch. Most attempts are <em>runs</em>, which record one
- * epoch each. The others record a pod that was replaced because it did not answer. A <em>streak</em> is one failed run,
- * and each later one that got no further. A step is a training step that the program reports. The remedies are called
- * {@linkplain Rung rungs}. The last of them is a hand-over: the commands exit, so that the workload's own controller
- * acts.
+ * <p>Most attempts are <em>runs</em>, which record one epoch each. The others record a pod that was replaced because it
+ * did not answer. A <em>streak</em> is one failed run, and each later one that got no further. A step is a training
+ * step that the program reports. The remedies are called {@linkplain Rung rungs}. The last of them is a hand-over.
  *
  * @param owners the UIDs of the pods' owners, by which this job is told from a later one of the same name
  */

@@ -14,9 +14,8 @@ import java.util.Optional;
  * finds the lost pods, which hold the job up and will not come back, and {@link LostPodGuards} finds reasons not to
  * replace them yet.
  *
- * <p>A pod is <em>heard</em> if its Fusebox agent reports to the operator. It is <em>silent</em> if the other pods, its
- * peers, fail to reach it with probes. An epoch is one attempt of the pods to run together, and is intact while all of
- * them run without a failure.
+ * <p>A pod is <em>heard</em> if its agent reports to the operator. It is <em>silent</em> if the other pods, its peers,
+ * fail to reach it with probes.
  *
  * @param verdicts which pods their peers have declared failed
  * @param heard the live pods whose agents report to the operator
@@ -71,7 +70,7 @@ record JobContact(
             return true;
         }
         // A pod that the operator and its peers reach holds up only a job that has to restart, and only if its Node is
-        // deleted, or its kubelet has yet to start its supervisor, fusebox-run, which has ended or not reported.
+        // deleted, or its kubelet has yet to start its supervisor, which has ended or not reported.
         if (heardNow && !silences.isSilent(pod)) {
             Supervisor supervisor = seen.commands().state(pod);
             boolean needsKubelet = supervisor == Supervisor.EXPECTED || supervisor == Supervisor.ENDED;

@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The end of a job's attempt to run (epoch), with all that a {@link MoveRule} or a {@link FailureRule} needs to choose
- * the remedy. It exists only once the commands in all pods have ended, because until then their reports can change
- * which pod is the cause.
+ * The end of a job's epoch, with all that a {@link MoveRule} or a {@link FailureRule} needs to choose the remedy. It
+ * exists only once the commands in all pods have ended, because until then their reports can change which pod is the
+ * cause.
  *
  * @param attempts the job's record, which ends with {@code attempt}
  * @param pods the job's live pods
@@ -87,7 +87,7 @@ public record JobFailure(
                         pod, report.exitCode(), starts.getOrDefault(pod.uid(), 0) == 2 && !report.killed()));
     }
 
-    /** Only a command under the supervisor {@code fusebox-run} starts again with the others in a new pod. */
+    /** Only a command under a supervisor starts again with the others in a new pod. */
     private static List<Site> sites(Stream<PodFact> pods, Observation seen, RecoveryState state) {
         return pods.filter(seen.commands()::isSupervised)
                 .flatMap(pod -> Site.of(pod, seen, state).stream())

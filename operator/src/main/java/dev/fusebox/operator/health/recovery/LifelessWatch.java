@@ -16,8 +16,7 @@ import java.util.concurrent.TimeUnit;
  * all pods are due to be replaced, which is called a <em>renewal</em>, and is tried once.
  *
  * <p>A job is <em>lifeless</em> if one of its training processes (ranks) waits, and no process visibly works. The
- * Fusebox agents in the pods report that. When it lasts too long in a job whose work seems to have begun, they end
- * (burn) the epoch, which is one attempt of the pods to run together.
+ * agents report that. When it lasts too long in a job whose work seems to have begun, they burn the epoch.
  *
  * @param worked whether the job's ranks have ever made progress
  * @param progress the agents' latest report about the job's progress

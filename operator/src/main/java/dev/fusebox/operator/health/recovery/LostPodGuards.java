@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  * seems not to come back. They keep Fusebox from removing a pod that still works, or from mistaking the operator's own
  * outage for the pod's.
  *
- * <p>The operator <em>hears</em> a pod if the Fusebox agent in it reports. A pod is <em>silent</em> if the job's other
- * pods fail to reach it with probes. An epoch is one attempt of the pods to run together.
+ * <p>The operator <em>hears</em> a pod if its agent reports. A pod is <em>silent</em> if the job's other pods fail to
+ * reach it with probes.
  */
 final class LostPodGuards {
     /**

@@ -19,8 +19,8 @@ import java.util.function.Function;
  * @param silences for how long each pod has not answered the other pods, or the operator
  * @param confirmed by UID, why each pod is lost for which the evidence is complete. The reason is kept while the
  *     evicted pod terminates, so that it can still be deleted by force
- * @param agentsUnreachable runs while so many of the pods' Fusebox agents are out of reach that no single pod can be
- *     called lost. When that lasts, the condition Stalled tells the user
+ * @param agentsUnreachable runs while so many agents are out of reach that no single pod can be called lost. When that
+ *     lasts, the condition Stalled tells the user
  * @param server what is known of a server without {@code fusebox-run}, whose pods are replaced more reluctantly
  */
 record LostPodWatch(Silences silences, Map<String, Ground> confirmed, Stopwatch agentsUnreachable, ServerWatch server) {
@@ -101,9 +101,9 @@ record LostPodWatch(Silences silences, Map<String, Ground> confirmed, Stopwatch 
     }
 
     /**
-     * Adds the lost pods that have been evicted from live nodes to the job's record of attempts to run, so that a
-     * second loss on the same node shows that node to be bad. Only a few are added, because many pods that are lost
-     * together would push the job's earlier attempts out of the record, whose length is limited.
+     * Adds the lost pods that have been evicted from live nodes to the job's record of attempts, so that a second loss
+     * on the same node shows that node to be bad. Only a few are added, because many pods that are lost together would
+     * push the job's earlier attempts out of the record, whose length is limited.
      */
     static Attempts withEvicted(Attempts attempts, List<Replacement> lost) {
         List<Attempt> evicted = lost.stream()

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /**
  * Decides whether a pod leaves its node before the job restarts. Each constant is one rule (row) of the
  * {@link RecoveryTable}, and the first that matches wins. Evidence from outside the job comes first, and applies no
- * matter what has ended the job's attempt to run. When it concerns several pods, they leave one after the other.
+ * matter what has ended the epoch. When it concerns several pods, they leave one after the other.
  *
  * <p>A pod <em>moves</em> by an eviction from a node that is closed to new pods. Fusebox taints the node for that,
  * unless another tool has closed it. A row is skipped if its remedy is {@linkplain JobFailure#barred barred}, if the

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param nowNanos monotonic time, for all waits
  * @param wall wall-clock time, for comparisons with stored times
  * @param leading whether this replica of the operator holds the leader's Lease
- * @param agents what the Fusebox agents in the pods have reported
+ * @param agents what the agents have reported
  * @param repairs what has become of the evictions and taints that the table has ordered
  */
 public record Observation(
@@ -37,8 +37,7 @@ public record Observation(
         RepairResults repairs) {
 
     /**
-     * The group's current epoch, which is one attempt of its commands to run together. {@code fuse} is its state:
-     * forming, intact while it runs, or burnt once a failure has ended it.
+     * The group's current epoch, and its fuse.
      *
      * @param members the UIDs of the pods that take part in it
      * @param burntAsLifeless whether the agents have ended it because no process showed a sign of life

@@ -12,9 +12,6 @@ import java.util.Optional;
  * Finds the reasons why a job does not recover without a person. Such a reason is called a stall, and sets the
  * FailureGroup's condition {@code Stalled}, with a message that says what to do. This class only reads the state of the
  * {@link RecoveryTable}, and changes no action.
- *
- * <p>An epoch is one attempt of the job's commands to run together. Agents are the Fusebox containers in the job's
- * pods.
  */
 public final class RecoveryStalls {
     /**

@@ -7,12 +7,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * All that the {@link RecoveryTable}, which decides how a job recovers, remembers about one job between two decisions.
- * Only the attempts are stored in the status; a new leader of the operator observes the rest again. The methods here
- * record events, and decide nothing.
- *
- * <p>An epoch is one attempt of the job's commands to run together. In a hand-over, the commands exit, so that the
- * workload's own controller acts.
+ * All that the {@link RecoveryTable} remembers about one job between two decisions. Only the attempts are stored in the
+ * status; a new leader of the operator observes the rest again. The methods here record events, and decide nothing.
  *
  * @param attempts the job's latest runs, and the remedies that followed them
  * @param starts by pod UID, the number of epochs in which its container has run. When the number is 2, a failure may

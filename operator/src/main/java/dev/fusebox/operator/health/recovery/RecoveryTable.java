@@ -17,14 +17,12 @@ import java.util.stream.Stream;
 
 /**
  * Decides how a job recovers from a failure. {@link #decide} takes the job's recovery state and what was observed, and
- * returns the new state and the actions. No other code of the operator ends a job whose commands run under the
- * supervisor {@code fusebox-run}, or asks for the eviction of its pods under {@code remediation.replace}. The decision
- * is a table of named rules (rows), which docs/reference/recovery.md lists in the same order.
+ * returns the new state and the actions. No other code of the operator ends a job whose commands run under a
+ * supervisor, or asks for the eviction of its pods under {@code remediation.replace}. The decision is a table of named
+ * rules (rows), which docs/reference/recovery.md lists in the same order.
  *
- * <p>A job runs in epochs, which are attempts of all its commands to run together. Its remedies
- * ({@linkplain Rung rungs}) are a restart of the commands, a new pod, a new pod on another node, and a hand-over, in
- * which the commands exit so that the workload's own controller acts. Each decision asks seven sections, each an enum
- * whose constants are its rows:
+ * <p>A job's remedies ({@linkplain Rung rungs}) are a restart of the commands, a new pod, a new pod on another node,
+ * and a hand-over. Each decision asks seven sections, each an enum whose constants are its rows:
  *
  * <ol> <li>{@link ObstacleRule}: can the group begin an epoch at all? <li>{@link LostPodRule}: does the job wait for a
  * pod that will not come back? <li>{@link StuckJobRule}: has an earlier restart or replacement left the job stuck?

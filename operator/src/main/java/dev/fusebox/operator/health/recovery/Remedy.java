@@ -11,10 +11,7 @@ public sealed interface Remedy permits Remedy.Restart, Remedy.Pause, Replacement
     /** Returns the kind of remedy, by which remedies are ordered from mild to disruptive. */
     Rung rung();
 
-    /**
-     * Returns the sentence that names the row in the status's record of the failure, and so in
-     * {@code kubectl fusebox why}.
-     */
+    /** Returns the sentence that names the row in the incident, and so in {@code kubectl fusebox why}. */
     default String sentence() {
         return "The recovery rule \"" + rule().words() + "\" matched: " + words() + ".";
     }

@@ -21,7 +21,7 @@ public record Replacement(Rule<?, ?> rule, Rung rung, PodFact pod, Removal remov
      * Creates an order whose id has round 1, which means that it repeats no earlier removal. For a move to another
      * node, the repair planner corrects the round to how often in a row the node was found bad.
      *
-     * @param epoch the number of the job's attempt to run in which the order is given
+     * @param epoch the number of the epoch in which the order is given
      */
     static Replacement of(Rule<?, ?> rule, Rung rung, PodFact pod, Ground ground, long epoch, List<Reason> obstacles) {
         RemovalId id = new RemovalId(rung.repair.orElseThrow(), epoch, RemovalId.rankOf(pod), 1);

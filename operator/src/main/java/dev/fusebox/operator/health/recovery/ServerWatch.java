@@ -9,10 +9,10 @@ import java.util.Optional;
 
 /**
  * Follows one replica of a model server that runs without {@code fusebox-run}. Such a server can go on serving whatever
- * happens to the Fusebox agents in its pods, so a silent agent is no reason to replace it. On a live node, the only
- * reason is that the replica is <em>held out</em>: the leader's agent keeps its pod out of the Service, because the
- * server itself waits for a suspected member. A worker's agent does not count, because a worker that waits for its
- * leader may only be idle.
+ * happens to the agents in its pods, so a silent agent is no reason to replace it. On a live node, the only reason is
+ * that the replica is <em>held out</em>: the leader's agent keeps its pod out of the Service, because the server itself
+ * waits for a suspected member. A worker's agent does not count, because a worker that waits for its leader may only be
+ * idle.
  *
  * <p>New pods must load the model again, whereas the old ones serve as soon as the member answers. So the replica is
  * held out for as long as its last load took before it is replaced. That costs at most twice the better of the two.

@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
  * that the operator asks to test whether they reach a pod. A pod is <em>silent</em> if one prober fails, and no other
  * reaches it. All keys are pod UIDs.
  *
- * <p>The operator <em>hears</em> a pod whose Fusebox agent reports to it. The agents also watch each other by
- * heartbeats, and <em>accuse</em> a pod by voting that it has failed. Their conclusion is a verdict. Accused pods
- * normally do not probe, because their own network may be at fault.
+ * <p>The operator <em>hears</em> a pod whose agent reports to it. The agents also watch each other by heartbeats, and
+ * <em>accuse</em> a pod by voting that it has failed. Their conclusion is a verdict. Accused pods normally do not
+ * probe, because their own network may be at fault.
  *
  * @param probers for each pod that may have failed, the peers that are to probe it
  * @param silentSinceNanos since when those probes have failed

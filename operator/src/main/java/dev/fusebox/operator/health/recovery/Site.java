@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param hasListedCondition whether the node has one of the group's {@code nodeConditions}. When all open nodes have
  *     one, that does not count, because a move would gain nothing
  * @param backsOff whether a pod has lately left this node, found no other, and no node has become free since
- * @param starts the number of epochs (attempts of the job to run) in which the pod's container has run
+ * @param starts the number of epochs in which the pod's container has run
  */
 public record Site(PodFact pod, NodeFact node, boolean hasListedCondition, boolean backsOff, int starts) {
     static Optional<Site> of(PodFact pod, Observation seen, RecoveryState state) {

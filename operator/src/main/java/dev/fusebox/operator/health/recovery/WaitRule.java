@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides when Fusebox gives up on a job that has run before, and whose commands now wait for a common restart (an
- * epoch) that does not begin. The job is then <em>handed over</em>: its commands exit, so that the workload's own
- * controller acts. Each constant is one rule (row) of the {@link RecoveryTable}, with its own limit on the
- * {@link WaitClock}. When a hand-over has not helped, the next one waits twice as long, up to 45 minutes, so that a
- * lasting cause does not use up the workload's retries. A job that has worked is not handed over for lack of room.
+ * Decides when Fusebox gives up on a job that has run before, and whose commands now wait for an epoch that does not
+ * begin. The job is then handed over. Each constant is one rule (row) of the {@link RecoveryTable}, with its own limit
+ * on the {@link WaitClock}. When a hand-over has not helped, the next one waits twice as long, up to 45 minutes, so
+ * that a lasting cause does not use up the workload's retries. A job that has worked is not handed over for lack of
+ * room.
  */
 enum WaitRule implements Rule<WaitRule.Wait, HandOver> {
     /**

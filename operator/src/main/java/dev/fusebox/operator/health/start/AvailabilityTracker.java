@@ -32,8 +32,8 @@ import java.util.stream.Stream;
  *
  * <p>The tracker remembers a failure until the group has as many healthy members as it should. Without that memory, the
  * eviction of a failed pod would look like a scale-down, and its replacement like a scale-up. It learns of most
- * failures from incidents, the status's records of why one of the group's attempts to run (epochs) ended. A check is a
- * health check that the pod's Fusebox agent runs against the application. Not thread-safe; time is an argument.
+ * failures from incidents. A check is a health check that the pod's agent runs against the application. Not
+ * thread-safe; time is an argument.
  */
 public final class AvailabilityTracker {
     /** The time that an agent needs to report the result of a check. */
@@ -151,9 +151,9 @@ public final class AvailabilityTracker {
         starts = new LinkedHashMap<>();
         boolean crash = false;
         for (PodFact pod : now.pods().selected()) {
-            // The supervisor fusebox-run starts its application only once the group has begun an epoch, so the group
-            // must not wait for that start. Such a pod counts as starting only while the kubelet reruns all its
-            // containers (a restart in place).
+            // The supervisor starts its application only once the group has begun an epoch, so the group must not wait
+            // for that start. Such a pod counts as starting only while the kubelet reruns all its containers (a restart
+            // in place).
             boolean supervised = agents.supervisors(pod.uid()).supervise(pod, spec.key());
             if (pod.injected() && (!supervised || isRestartingInPlace(pod))) {
                 MemberStart start = Optional.ofNullable(before.get(pod.uid()))

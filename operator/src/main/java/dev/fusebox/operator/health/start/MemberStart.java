@@ -17,10 +17,10 @@ import java.util.Optional;
  * rules for repairing failed pods leave it time, so that Fusebox does not evict a server that is only loading.
  *
  * <p>A start begins with each run of the application's container. It lasts until the container has passed its startup
- * probe and the application check has passed, if the pod has them. The check is a health check that the pod's Fusebox
- * agent runs. The agent cannot tell by itself whether a start is over: it remembers a pass across a restart of the
- * container, and forgets it when the agent restarts. So this class combines the agent's reports with the pod's status.
- * Not thread-safe; time is an argument.
+ * probe and the application check has passed, if the pod has them. The check is a health check that the pod's agent
+ * runs. The agent cannot tell by itself whether a start is over: it remembers a pass across a restart of the container,
+ * and forgets it when the agent restarts. So this class combines the agent's reports with the pod's status. Not
+ * thread-safe; time is an argument.
  */
 final class MemberStart {
     /**

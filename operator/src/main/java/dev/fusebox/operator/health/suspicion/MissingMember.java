@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 
 /**
  * A pod that the operator has listed as a member of a group, but that has never taken part. Either it did not answer
- * its peers within {@code startupGraceSeconds}, or the Fusebox agent in the pod refused the group. The group's status
- * names these pods with the likely cause, such as a blocked port.
+ * its peers within {@code startupGraceSeconds}, or its agent refused the group. The group's status names these pods
+ * with the likely cause, such as a blocked port.
  *
  * @param uid the pod's UID
  * @param unconnected whether other members tried to connect to its agent and never succeeded

@@ -20,8 +20,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Tells the Fusebox agents in the pods which failed members they must keep trying to reach. The results of these peer
- * probes show the operator whether a failure lasts, before it repairs the pod or lets it back into its group.
+ * Tells the agents which failed members they must keep trying to reach. The results of these peer probes show the
+ * operator whether a failure lasts, before it repairs the pod or lets it back into its group.
  *
  * <p>A failed member, the subject, is assigned to the members that reported it as unreachable, its voters, and to any
  * others whose probes the operator wants as evidence for a repair. The names in this class call all of these members

@@ -6,10 +6,9 @@ import dev.fusebox.proto.v1.VerdictKind;
 import java.util.List;
 
 /**
- * The combined view of the Fusebox agents in a group's pods about one member that at least one of them reports as
- * suspected or failed. Each member is watched by a few others, its observers. It is suspected while an observer votes
- * that it cannot be reached, and has failed once the agents conclude so from the votes or other evidence, which is a
- * verdict.
+ * The combined view of a group's agents about one member that at least one of them reports as suspected or failed. Each
+ * member is watched by a few others, its observers. It is suspected while an observer votes that it cannot be reached,
+ * and has failed once the agents conclude so from the votes or other evidence, which is a verdict.
  *
  * @param uid the UID of the member's pod
  * @param verdict the kind of failure; unspecified while the member is only suspected

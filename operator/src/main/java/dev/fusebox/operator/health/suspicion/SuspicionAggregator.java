@@ -19,8 +19,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Works out which members of a group are suspected or have failed, from the possibly conflicting reports of the Fusebox
- * agents in its pods. An instance is a snapshot for one epoch, the group's current attempt to run.
+ * Works out which members of a group are suspected or have failed, from the possibly conflicting reports of its agents.
+ * An instance is a snapshot for the current epoch.
  *
  * <p>In a report, one member (the reporter) says that another (the subject) is suspected because it does not answer, is
  * missing because it has never answered, or has failed. The last is called a verdict. A member that was cut off reports
