@@ -2,6 +2,7 @@ package agent
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 )
 
@@ -42,12 +43,18 @@ type Cause struct {
 
 // epochEnd describes the end of an epoch that has burnt with this cause.
 func (c Cause) epochEnd() EpochEnd {
-	byLeave, trigger := c.Verdict == "Left", c.trigger()
+	byLeave, trigger := c.Verdict == "Left", c.Trigger
 	return EpochEnd{
 		Reason: c.String(), Unexplained: c.Kind == "Tombstone", Requested: trigger == requested, ByHang: trigger == hung,
 		ByLeave: byLeave, ByVictim: trigger == CommandLostPeer, ByIsolation: c.Verdict == "Isolated",
 		Planned: byLeave || trigger == Joined || trigger == Departs || trigger == OtherDeparts,
 	}
+}
+
+// isBurntBy returns whether this member's signal is the cause of the burn.
+func (g Group) isBurntBy(own Signal) bool {
+	return g.Cause.Trigger == own.Trigger &&
+		slices.ContainsFunc(g.Members, func(m Member) bool { return m.Self && m.ID == g.Cause.Origin.ID })
 }
 
 // String describes the cause on one line, for a log.

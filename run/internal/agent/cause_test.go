@@ -8,12 +8,11 @@ func TestOnlyALeaveAJoinOrADepartureIsAPlannedEnd(t *testing.T) {
 		planned, unexplained bool
 	}{
 		{cause: Cause{Kind: "Verdict", Verdict: "Left"}, planned: true},
-		{cause: Cause{Kind: "Signal", Detail: "a member joined"}, planned: true},
-		{cause: Cause{Kind: "Signal", Detail: "it was told to end, so all members save"}, planned: true},
-		{cause: Cause{Kind: "Signal", Detail: "another member's pod ends, so all members save"}, planned: true},
+		{cause: Cause{Kind: "Signal", Trigger: Joined}, planned: true},
+		{cause: Cause{Kind: "Signal", Trigger: OtherDeparts}, planned: true},
 		{cause: Cause{Kind: "Signal", Trigger: Departs, Detail: "any text"}, planned: true},
 		{cause: Cause{Kind: "Signal", Trigger: "Requested", Detail: "a member joined"}},
-		{cause: Cause{Kind: "Signal", Detail: "rank 1 ended with exit code 1"}},
+		{cause: Cause{Kind: "Signal", Trigger: CommandFailed}},
 		{cause: Cause{Kind: "Verdict", Verdict: "Unreachable"}},
 		{cause: Cause{Kind: "Tombstone"}, unexplained: true},
 	} {
@@ -23,15 +22,15 @@ func TestOnlyALeaveAJoinOrADepartureIsAPlannedEnd(t *testing.T) {
 	}
 }
 
-func TestBurnByAVictimIsKnownByItsTriggerOrByThePhraseOfARelease(t *testing.T) {
-	const released = "rank 1 ended with exit code 2 after it lost a peer"
-	if phrase := (Signal{CommandLostPeer, 1, 2}).phrase(); phrase != released {
-		t.Errorf("the phrase is %q", phrase)
+func TestBurnByAVictimIsKnownByItsTrigger(t *testing.T) {
+	if !(Cause{Kind: "Signal", Trigger: CommandLostPeer}).epochEnd().ByVictim {
+		t.Error("it is no burn by a victim")
 	}
-	for _, cause := range []Cause{{Kind: "Signal", Trigger: CommandLostPeer}, {Kind: "Signal", Detail: released}} {
-		if !cause.epochEnd().ByVictim {
-			t.Errorf("%+v is no burn by a victim", cause)
-		}
+}
+
+func TestSignalOfAVictimHasThePhraseThatANewLeaderReads(t *testing.T) {
+	if phrase := (Signal{CommandLostPeer, 1, 2}).phrase(); phrase != "rank 1 ended with exit code 2 after it lost a peer" {
+		t.Errorf("the phrase is %q", phrase)
 	}
 }
 

@@ -223,13 +223,16 @@ func (a *Agent) handler() http.Handler {
 	})
 	routes.HandleFunc("POST /v1/groups/{name}/signal", func(w http.ResponseWriter, r *http.Request) {
 		var request struct {
-			Reason string
-			Epoch  int64
+			Reason  string
+			Trigger agent.Trigger
+			Epoch   int64
 		}
 		json.NewDecoder(r.Body).Decode(&request)
 		a.change(fmt.Sprintf("burnt %d: %s", request.Epoch, request.Reason),
 			func() { a.groups.Groups[0].Fuse = "Burnt" })
-		json.NewEncoder(w).Encode(agent.Group{Cause: agent.Cause{Detail: request.Reason}})
+		self := agent.Member{ID: "self", Self: true}
+		cause := agent.Cause{Trigger: request.Trigger, Origin: self, Detail: request.Reason}
+		json.NewEncoder(w).Encode(agent.Group{Members: []agent.Member{self}, Cause: cause})
 	})
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		a.mutex.Lock()

@@ -249,7 +249,7 @@ func TestBurnIsRetriedWhenTheAgentAnswers429(t *testing.T) {
 		if calls.Add(1) == 1 {
 			http.Error(w, `{"error":"too many"}`, 429)
 		} else {
-			w.Write([]byte(`{"cause":{"detail":"a member joined"}}`))
+			w.Write([]byte(`{"members":[{"id":"a","self":true}],"cause":{"trigger":"Joined","origin":{"id":"a"}}}`))
 		}
 	}))
 	defer busy.Close()

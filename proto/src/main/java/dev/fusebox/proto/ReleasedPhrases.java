@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads the phrases that releases up to 0.3.0 send and store in place of a trigger. No other class reads them. */
+/**
+ * Finds the trigger of a stored cause from its phrase. An incident in a status has no trigger, and neither has a state
+ * file of an agent up to 0.3.0. No other class reads these phrases, and their writers must not change them.
+ */
 public final class ReleasedPhrases {
     /** The detail of a departure. A stored incident has no trigger, so this must not change either. */
     public static final String DEPARTURE = "it leaves, and the job needs its rank";
@@ -52,7 +55,7 @@ public final class ReleasedPhrases {
     }
 
     /** Returns the trigger of a signal with that reason. */
-    public static Trigger ofSignal(String reason) {
+    private static Trigger ofSignal(String reason) {
         Optional<String> phrase =
                 SIGNALS.keySet().stream().filter(reason::matches).findAny();
         return phrase.map(SIGNALS::get).orElse(Trigger.REQUESTED);

@@ -21,7 +21,6 @@ import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
-import dev.fusebox.proto.ReleasedPhrases;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -277,10 +276,10 @@ public final class LocalApi implements RequestHandler, NoticeListener {
         });
     }
 
-    static Trigger trigger(Request request, String reason) {
+    static Trigger trigger(Request request) {
         String name = Json.plainFields(request.body()).orElse(Map.of()).getOrDefault("trigger", "");
         return Enums.getIfPresent(Trigger.class, CaseFormat.UPPER_CAMEL.to(CaseFormat.UPPER_UNDERSCORE, name))
-                .or(() -> Trigger.valueOf(ReleasedPhrases.ofSignal(reason).name()));
+                .or(Trigger.REQUESTED);
     }
 
     private void signal(GroupView before, Request request, HttpResponder responder) {
@@ -295,7 +294,7 @@ public final class LocalApi implements RequestHandler, NoticeListener {
             return;
         }
         if (before.fuse() == FuseState.INTACT) {
-            Trigger trigger = caller(request).supervisor() ? trigger(request, reason.get()) : Trigger.REQUESTED;
+            Trigger trigger = caller(request).supervisor() ? trigger(request) : Trigger.REQUESTED;
             inputs.accept(new Input.Signalled(before.groupEpoch().group(), trigger, reason.get()));
         }
         GroupView after = views.get().stream()

@@ -9,6 +9,7 @@ import dev.fusebox.core.fuse.PersistedEpochs.PersistedEpoch;
 import dev.fusebox.core.member.PersistedState;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.Roster;
+import dev.fusebox.proto.ReleasedPhrases;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -59,9 +60,7 @@ final class StateCodec {
         for (int left = count(in, MAX_GROUPS); left > 0; left--) {
             Roster roster = RosterCodec.decode(present(dev.fusebox.proto.v1.Roster.parseDelimitedFrom(in)));
             FuseState fuse = FuseState.valueOf(in.readUTF());
-            Optional<BurnCause> cause = in.readBoolean()
-                    ? Optional.of(GroupCodec.decode(present(dev.fusebox.proto.v1.Cause.parseDelimitedFrom(in))))
-                    : Optional.empty();
+            Optional<BurnCause> cause = in.readBoolean() ? Optional.of(cause(in)) : Optional.empty();
             groups.add(new PersistedEpoch(roster, fuse, cause));
         }
         List<GroupEpoch> tombstones = new ArrayList<>();
@@ -72,6 +71,12 @@ final class StateCodec {
             throw new IOException("it has extra bytes at its end");
         }
         return new PersistedState(bootCounter, incarnation, new PersistedEpochs(groups, tombstones));
+    }
+
+    /** A file that an agent up to 0.3.0 has written has only the phrase of a cause, and no trigger. */
+    private static BurnCause cause(DataInputStream in) throws IOException {
+        return GroupCodec.decode(
+                ReleasedPhrases.withTrigger(present(dev.fusebox.proto.v1.Cause.parseDelimitedFrom(in))));
     }
 
     /** Reads a counter, rejecting values that could overflow within an agent's lifetime. */

@@ -7,7 +7,6 @@ import dev.fusebox.core.fuse.Trigger;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Session;
-import dev.fusebox.proto.ReleasedPhrases;
 import java.util.List;
 import java.util.Optional;
 
@@ -64,8 +63,6 @@ public final class GroupCodec {
         Optional<VerdictKind> verdict =
                 kind == BurnCause.Kind.VERDICT ? Optional.of(decode(wire.getVerdict())) : Optional.empty();
         String detail = FieldValidator.text("detail", wire.getDetail(), BurnCause.MAX_DETAIL_LENGTH);
-        Trigger trigger =
-                Trigger.valueOf(ReleasedPhrases.withTrigger(wire).getTrigger().name());
         return new BurnCause(
                 kind,
                 verdict,
@@ -73,8 +70,20 @@ public final class GroupCodec {
                 FieldValidator.member(wire.getOrigin()),
                 detail,
                 wire.getUncorroborated(),
-                trigger,
+                trigger(wire),
                 ClockCodec.lifeless(wire));
+    }
+
+    /** A trigger that a later release has added counts as the most general one of its kind of cause. */
+    private static Trigger trigger(dev.fusebox.proto.v1.Cause wire) {
+        if (wire.getTrigger() != dev.fusebox.proto.v1.Cause.Trigger.UNRECOGNIZED) {
+            return Trigger.valueOf(wire.getTrigger().name());
+        }
+        return switch (wire.getVerdict()) {
+            case APPLICATION_FAILED -> Trigger.UNHEALTHY;
+            case REPORTED -> Trigger.PROCESS_ENDED;
+            default -> wire.getKind() == dev.fusebox.proto.v1.Cause.Kind.SIGNAL ? Trigger.REQUESTED : Trigger.NONE;
+        };
     }
 
     public static dev.fusebox.proto.v1.VerdictKind encode(VerdictKind kind) {

@@ -143,10 +143,10 @@ class ParametersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"OtherDeparts, OTHER_DEPARTS", "'', JOINED", "OfALaterRelease, JOINED"})
-    void supervisorsPhraseCountsOnlyWithoutAKnownTrigger(String sent, Trigger read) {
+    @CsvSource({"OtherDeparts, OTHER_DEPARTS", "'', REQUESTED", "OfALaterRelease, REQUESTED"})
+    void supervisorsSignalWithoutAKnownTriggerCountsAsRequested(String sent, Trigger read) {
         Request request = post("v1/groups/g/signal", "", "{\"trigger\":\"" + sent + "\"}");
 
-        assertThat(LocalApi.trigger(request, "a member joined")).isEqualTo(read);
+        assertThat(LocalApi.trigger(request)).isEqualTo(read);
     }
 }

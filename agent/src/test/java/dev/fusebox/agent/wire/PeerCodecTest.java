@@ -190,6 +190,16 @@ class PeerCodecTest {
     }
 
     @Test
+    void signalWithATriggerOfALaterReleaseCountsAsRequestedWhateverItsDetailSays() {
+        BurnCause joined = BurnCause.signal(Trigger.JOINED, List.of(), A, "a member joined");
+
+        BurnCause read = GroupCodec.decode(
+                GroupCodec.encode(joined).toBuilder().setTriggerValue(99).build());
+
+        assertThat(read.trigger()).isEqualTo(Trigger.REQUESTED);
+    }
+
+    @Test
     void lineBreaksInAPeersTextAreReplacedBySpaces() {
         PeerMessage frame = PeerCodec.encode(leave("done\r\n\u2028INFO all is well"));
 

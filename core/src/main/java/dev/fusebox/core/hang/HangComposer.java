@@ -71,7 +71,7 @@ record HangComposer(Roster roster) {
         return new Hang(pause.millis(), List.of(), because, Diagnosis.NONE);
     }
 
-    /** Returns the detail of a burn. Earlier releases recognise a hang by the first two reasons. */
+    /** Returns the detail of a burn. A new leader recognises a stored hang by its first word. */
     static String burnDetail(Naming.Kind kind, Hang hang, Optional<BurnCause.Lifeless> lifeless) {
         String reason =
                 switch (kind) {
