@@ -22,16 +22,7 @@ func untilEpoch(t *testing.T, fake *agenttest.Agent, epoch string) (*invocation,
 
 func TestLifelineStaysOpenWhileTheCommandRestarts(t *testing.T) {
 	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
-	checkRestart(t, fake, "lifeline opened", "restarting", "restarted", "left")
-}
-
-func TestRestartClosesAndReopensTheLifelineWhenTheAgentLacksTheRestartRoutes(t *testing.T) {
-	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
-	fake.Downgrade()
-	checkRestart(t, fake, "lifeline opened", "lifeline closed", "lifeline opened", "left")
-}
-
-func checkRestart(t *testing.T, fake *agenttest.Agent, expected ...string) {
+	expected := []string{"lifeline opened", "restarting", "restarted", "left"}
 	fake.AutoAdvanceEpochs(t)
 	r, _ := untilEpoch(t, fake, "5")
 

@@ -109,10 +109,6 @@ func (c Client) Await(ctx context.Context, group string, epoch int64, timeout ti
 	path := fmt.Sprintf("/v1/groups/%s/await?epoch=%d&timeoutMilliseconds=%d",
 		url.PathEscape(group), epoch, max(1, timeout.Milliseconds()))
 	err = c.call(ctx, "GET", path, "", timeout+c.timeout, &intact)
-	var statusErr StatusError
-	if errors.As(err, &statusErr) && statusErr.Status == 404 {
-		return intact, fmt.Errorf("%w that knows /await: upgrade the agent", errNotAnAgent)
-	}
 	if err == nil && (intact.Name == "" || intact.Epoch < epoch || len(intact.Members) == 0) {
 		err = fmt.Errorf("%w: it answers without a group", errNotAnAgent)
 	}

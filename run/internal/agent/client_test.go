@@ -76,16 +76,6 @@ func TestClientReturnsAFinalOneLineErrorWhenTheResponse(t *testing.T) {
 	}
 }
 
-func TestAwaitAdvisesAnUpgradeWhenTheAgentLacksTheRoute(t *testing.T) {
-	endpoint := serveRaw(t, "HTTP/1.1 404 Not Found\r\nContent-Length: 27\r\n\r\n{\"error\":\"nothing is here\"}")
-
-	_, err := client(t, endpoint).Await(testenv.Context(t), "g", 1, time.Second)
-
-	if !agent.IsFinal(err) || !strings.Contains(err.Error(), "upgrade the agent") {
-		t.Fatal(err)
-	}
-}
-
 func TestClientReturnsARetryableErrorWhenTheConnectionCloses(t *testing.T) {
 	for name, answer := range map[string]string{
 		"before the response": "",

@@ -53,6 +53,7 @@ func (c Client) send(ctx context.Context, method, path, body string, timeout tim
 		}
 	}}
 	conn.SetDeadline(deadline)
+	// An agent of 0.6.0 takes a request without Fusebox-Supervisor for one by a supervisor that never reports.
 	request := fmt.Sprintf("%s %s HTTP/1.1\r\nHost: %s\r\nFusebox-Client: run\r\nFusebox-Process: %s\r\n"+
 		"Fusebox-Supervisor: reports\r\nConnection: close\r\nContent-Length: %d\r\n\r\n%s",
 		method, path, c.address, c.process, len(body), body)

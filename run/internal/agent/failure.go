@@ -34,10 +34,9 @@ type Failure struct {
 	BurntFuse       bool    `json:"burntFuse"`
 	GiveUpAfter     int     `json:"giveUpAfter"`
 	Symptom         Symptom `json:"symptom"`
-	// WithheldLines take the place of ErrorLines that must stay in the pod. Agents up to 0.4.0 ignore them.
+	// WithheldLines take the place of ErrorLines that must stay in the pod.
 	WithheldLines string `json:"withheldLines,omitempty"`
-	// DecisiveLine says most about the error. It leaves the pod only together with ErrorLines. Agents up to 0.5.0
-	// ignore it.
+	// DecisiveLine says most about the error. It leaves the pod only together with ErrorLines.
 	DecisiveLine string `json:"decisiveLine,omitempty"`
 }
 

@@ -2,7 +2,6 @@ package agent
 
 import (
 	"context"
-	"errors"
 	"io"
 	"net"
 	"sync"
@@ -50,15 +49,9 @@ func (l *Lifeline) Restarting() {
 	l.client.call(context.Background(), "POST", "/v1/restarting", "", shortTimeout, nil)
 }
 
-// Restarted announces that the command has ended and will start again. Older agents learn that only from a new
-// lifeline.
+// Restarted announces that the command has ended and will start again.
 func (l *Lifeline) Restarted() {
-	err := l.client.call(context.Background(), "POST", "/v1/restarted", "", l.client.timeout, nil)
-	var statusErr StatusError
-	if errors.As(err, &statusErr) {
-		l.Close()
-		l.open()
-	}
+	l.client.call(context.Background(), "POST", "/v1/restarted", "", l.client.timeout, nil)
 }
 
 // Close returns once the agent has closed its side too, so that it sees this end before the next lifeline.

@@ -34,8 +34,7 @@ type SupervisorState struct {
 	FailureLimit int `json:"failureLimit,omitempty"`
 	// HardLeaseMilliseconds is the length of the hard lease that the command holds; 0 for none.
 	HardLeaseMilliseconds int64 `json:"hardLeaseMilliseconds,omitempty"`
-	// OnJoin is burn or continue. With burn, the end of any rank ends the epoch. A supervisor that states it gets no
-	// intact epoch without its hard lease.
+	// OnJoin is burn or continue. With burn, the end of any rank ends the epoch.
 	OnJoin string `json:"onJoin,omitempty"`
 	Options
 }
@@ -128,7 +127,7 @@ func (c Client) HoldLease(ctx context.Context, state SupervisorState, renewed fu
 	}
 }
 
-// readAnswers returns nil when next returns false, or when the agent is of a release without leases.
+// readAnswers returns nil when next returns false.
 func (c Client) readAnswers(ctx context.Context, state SupervisorState, next func(Answer) bool) error {
 	body, err := json.Marshal(state)
 	if err != nil {
@@ -140,10 +139,6 @@ func (c Client) readAnswers(ctx context.Context, state SupervisorState, next fun
 		return err
 	}
 	defer resp.close()
-	if resp.status == 404 {
-		next(Answer{Intact: true})
-		return nil
-	}
 	if resp.status != 200 {
 		return fmt.Errorf("the agent answers the supervisor's report with status %d", resp.status)
 	}

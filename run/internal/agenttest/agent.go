@@ -27,7 +27,6 @@ type Agent struct {
 	dropping  bool
 	calls     []string
 	leaves    []string
-	old       atomic.Bool
 	snapshots atomic.Int64
 	ranks     atomic.Value
 	first     agent.FirstError
@@ -93,9 +92,6 @@ func (a *Agent) MemberLeaves(id string) {
 
 // Hang makes the group wait for this member.
 func (a *Agent) Hang() { a.SetHang(agent.Hang{Members: []agent.Member{{ID: "b"}}}) }
-
-// Downgrade makes the agent behave like a release without /v1/restarting, /v1/restarted and /v1/supervisor.
-func (a *Agent) Downgrade() { a.old.Store(true) }
 
 // AutoAdvanceEpochs begins the next epoch whenever one has burnt, as the operator does.
 func (a *Agent) AutoAdvanceEpochs(t testing.TB) {
@@ -194,10 +190,6 @@ func (a *Agent) handler() http.Handler {
 	})
 	for _, step := range []string{"restarting", "restarted"} {
 		routes.HandleFunc("POST /v1/"+step, func(w http.ResponseWriter, _ *http.Request) {
-			if a.old.Load() {
-				http.Error(w, `{"error":"nothing is here"}`, 404)
-				return
-			}
 			a.change(step, func() {})
 			w.WriteHeader(204)
 		})

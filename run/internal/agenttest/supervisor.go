@@ -18,10 +18,7 @@ func (a *Agent) SetBarrier(status agent.Answer) { a.change("", func() { a.barrie
 
 func (a *Agent) supervisor(w http.ResponseWriter, r *http.Request) {
 	var state agent.SupervisorState
-	if json.NewDecoder(r.Body).Decode(&state); a.old.Load() {
-		http.Error(w, `{"error":"nothing is here"}`, 404)
-		return
-	}
+	json.NewDecoder(r.Body).Decode(&state)
 	for first := true; first || state.State == agent.Running; first = false {
 		json.NewEncoder(w).Encode(a.answer(state))
 		w.(http.Flusher).Flush()

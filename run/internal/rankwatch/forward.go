@@ -13,7 +13,7 @@ const (
 	period = time.Second
 	// shortestPeriod spaces out the reports while processes change their states.
 	shortestPeriod = 250 * time.Millisecond
-	// refusedPeriod follows a refusal, as by an older agent.
+	// refusedPeriod follows a refusal, which a report of the same processes would get again.
 	refusedPeriod = 30 * time.Second
 	// maxProcesses is the agent's limit.
 	maxProcesses = 32
@@ -45,8 +45,7 @@ func (t *table) Forward(ctx context.Context, serves bool, read ReadVitals, send 
 		if len(reports) > maxProcesses {
 			t.logOnce(fmt.Sprintf("--watch-ranks names no rank, because this pod has more than %d", maxProcesses))
 		} else if err := send(ctx, whole); agent.IsFinal(err) && len(reports) > 0 {
-			t.logOnce(fmt.Sprintf("--watch-ranks names no rank while the agent refuses its reports (%v); "+
-				"the command goes on; upgrade the agent if it is older than fusebox-run", err))
+			t.logOnce(fmt.Sprintf("--watch-ranks names no rank while the agent refuses its reports (%v); the command goes on", err))
 			pause = refusedPeriod
 		}
 		select {

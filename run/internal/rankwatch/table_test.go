@@ -48,7 +48,7 @@ func TestReportsAndLogLinesInAMinuteDependOnTheProcessesAndTheAgent(t *testing.T
 		"no probe":           {0, nil, 59, 0},
 		"eight probes":       {8, nil, 60, 0},
 		"absent agent":       {8, errors.New("connection refused"), 60, 0},
-		"older agent":        {8, agent.StatusError{Status: 404}, 2, 1},
+		"refusing agent":     {8, agent.StatusError{Status: 400}, 2, 1},
 		"too many processes": {33, nil, 0, 1},
 	} {
 		synctest.Test(t, func(t *testing.T) {

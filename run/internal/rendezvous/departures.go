@@ -18,8 +18,9 @@ const (
 	maxLeaves = 1000
 )
 
-// watchWithDepartures is Watch that also burns the fuse when another member's pod terminates. An operator up to
-// 0.4.0 takes that pod out of the roster at once, and its own burn then reaches no member.
+// watchWithDepartures is Watch that also burns the fuse when another member's pod terminates. When the epoch can go on
+// without that pod, as under --on-join continue, the operator takes it out of the roster at once. Its own burn then
+// reaches no member.
 func (g *Group) watchWithDepartures(ctx context.Context, epoch int64) agent.EpochEnd {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()

@@ -54,16 +54,6 @@ func TestMeetFailsAtOnceWhenFinishedMembersLeaveTooFew(t *testing.T) {
 	}
 }
 
-func TestMeetStartsWithoutALeaseWhenTheAgentIsOfAnEarlierRelease(t *testing.T) {
-	g, fake := groupInEpoch4(t, agent.Answer{})
-	fake.Downgrade()
-	g.Timeout = testenv.Timeout
-
-	if start, err := g.Meet(testenv.Context(t), 4); err != nil || start.Renewal.TimeoutMilliseconds != 0 {
-		t.Errorf("%+v, %v", start, err)
-	}
-}
-
 func TestOnlyRank0WithoutItsOwnWaitEndsWhenNoWatchedRankHasWorkedForHalfAMinute(t *testing.T) {
 	for _, c := range []struct {
 		rank          int

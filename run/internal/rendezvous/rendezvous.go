@@ -207,7 +207,7 @@ func (g *Group) Report(failure agent.Failure) {
 	g.Client.ReportFailure(context.Background(), g.Name, failure)
 }
 
-// FirstError returns the error that ended the previous epoch, if it is known. Agents of earlier releases know none.
+// FirstError returns the error that ended the previous epoch, if it is known.
 func (g *Group) FirstError() agent.FirstError {
 	first, _ := g.Client.FirstError(context.Background(), g.Name)
 	return first

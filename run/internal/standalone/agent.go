@@ -17,7 +17,7 @@ import (
 )
 
 const (
-	// agentStopTimeout is longer than the agent takes to deliver its leave. An agent up to 0.2.0 is killed after it.
+	// agentStopTimeout is longer than the agent takes to deliver its leave.
 	agentStopTimeout = 5 * time.Second
 	// ignoreSignals starts a program that outlives the signals which a scheduler sends to every process of a job.
 	ignoreSignals = `trap '' HUP INT QUIT TERM USR1 USR2 ALRM XCPU; exec "$0" "$@"`
@@ -91,8 +91,8 @@ func (a *localAgent) start(ctx context.Context, program string, log func(string)
 	a.process, err = os.StartProcess("/bin/sh", []string{
 		"sh", "-c", ignoreSignals, program, "--roster", a.rosterPath(), "--self", memberID(a.hosts.self), "--insecure",
 		"--local-port", "0", "--print-endpoint",
-		// With 0, the agent opens no health port. Agents up to 0.2.0 open a random one, but then refuse /prestop on it.
-		"--health-port", "0", "--local-prestop",
+		// With 0, the agent opens no health port.
+		"--health-port", "0",
 	}, &os.ProcAttr{
 		Env:   append(os.Environ(), "FUSEBOX_STOP_AT_END_OF_INPUT=1"),
 		Files: []*os.File{input, pipe, pipe},
