@@ -28,12 +28,6 @@ func TestBurnByAVictimIsKnownByItsTrigger(t *testing.T) {
 	}
 }
 
-func TestSignalOfAVictimHasThePhraseThatANewLeaderReads(t *testing.T) {
-	if phrase := (Signal{CommandLostPeer, 1, 2}).phrase(); phrase != "rank 1 ended with exit code 2 after it lost a peer" {
-		t.Errorf("the phrase is %q", phrase)
-	}
-}
-
 func TestEqualSignalOfAnotherMemberIsNotThisMembersBurn(t *testing.T) {
 	for origin, want := range map[string]bool{"a": true, "b": false} {
 		burnt := Group{

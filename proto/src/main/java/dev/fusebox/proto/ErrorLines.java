@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 
 /**
  * Reads a command's error, for the agent and the operator. The supervisor {@code fusebox-run} has seen the whole
- * output, so it decides which line says most. This class guesses that line only when it is missing: in the report of a
- * supervisor or an agent up to 0.5.0, and in a stored incident. Pure.
+ * output, so it decides which line says most. This class guesses that line only when it is missing: in a stored incident,
+ * and in a report that has none. Pure.
  */
 public final class ErrorLines {
     /** The longest text of an IPv6 address. */

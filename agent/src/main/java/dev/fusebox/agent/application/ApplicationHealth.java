@@ -162,16 +162,6 @@ public final class ApplicationHealth implements NoticeListener {
 
     /** Handles a new lifeline, and returns the action to run when it closes. */
     public Runnable lifelineOpened(Caller holder) {
-        Lifelines.Lifeline lifeline = lifelines.reconnect(holder).orElseGet(() -> open(holder));
-        return () -> {
-            if (lifeline.disconnect()) {
-                steps.forget(holder.process());
-                closed(lifeline);
-            }
-        };
-    }
-
-    private Lifelines.Lifeline open(Caller holder) {
         if (lifelines.isEmpty()) {
             // A terminating pod gets no new container, so the request was not the kubelet's.
             exit.forgetNetworkPrestop();
@@ -179,7 +169,10 @@ public final class ApplicationHealth implements NoticeListener {
         everHeld = true;
         Lifelines.Lifeline lifeline = lifelines.add(holder);
         beginLife(holder, lifelines.firstFailure().isPresent());
-        return lifeline;
+        return () -> {
+            steps.forget(holder.process());
+            closed(lifeline);
+        };
     }
 
     /** Handles a leave. The member leaves once the end of every lifeline is planned, unless it has failed. */

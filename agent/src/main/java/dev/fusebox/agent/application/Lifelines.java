@@ -16,10 +16,9 @@ final class Lifelines {
     /** The lifelines whose end was not planned, oldest first. A leave that follows at once may still explain them. */
     private final List<Lifeline> failed = new ArrayList<>();
 
-    /** One lifeline. All connections of one supervisor count as one, which closes with the last of them. */
+    /** One lifeline, and what is known about its end. */
     static final class Lifeline {
         private final Caller holder;
-        private int connections = 1;
         private boolean left;
         private boolean anyProcessLeft;
         private boolean exitsNormally;
@@ -33,12 +32,6 @@ final class Lifelines {
             return left || (anyProcessLeft && exitsNormally);
         }
 
-        /** Records that a connection has closed, and returns whether it was the last. */
-        boolean disconnect() {
-            connections--;
-            return connections == 0;
-        }
-
         /** Returns whether only a normal exit is missing for a planned end. */
         boolean awaitsNormalExit() {
             return anyProcessLeft && !endIsPlanned();
@@ -49,19 +42,6 @@ final class Lifelines {
         Lifeline lifeline = new Lifeline(holder);
         open.add(lifeline);
         return lifeline;
-    }
-
-    /**
-     * Adds a connection to the lifeline that a supervisor already holds, and returns that lifeline. A supervisor up to
-     * 0.2.0 replaces a connection whose answer is late, and a busy agent reads the two in any order.
-     */
-    Optional<Lifeline> reconnect(Caller holder) {
-        if (!holder.supervisor() || holder.process().isEmpty()) {
-            return Optional.empty();
-        }
-        Optional<Lifeline> held = heldBy(holder).stream().findFirst();
-        held.ifPresent(lifeline -> lifeline.connections++);
-        return held;
     }
 
     /** Removes a closed lifeline, and returns whether its end was planned. */

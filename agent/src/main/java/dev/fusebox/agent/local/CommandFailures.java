@@ -75,7 +75,7 @@ public final class CommandFailures {
     }
 
     /**
-     * The traits go with every report, because an operator of 0.5.0 prefers them to its own reading of the lines. When
+     * The traits go with every report, because only the agent has the lines that are withheld from the operator. When
      * the lines must stay in the pod, the decisive line stays there too.
      */
     private static void addTraits(CommandFailure.Builder failure, Map<String, String> fields) {

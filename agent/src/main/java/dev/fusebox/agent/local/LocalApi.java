@@ -144,10 +144,6 @@ public final class LocalApi implements RequestHandler, NoticeListener {
             responder.error(403, refusal.get());
         } else {
             ignored.check(request);
-            if (caller(request).supervisor()
-                    && request.header("fusebox-supervisor").isEmpty()) {
-                supervision.earlierReleaseCalled();
-            }
             answer(request, responder);
         }
     }

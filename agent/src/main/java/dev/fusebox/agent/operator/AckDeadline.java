@@ -13,7 +13,7 @@ final class AckDeadline {
     static final long SECONDS = 5;
 
     private final DelayScheduler scheduler;
-    /** Operators of earlier releases send none, and get no deadline. */
+    /** No deadline applies before the answer to the hello, because a new leader may have many agents to admit. */
     private long acks;
 
     AckDeadline(DelayScheduler scheduler) {

@@ -34,15 +34,10 @@ final class AttachmentLog {
         if (!accepted) {
             accepted = true;
             loggedRefusal = "";
-            staysOpen();
+            failures.clear();
+            problem = "";
             log.info("attached to the operator");
         }
-    }
-
-    /** Records that a stream was not refused in time. Operators before 0.2.0 send nothing to a pod without a group. */
-    void staysOpen() {
-        failures.clear();
-        problem = "";
     }
 
     /** Records a refusal that names the leader. */

@@ -7,7 +7,6 @@ import dev.fusebox.agent.loop.NoticeListener;
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.wire.CallFailure;
 import dev.fusebox.agent.wire.ContactCodec;
-import dev.fusebox.agent.wire.GroupCodec;
 import dev.fusebox.agent.wire.OperatorCodec;
 import dev.fusebox.agent.wire.PodCodec;
 import dev.fusebox.core.member.GroupView;
@@ -75,9 +74,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     private String attemptTarget = "";
     private final AttachmentLog attachment = new AttachmentLog(LOG);
     private boolean begun;
-    private boolean leaving;
     private boolean answersExits;
-    private boolean predatesHardLeases;
     private ApplicationState reportedApplication = ApplicationState.APPLICATION_UNKNOWN;
     private SupervisorReports reportedSupervisors = SupervisorReports.getDefaultInstance();
 
@@ -192,16 +189,12 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         return answersExits;
     }
 
-    /** Asks the leader to confirm contacts. An operator of 0.3.0 cannot, so its open stream stands in for the answer. */
+    /** Asks the leader to confirm contacts. */
     public void askForContact(List<ContactRequest> requests) {
-        if (predatesHardLeases) {
-            requests.forEach(one -> pod.contactConfirmed(GroupCodec.decode(one.getGroupEpoch()), one.getSentNanos()));
-        } else {
-            IdleSummary.Builder summary = summary().addAllContactRequests(requests);
-            put(
-                    new ReportQueue.Topic.Contact(),
-                    AgentMessage.newBuilder().setIdle(summary).build());
-        }
+        IdleSummary.Builder summary = summary().addAllContactRequests(requests);
+        put(
+                new ReportQueue.Topic.Contact(),
+                AgentMessage.newBuilder().setIdle(summary).build());
     }
 
     /** Returns true if the queue is empty or no stream is open. */
@@ -289,16 +282,13 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
                     pod.removed(removed.group());
                 }
             }
-            case OperatorCodec.FactsReported reported -> reported.facts().forEach(this::apply);
+            case OperatorCodec.FactsReported reported -> reported.facts().forEach(inputs);
             case OperatorCodec.RestartOrdered ordered -> pod.order(ordered.order());
             case OperatorCodec.AtBarrier waiting -> pod.barrier(waiting.status());
             case OperatorCodec.Advised advised -> pod.advise(advised.advice());
             case OperatorCodec.ReadinessSet set -> pod.readinessRule(set.rule());
             case OperatorCodec.WatchCases watching -> pod.watch(watching.subjects());
-            case OperatorCodec.Acknowledged acknowledged -> {
-                acks.acknowledged();
-                predatesHardLeases = !acknowledged.knowsHardLeases();
-            }
+            case OperatorCodec.Acknowledged acknowledged -> acks.acknowledged();
             case OperatorCodec.ContactConfirmed one -> pod.contactConfirmed(one.groupEpoch(), one.sentNanos());
             case OperatorCodec.ExitAnswersOffered offer -> {
                 answersExits = true;
@@ -310,17 +300,6 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
                 pod.refused();
                 stream.cancel("refused");
             }
-        }
-    }
-
-    /** An operator of 0.4.0 tells the other members of this pod's leave at once, unless this agent confirms that it does. */
-    private void apply(Input.FactReported fact) {
-        inputs.accept(fact);
-        if (!leaving
-                && fact.fact() == Input.FactReported.Fact.POD_LEFT
-                && fact.subject().value().equals(agent.self().getMember())) {
-            leaving = true;
-            idle();
         }
     }
 
@@ -366,7 +345,6 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         }
         current = null;
         answersExits = false;
-        predatesHardLeases = false;
         rosters = new StreamRosters();
         acks = new AckDeadline(scheduler);
         queue.clear();
@@ -423,8 +401,6 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         scheduler.after(TimeUnit.SECONDS.toNanos(ATTACH_TIMEOUT_SECONDS), () -> {
             if (!stream.isOpen()) {
                 stream.cancel("no answer for " + ATTACH_TIMEOUT_SECONDS + " s");
-            } else {
-                attachment.staysOpen();
             }
         });
     }
@@ -460,7 +436,6 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
                 .addAllFirstSteps(steps.report(agent.steps(), clock.getAsLong()))
                 .addAllLastAnswers(lastAnswers.report(agent.lastAnswers(), clock.getAsLong()))
                 .addAllRefusedGroups(rosters.refused())
-                .setLeaving(leaving)
                 .setSupervisors(reportedSupervisors);
     }
 

@@ -2,6 +2,7 @@ package dev.fusebox.agent.operator;
 
 import dev.fusebox.agent.application.EpochSteps;
 import dev.fusebox.agent.wire.EvidenceCodec;
+import dev.fusebox.agent.wire.FieldsForLastRelease;
 import dev.fusebox.agent.wire.GroupCodec;
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.BurnCause;
@@ -71,17 +72,7 @@ final class ReportBuilder {
     }
 
     AgentHello hello(AgentInfo agent, long nowNanos) {
-        AgentHello.Builder hello = agent.self().toBuilder()
-                .setApplication(agent.application())
-                .setRosterDiffs(true)
-                .setAcks(true)
-                .setLeaveLists(true)
-                .setDepartures(true)
-                .setExitQuestions(true)
-                .setReadinessAndRanks(true)
-                .setHardLeases(true)
-                .setRingSeeds(true)
-                .setRunAdvice(true);
+        AgentHello.Builder hello = FieldsForLastRelease.hello(agent.self()).setApplication(agent.application());
         List<GroupReport> reports = new ArrayList<>();
         agent.views().forEach(view -> reports.add(group(view, agent, nowNanos)));
         List<GroupEpoch> known =

@@ -19,7 +19,7 @@ public final class ReadinessFile {
     private static final int MAGIC = 0x46425859;
     private static final int VERSION = 1;
 
-    /** Ends the name of the entry with a group's basis. Agents up to 0.5.0 drop it as the rule of a deleted group. */
+    /** Ends the name of the entry with a group's basis. */
     private static final String BASIS = " basis";
 
     private static final Logger LOG = Logger.getLogger(ReadinessFile.class.getName());

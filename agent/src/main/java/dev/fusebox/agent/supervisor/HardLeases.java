@@ -8,7 +8,6 @@ import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.time.Nanos;
 import dev.fusebox.proto.v1.ContactRequest;
-import dev.fusebox.proto.v1.SupervisorReport.OnJoin;
 import dev.fusebox.proto.v1.SupervisorReport.State;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -106,8 +105,7 @@ public final class HardLeases {
 
     /** Returns whether the supervisor's command needs a hard lease for its start, and no contact gives it one yet. */
     boolean holdsUpStart(SupervisorState supervisor, long requestNanos) {
-        return supervisor.onJoin() != OnJoin.UNSTATED
-                && supervisor.hardLeaseMilliseconds() == 0
+        return supervisor.hardLeaseMilliseconds() == 0
                 && supervisor
                         .runsIn()
                         .map(leases::get)

@@ -3,6 +3,7 @@ package dev.fusebox.agent.supervisor;
 import com.google.common.net.InetAddresses;
 import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.agent.loop.NoticeListener;
+import dev.fusebox.agent.wire.FieldsForLastRelease;
 import dev.fusebox.agent.wire.SupervisorPort;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
 /**
  * Keeps the commands of two epochs apart in this pod. The member acknowledges a new epoch only when each supervisor of
  * the group waits for it, and no epoch is intact without that acknowledgement. This holds whatever sends the roster:
- * an operator of any release, or a file. On the loop's thread.
+ * an operator or a file. On the loop's thread.
  */
 public final class Supervision implements NoticeListener {
     /** Twice the groups that an agent can be in, because a group is remembered after its removal. */
@@ -46,7 +47,6 @@ public final class Supervision implements NoticeListener {
     private final Supervisors supervisors;
     private final HardLeases hardLeases;
     private final SequencedMap<String, Group> groups = new LinkedHashMap<>();
-    private boolean earlierRelease;
     private final KeptAdvice advice;
     private final OperatorContact contact;
 
@@ -242,7 +242,6 @@ public final class Supervision implements NoticeListener {
 
     /** Records what a supervisor says about itself. */
     public void report(String process, SupervisorState state) {
-        earlierRelease = false;
         if (environment.asideMark().lastsUntilRestart() && contact.isAccepted() && !process.equals(asideProcess)) {
             superviseAgain();
         }
@@ -301,14 +300,6 @@ public final class Supervision implements NoticeListener {
                 hardLeases.of(state, requestNanos));
     }
 
-    /** Records a request by a {@code fusebox-run} of an earlier release, which never reports its state. */
-    public void earlierReleaseCalled() {
-        if (!earlierRelease) {
-            earlierRelease = true;
-            environment.supervisorsChanged();
-        }
-    }
-
     /** Records a supervisor's lifeline, and returns the action to run when it closes. */
     public Runnable lifelineOpened(String process) {
         return supervisors.lifelineOpened(process);
@@ -316,27 +307,27 @@ public final class Supervision implements NoticeListener {
 
     /** Returns the supervisors' states, for the operator. */
     public SupervisorReports reports() {
-        SupervisorReports.Builder reports = SupervisorReports.newBuilder().setEarlierRelease(earlierRelease);
         if (environment.asideMark().isSet()) {
-            return reports.setEarlierRelease(true)
+            return FieldsForLastRelease.steppedAside()
                     .setSteppedAside(true)
                     .setAsideUntilRestart(environment.asideMark().lastsUntilRestart())
                     .build();
         }
+        SupervisorReports.Builder reports = SupervisorReports.newBuilder();
         for (SupervisorState one : supervisors.all()) {
             long timeout = epochOf(one).map(Supervision::timeoutMilliseconds).orElse(0L);
             long grace = Math.max(one.graceMilliseconds(), groupOf(one).longestGraceMilliseconds);
-            SupervisorReport.Builder report = reports.addReportsBuilder()
+            SupervisorReport.Builder report = FieldsForLastRelease.supervisorReport()
                     .setGroup(one.group())
                     .setState(one.state())
                     .setGraceMilliseconds(one.graceMilliseconds())
-                    .setWholeSilence(true)
                     .setNoWatchedRank(one.state() == SupervisorReport.State.RUNNING && !environment.hasWatchedRank())
                     .setOnJoin(one.onJoin())
                     .setEpoch(one.epoch())
                     .setFailureLimit(one.failureLimit())
                     .setFenceMilliseconds((int) (timeout + grace));
             one.options().ifPresent(report::setOptions);
+            reports.addReports(report);
         }
         return reports.build();
     }

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param failureLimit the number of failures at which the user's own options end the command; 0 for none
  * @param hardLeaseMilliseconds the length of the hard lease that its command holds; 0 for none
  * @param onJoin the option {@code --on-join}
- * @param options empty for a supervisor of a release up to 0.4.0
+ * @param options empty if the supervisor has sent none that are valid
  */
 public record SupervisorState(
         String group,

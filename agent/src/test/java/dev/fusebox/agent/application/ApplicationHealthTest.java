@@ -14,6 +14,16 @@ class ApplicationHealthTest {
     private final ApplicationHealth health = new ApplicationHealth(agent);
 
     @Test
+    void closedLifelineIsAFailureAlthoughItsProcessHoldsASecondOne() {
+        health.lifelineOpened(A);
+
+        health.lifelineOpened(A).run();
+
+        agent.run(100);
+        assertThat(agent.reported).endsWith("ended");
+    }
+
+    @Test
     void leaveWithoutALifelineLastsUntilTheNextLifelineOpens() {
         health.leave(A, "");
         health.lifelineOpened(A).run();

@@ -89,7 +89,7 @@ class WholeLogsTest {
         assertThat(sent.getError().getLinesList()).isEmpty();
     }
 
-    /** An old agent drops the decisive line, and a stored incident has none. No line of a killed rank tells its error. */
+    /** A stored incident has no decisive line. No line of a killed rank tells its error. */
     @Test
     void linesAloneGiveTheSameTraitsUnlessTheRankWasKilled() throws IOException {
         assertThat(reports())
@@ -100,7 +100,7 @@ class WholeLogsTest {
     }
 
     @Test
-    void headOfAStackIsNotTakenForTheErrorOfAnOldSupervisor() {
+    void headOfAStackIsNotTakenForTheErrorOfAStoredIncident() {
         List<String> lines = List.of("  what():  odd", "Exception raised from run at a.cpp:1", "frame #0: f");
 
         assertThat(ErrorLines.headline("", lines)).isEqualTo("odd");

@@ -6,7 +6,6 @@ import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.wire.GroupCodec;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.roster.MemberId;
-import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.CaseWatch;
 import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.GroupRemoved;
@@ -23,7 +22,7 @@ class OperatorLinkCommandsTest extends OperatorLinkFixture {
     OperatorLinkCommandsTest() throws Exception {}
 
     @Test
-    void listOfLeavesGivesOneInputForEachAndTheOwnLeaveIsConfirmed() throws Exception {
+    void listOfLeavesGivesOneInputForEach() throws Exception {
         attach(operator.address());
         assertThat(operator.next().getHello().getLeaveLists()).isTrue();
         ReportedFact.Builder fact = ReportedFact.newBuilder()
@@ -38,10 +37,6 @@ class OperatorLinkCommandsTest extends OperatorLinkFixture {
                 .containsExactly(
                         new Input.FactReported(G, PEER, Input.FactReported.Fact.POD_LEFT, ""),
                         new Input.FactReported(G, new MemberId("self"), Input.FactReported.Fact.POD_LEFT, ""));
-        // A periodic summary may have been sent before the fact arrived.
-        AgentMessage first = nextOf(AgentMessage.BodyCase.IDLE);
-        AgentMessage confirmation = first.getIdle().getLeaving() ? first : nextOf(AgentMessage.BodyCase.IDLE);
-        assertThat(confirmation.getIdle().getLeaving()).isTrue();
     }
 
     @Test

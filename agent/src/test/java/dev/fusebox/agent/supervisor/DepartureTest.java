@@ -30,7 +30,7 @@ class DepartureTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"BURN, true", "CONTINUE, false", "UNSTATED, false"})
+    @CsvSource({"BURN, true", "CONTINUE, false"})
     void podThatLeavesEndsTheEpochOnlyIfItsSupervisorNeedsAllRanks(OnJoin onJoin, boolean burns) {
         run(onJoin);
 

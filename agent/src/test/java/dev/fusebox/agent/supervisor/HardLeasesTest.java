@@ -20,7 +20,7 @@ class HardLeasesTest {
     private static final Roster ROSTER = PatientRosters.of(30_000, "10.0.0.1:7946", "10.0.0.2:7946");
     private static final GroupEpoch EPOCH = ROSTER.groupEpoch();
     private static final SupervisorState RUNS = new SupervisorState(
-            EPOCH.group(), State.RUNNING, 1, 120_000, 0, 0, SupervisorReport.OnJoin.UNSTATED, Optional.empty());
+            EPOCH.group(), State.RUNNING, 1, 120_000, 0, 0, SupervisorReport.OnJoin.BURN, Optional.empty());
     private static final SupervisorState HOLDS = RUNS.holding(30_000);
 
     private final TestingAgent agent = new TestingAgent();
@@ -63,8 +63,8 @@ class HardLeasesTest {
     @Test
     void witnessesHearOfAHeldLeaseOnlyWhileEverySupervisorHoldsIt() {
         start(30_000, HOLDS);
-        supervision.lifelineOpened("older");
-        supervision.report("older", RUNS);
+        supervision.lifelineOpened("other");
+        supervision.report("other", RUNS);
         tickAt(0);
 
         assertThat(agent.inputs)
@@ -112,17 +112,12 @@ class HardLeasesTest {
 
     @Test
     void epochIsIntactForAStartingCommandOnlyOnceThereIsALease() {
-        SupervisorState starts = new SupervisorState(
-                EPOCH.group(), State.RUNNING, 1, 120_000, 0, 0, SupervisorReport.OnJoin.BURN, Optional.empty());
-        start(30_000, starts);
-        assertThat(supervision.answer(starts).intact()).isFalse();
-        assertThat(supervision.answer(RUNS).intact())
-                .as("for a released supervisor")
-                .isTrue();
+        start(30_000, RUNS);
+        assertThat(supervision.answer(RUNS).intact()).isFalse();
 
         tickAt(5);
         supervision.hardLeases().onConfirmed(EPOCH, agent.requests.getFirst().getSentNanos());
 
-        assertThat(supervision.answer(starts).intact()).isTrue();
+        assertThat(supervision.answer(RUNS).intact()).isTrue();
     }
 }

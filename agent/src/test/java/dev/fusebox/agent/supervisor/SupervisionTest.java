@@ -38,7 +38,7 @@ class SupervisionTest {
 
     private static SupervisorState state(State state, long epoch) {
         return new SupervisorState(
-                "train", state, epoch, 5_000, 0, 0, SupervisorReport.OnJoin.UNSTATED, Optional.empty());
+                "train", state, epoch, 5_000, 0, 0, SupervisorReport.OnJoin.CONTINUE, Optional.empty());
     }
 
     private static Roster roster(long epoch, long revision, Fate fate) {
@@ -109,7 +109,7 @@ class SupervisionTest {
         supervision.report(
                 "other",
                 new SupervisorState(
-                        "serve", State.RUNNING, 0, 0, 0, 0, SupervisorReport.OnJoin.UNSTATED, Optional.empty()));
+                        "serve", State.RUNNING, 0, 0, 0, 0, SupervisorReport.OnJoin.CONTINUE, Optional.empty()));
 
         supervision.deliver(received(1, 2));
 
@@ -313,14 +313,6 @@ class SupervisionTest {
         supervision.report("run", WAITS);
         supervision.report("run", WAITS);
 
-        assertThat(agent.changes).isEqualTo(1);
-    }
-
-    @Test
-    void supervisorOfAnEarlierReleaseIsReportedAsSuch() {
-        supervision.earlierReleaseCalled();
-
-        assertThat(supervision.reports().getEarlierRelease()).isTrue();
         assertThat(agent.changes).isEqualTo(1);
     }
 

@@ -275,10 +275,6 @@ final class TestingJob {
         if (message.hasFact() || message.hasRoster()) {
             received.computeIfAbsent(uid, any -> new ArrayList<>()).add(message);
         }
-        ReportedFact fact = message.getFact();
-        if (fact.getKind() == ReportedFact.Kind.POD_LEFT && fact.getMember().equals(uid)) {
-            after(5, () -> idle(uid, IdleSummary.newBuilder().setLeaving(true)));
-        }
         if (message.hasRoster()) {
             acknowledge(uid, message.getRoster());
         }
