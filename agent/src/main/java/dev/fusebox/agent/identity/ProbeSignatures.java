@@ -51,9 +51,8 @@ public final class ProbeSignatures implements MemberAuthenticator {
                 .orElse(ProbeReplyProof.NONE);
     }
 
-    /** Returns whether unsigned statements are trusted: true if that member or this one has no certificate. */
-    @Override
-    public boolean mayQuote(RosterMember member) {
+    /** Returns whether an unsigned reply is trusted: true if that member or this one has no certificate. */
+    private boolean mayQuote(RosterMember member) {
         return !credentials.isCertified() || !PeerAddress.isTls(member.address());
     }
 

@@ -46,7 +46,6 @@ public final class LocalApi implements RequestHandler, NoticeListener {
     private final ServerSentEventStreams events;
     private final ApplicationHealth application;
     private final CommandFailures failures;
-    private final Supervision supervision;
     private final SupervisorRoute supervisors;
     private final LifelineConnections lifelines;
     private final GroupBarrier rendezvous;
@@ -99,7 +98,6 @@ public final class LocalApi implements RequestHandler, NoticeListener {
         this.failures = failures;
         this.progress = new ProgressReports(application, ignored);
         this.lifelines = new LifelineConnections(application, supervision);
-        this.supervision = supervision;
         this.supervisors = new SupervisorRoute(supervision, whyDetached, scheduler);
         this.rendezvous = new GroupBarrier(name -> GroupLookup.of(name, views.get()), self, whyDetached, scheduler);
     }

@@ -29,12 +29,11 @@ public final class ContactCodec {
     }
 
     static WitnessRequest encode(Message.WitnessRequest request) {
-        return WitnessRequest.newBuilder()
+        return FieldsForLastRelease.witnessRequest()
                 .setGroupEpoch(GroupCodec.encode(request.groupEpoch()))
                 .setSentNanos(request.sentNanos())
                 .setRevision(request.revision())
                 .setWitnesses(request.witnesses())
-                .setAsksFinished(request.asksFinished())
                 .setHeldMilliseconds(request.heldMilliseconds())
                 .build();
     }
@@ -52,8 +51,7 @@ public final class ContactCodec {
                 wire.getSentNanos(),
                 FieldValidator.positive("revision", wire.getRevision()),
                 FieldValidator.inRange("witnesses", wire.getWitnesses(), 1, Roster.MAX_MEMBERS),
-                FieldValidator.inRange("hard lease", wire.getHeldMilliseconds(), 0, MAX_LEASE_MILLISECONDS),
-                wire.getAsksFinished());
+                FieldValidator.inRange("hard lease", wire.getHeldMilliseconds(), 0, MAX_LEASE_MILLISECONDS));
     }
 
     static Message.WitnessAnswer decode(WitnessAnswer wire) {

@@ -1,7 +1,6 @@
 package dev.fusebox.agent.wire;
 
 import dev.fusebox.core.message.Evidence;
-import dev.fusebox.core.message.Evidence.Acknowledgement;
 import dev.fusebox.core.message.Evidence.LossVote;
 import dev.fusebox.core.message.Evidence.LossWithdrawal;
 import dev.fusebox.core.message.Evidence.Statement;
@@ -26,24 +25,14 @@ public final class EvidenceCodec {
                 .setFlooded(evidence.flooded());
         switch (evidence.statement()) {
             case Vote vote ->
-                wire.setVote(dev.fusebox.proto.v1.Vote.newBuilder()
-                        .setWeight(vote.weight())
+                wire.setVote(FieldsForLastRelease.vote()
                         .setLevelMilli(vote.levelMilli())
                         .setNonce(vote.nonce()));
-            case Vouch vouch ->
-                // Agents of the first release require the asker, the nonce and the incarnation.
-                wire.setVouch(dev.fusebox.proto.v1.Vouch.newBuilder()
-                        .setAsker(evidence.observer().value())
-                        .setNonce(1)
-                        .setIncarnation(evidence.incarnation()));
+            case Vouch vouch -> wire.setVouch(FieldsForLastRelease.vouch(evidence.observer()));
             case Withdrawal withdrawal -> wire.setWithdrawal(dev.fusebox.proto.v1.Withdrawal.getDefaultInstance());
-            case LossVote lost ->
-                wire.setLossVote(dev.fusebox.proto.v1.LossVote.newBuilder().setWeight(lost.weight()));
+            case LossVote lost -> wire.setLossVote(FieldsForLastRelease.lossVote());
             case LossWithdrawal withdrawal ->
                 wire.setLossWithdrawal(dev.fusebox.proto.v1.Withdrawal.getDefaultInstance());
-            case Acknowledgement acknowledgement ->
-                wire.setAcknowledgement(
-                        dev.fusebox.proto.v1.Acknowledgement.newBuilder().setRevision(acknowledgement.revision()));
         }
         return wire.build();
     }
@@ -52,15 +41,10 @@ public final class EvidenceCodec {
         Statement statement =
                 switch (wire.getStatementCase()) {
                     case VOTE -> vote(wire.getVote());
-                    case VOUCH -> vouch(wire);
+                    case VOUCH -> new Vouch();
                     case WITHDRAWAL -> new Withdrawal();
-                    case LOSS_VOTE ->
-                        new LossVote(FieldValidator.inRange(
-                                "weight", wire.getLossVote().getWeight(), 0, 1));
+                    case LOSS_VOTE -> new LossVote();
                     case LOSS_WITHDRAWAL -> new LossWithdrawal();
-                    case ACKNOWLEDGEMENT ->
-                        new Acknowledgement(FieldValidator.counter(
-                                "revision", wire.getAcknowledgement().getRevision()));
                     case STATEMENT_NOT_SET -> throw FieldValidator.unknown("statement");
                 };
         return new Evidence(
@@ -73,19 +57,7 @@ public final class EvidenceCodec {
                 wire.getFlooded());
     }
 
-    /**
-     * Decodes a vouch. Agents of the first release also relay the vouches of others; unless flooded, such a vouch
-     * counts as a withdrawal of the sender's own statement.
-     */
-    private static Statement vouch(dev.fusebox.proto.v1.Evidence wire) {
-        boolean own = wire.getVouch().getAsker().equals(wire.getObserver());
-        return own || wire.getFlooded() ? new Vouch() : new Withdrawal();
-    }
-
     private static Vote vote(dev.fusebox.proto.v1.Vote wire) {
-        return new Vote(
-                FieldValidator.inRange("weight", wire.getWeight(), 0, 1),
-                FieldValidator.inRange("level", wire.getLevelMilli(), 0, MAX_LEVEL_MILLI),
-                wire.getNonce());
+        return new Vote(FieldValidator.inRange("level", wire.getLevelMilli(), 0, MAX_LEVEL_MILLI), wire.getNonce());
     }
 }

@@ -105,9 +105,8 @@ public final class ProbeCodec {
                         switch (result.outcome()) {
                             case ANSWERED -> dev.fusebox.proto.v1.HelpResult.Outcome.ANSWERED;
                             case REFUSED -> dev.fusebox.proto.v1.HelpResult.Outcome.REFUSED;
-                            case ACCEPTED, CANNOT_TELL -> dev.fusebox.proto.v1.HelpResult.Outcome.CANNOT_TELL;
-                        })
-                .setAccepted(result.outcome() == HelpResult.Outcome.ACCEPTED);
+                            case CANNOT_TELL -> dev.fusebox.proto.v1.HelpResult.Outcome.CANNOT_TELL;
+                        });
         result.reply().ifPresent(reply -> wire.setReply(encode(reply)));
         return wire.build();
     }
@@ -117,8 +116,7 @@ public final class ProbeCodec {
                 switch (wire.getOutcome()) {
                     case ANSWERED -> HelpResult.Outcome.ANSWERED;
                     case REFUSED -> HelpResult.Outcome.REFUSED;
-                    case CANNOT_TELL ->
-                        wire.getAccepted() ? HelpResult.Outcome.ACCEPTED : HelpResult.Outcome.CANNOT_TELL;
+                    case CANNOT_TELL -> HelpResult.Outcome.CANNOT_TELL;
                     case OUTCOME_UNSPECIFIED, UNRECOGNIZED -> throw FieldValidator.unknown("outcome");
                 };
         boolean answered = outcome == HelpResult.Outcome.ANSWERED;

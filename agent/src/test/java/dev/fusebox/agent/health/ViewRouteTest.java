@@ -9,6 +9,7 @@ import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.fuse.Trigger;
+import dev.fusebox.core.hang.LifeSign;
 import dev.fusebox.core.hang.Activity;
 import dev.fusebox.core.hang.Diagnosis;
 import dev.fusebox.core.hang.Hang;
@@ -78,7 +79,7 @@ class ViewRouteTest {
                 0,
                 false,
                 RankActivity.NONE,
-                Vitals.UNKNOWN);
+                new Vitals(0, 0, 0, LifeSign.UNKNOWN));
         views = List.of(view(2, FuseState.INTACT, progress, Optional.of(activity)));
 
         assertThat(get())

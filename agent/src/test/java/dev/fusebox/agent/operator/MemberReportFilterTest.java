@@ -82,7 +82,7 @@ class MemberReportFilterTest {
 
     @Test
     void memberOfALargeGroupReportsItsOwnObservationsEvenIfNotAChosenWitness() {
-        Evidence vote = new Evidence(G, new MemberId(ORDINARY), new MemberId("m1"), 1, 1, new Evidence.Vote(1, 9, 1));
+        Evidence vote = new Evidence(G, new MemberId(ORDINARY), new MemberId("m1"), 1, 1, new Evidence.Vote(9, 1));
         MemberReportFilter filter = filter(ORDINARY, LARGE, vote);
 
         assertThat(List.of(

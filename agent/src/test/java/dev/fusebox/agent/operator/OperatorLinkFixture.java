@@ -79,7 +79,7 @@ abstract class OperatorLinkFixture {
 
         @Override
         public List<Evidence> ownStatements() {
-            return List.of(statement(new Evidence.Vote(1, 9_000, 3)), statement(new Evidence.LossVote(1)));
+            return List.of(statement(new Evidence.Vote(9_000, 3)), statement(new Evidence.LossVote()));
         }
 
         @Override

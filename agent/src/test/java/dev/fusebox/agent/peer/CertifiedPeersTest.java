@@ -323,16 +323,17 @@ class CertifiedPeersTest {
     }
 
     @Test
-    void agentWithACertificateLetsOnlyMembersWithoutOneRelayOthersVotes() throws Exception {
+    void agentWithACertificateTrustsAnUnsignedReplyOnlyOfAMemberWithoutOne() throws Exception {
         RosterMember plain = new RosterMember(B, "", "127.0.0.1:7946", "", "", 1);
-        assertThat(ofA.identity().mayQuote(certified(B)))
+        Message.ProbeReply unsigned = new Message.ProbeReply(7, 1, ProbeReplyProof.NONE);
+        assertThat(ofA.identity().isAnswerOf(certified(B), unsigned))
                 .as("to one without a certificate")
                 .isTrue();
 
         ofA.use(certificate(authority, "a"));
 
-        assertThat(ofA.identity().mayQuote(certified(B))).isFalse();
-        assertThat(ofA.identity().mayQuote(plain)).isTrue();
+        assertThat(ofA.identity().isAnswerOf(certified(B), unsigned)).isFalse();
+        assertThat(ofA.identity().isAnswerOf(plain, unsigned)).isTrue();
     }
 
     /**

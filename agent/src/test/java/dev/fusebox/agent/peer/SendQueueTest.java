@@ -124,7 +124,7 @@ class SendQueueTest {
     }
 
     private static Message vote(MemberId subject, long sequence) {
-        return new Evidence(G, A, subject, sequence, 0, new Evidence.Vote(1, 0, 0));
+        return new Evidence(G, A, subject, sequence, 0, new Evidence.Vote(0, 0));
     }
 
     private static Message leave(long sequence) {

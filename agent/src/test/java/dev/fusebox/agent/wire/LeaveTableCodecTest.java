@@ -32,16 +32,6 @@ class LeaveTableCodecTest {
         assertThat(PeerCodec.decode(PeerMessage.parseFrom(bytes))).contains(largest);
     }
 
-    @Test
-    void olderAgentDecodesATableAsALeaveOfNoEpoch() {
-        PeerMessage.Builder frame = PeerCodec.encode(table(2, 1)).toBuilder();
-        assertThat(frame.getReliable().hasLeave()).isTrue();
-        frame.getReliableBuilder().getLeaveBuilder().clearTable();
-
-        assertThat(PeerCodec.decode(frame.build()))
-                .contains(new Message.Reliable(3, 0, new Message.Leave(List.of(), "")));
-    }
-
     @ParameterizedTest
     @ValueSource(ints = {0, -1, LeaveTable.MAX_COUNT + 1})
     void tableWithACountOutOfRangeIsMalformed(int count) {

@@ -71,12 +71,11 @@ class PeerCodecTest {
                 new Message.Heartbeat(1, 2, 8, true, -1),
                 new Message.EpochList(List.of(new AdvertisedEpoch(G, 2, true)), true, true, -4, 1),
                 new Message.EpochList(List.of(), false, false, 0, 9),
-                new Evidence(G, A, B, 4, 5, new Evidence.Vote(1, 300_000, -7)),
+                new Evidence(G, A, B, 4, 5, new Evidence.Vote(300_000, -7)),
                 new Evidence(G, A, B, 4, 5, new Evidence.Vouch()),
                 new Evidence(G, A, B, 4, 5, new Evidence.Withdrawal()),
-                new Evidence(G, A, B, 4, 5, new Evidence.LossVote(1)).flood(),
+                new Evidence(G, A, B, 4, 5, new Evidence.LossVote()).flood(),
                 new Message.Reliable(9, 8, new Evidence(G, A, B, 4, 5, new Evidence.LossWithdrawal())),
-                new Evidence(G, A, A, 4, 5, new Evidence.Acknowledgement(3)),
                 new Message.EpochList(List.of(new AdvertisedEpoch(G, 2, true, List.of(-1L, 5L))), true, true, -4, 2),
                 new Message.Reliable(1, 1, new Message.Burn(G, cause)),
                 new Message.Reliable(
@@ -93,7 +92,7 @@ class PeerCodecTest {
                 new Message.ProbeQuery(A, B, -1, OptionalLong.empty(), List.of(G)),
                 new Message.ProbeReply(-1, 3, PROOF, List.of(G)),
                 new Message.Ack(0),
-                new Message.WitnessRequest(G, -5, 2, 10, 30_000, true),
+                new Message.WitnessRequest(G, -5, 2, 10, 30_000),
                 new Message.Reliable(1, 1, new Message.Leave(List.of(G), "done", true)),
                 new Message.WitnessAnswer(G, -5),
                 new Message.ProgressStatus(G, A, 1, Progress.UNKNOWN, PauseHistory.Pause.NONE, List.of()),
@@ -166,8 +165,7 @@ class PeerCodecTest {
                 new Message.Gossip(G, new GossipTable(List.of())),
                 new Message.Gossip(
                         G, new GossipTable(List.of(new GossipTable.Entry(A, 0, 1), new GossipTable.Entry(B, 9, 7)))),
-                new Message.HelpResult(9, B, Message.HelpResult.Outcome.CANNOT_TELL, Optional.empty()),
-                new Message.HelpResult(9, B, Message.HelpResult.Outcome.ACCEPTED, Optional.empty()));
+                new Message.HelpResult(9, B, Message.HelpResult.Outcome.CANNOT_TELL, Optional.empty()));
     }
 
     @ParameterizedTest
@@ -176,17 +174,6 @@ class PeerCodecTest {
         PeerMessage frame = PeerMessage.parseFrom(PeerCodec.encode(message).toByteArray());
 
         assertThat(PeerCodec.decode(frame)).contains(message);
-    }
-
-    @Test
-    void olderAgentDecodesAReturnMessageAsALeaveOfNoEpoch() {
-        PeerMessage.Builder frame =
-                PeerCodec.encode(new Message.Reliable(3, 0, new Message.Return(List.of(G)))).toBuilder();
-        assertThat(frame.getReliable().hasLeave()).isTrue();
-        frame.getReliableBuilder().getLeaveBuilder().clearReturnsTo();
-
-        assertThat(PeerCodec.decode(frame.build()))
-                .contains(new Message.Reliable(3, 0, new Message.Leave(List.of(), "")));
     }
 
     @Test
@@ -250,7 +237,6 @@ class PeerCodecTest {
                                         .setRevision(1)
                                         .build()))),
                 frame(evidence.clone()),
-                frame(evidence.clone().setVote(Vote.newBuilder().setWeight(2))),
                 frame(evidence.clone().setVote(Vote.newBuilder().setLevelMilli(300_001))),
                 frame(evidence.clone().clearGroupEpoch().setVote(Vote.newBuilder())),
                 PeerMessage.newBuilder()

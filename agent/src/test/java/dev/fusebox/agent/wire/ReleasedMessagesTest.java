@@ -2,6 +2,7 @@ package dev.fusebox.agent.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.UnknownFieldSet;
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.detect.GossipTable;
 import dev.fusebox.core.detect.PathHeartbeat;
@@ -61,10 +62,10 @@ class ReleasedMessagesTest {
                 new Message.Heartbeat(1, 2, 8, true, -1),
                 new Message.EpochList(List.of(new AdvertisedEpoch(G, 2, true)), true, true, -4, 1),
                 new Message.EpochList(List.of(), false, false, 0, 9),
-                new Evidence(G, A, B, 4, 5, new Evidence.Vote(1, 300_000, -7)),
+                new Evidence(G, A, B, 4, 5, new Evidence.Vote(300_000, -7)),
                 new Evidence(G, A, B, 4, 5, new Evidence.Vouch()),
                 new Evidence(G, A, B, 4, 5, new Evidence.Withdrawal()),
-                new Evidence(G, A, B, 4, 5, new Evidence.LossVote(1)).flood(),
+                new Evidence(G, A, B, 4, 5, new Evidence.LossVote()).flood(),
                 new Message.Reliable(9, 8, new Evidence(G, A, B, 4, 5, new Evidence.LossWithdrawal())),
                 new Message.EpochList(List.of(new AdvertisedEpoch(G, 2, true, List.of(-1L, 5L))), true, true, -4, 2),
                 new Message.Reliable(1, 1, new Message.Burn(G, cause)),
@@ -82,7 +83,7 @@ class ReleasedMessagesTest {
                 new Message.ProbeQuery(A, B, -1, OptionalLong.empty(), List.of(G)),
                 new Message.ProbeReply(-1, 3, PROOF, List.of(G)),
                 new Message.Ack(0),
-                new Message.WitnessRequest(G, -5, 2, 10, 30_000, true),
+                new Message.WitnessRequest(G, -5, 2, 10, 30_000),
                 new Message.Reliable(1, 1, new Message.Leave(List.of(G), "done", true)),
                 new Message.WitnessAnswer(G, -5),
                 new Message.ProgressStatus(G, A, 1, Progress.UNKNOWN, PauseHistory.Pause.NONE, List.of()),
@@ -156,7 +157,7 @@ class ReleasedMessagesTest {
                 new Message.Gossip(
                         G, new GossipTable(List.of(new GossipTable.Entry(A, 0, 1), new GossipTable.Entry(B, 9, 7)))),
                 new Message.HelpResult(9, B, Message.HelpResult.Outcome.CANNOT_TELL, Optional.empty()),
-                new Message.HelpResult(9, B, Message.HelpResult.Outcome.ACCEPTED, Optional.empty()));
+                new Message.HelpResult(9, B, Message.HelpResult.Outcome.CANNOT_TELL, Optional.empty()));
     }
 
     static Stream<Arguments> recorded() throws IOException {
@@ -189,8 +190,17 @@ class ReleasedMessagesTest {
                 .isEqualTo(withoutUnreadFields(PeerMessage.parseFrom(sent)));
     }
 
-    /** Of a vouch, 0.6.0 reads only the asker. Without that field it takes the vouch for a withdrawal. */
+    /**
+     * Of a vouch, 0.6.0 reads only the asker. Without that field it takes the vouch for a withdrawal. It also ignores
+     * a helper's claim that the subject's host has accepted a connection.
+     */
     private static PeerMessage withoutUnreadFields(PeerMessage message) {
+        if (message.hasHelpResult()) {
+            return message.toBuilder()
+                    .setHelpResult(
+                            message.getHelpResult().toBuilder().setUnknownFields(UnknownFieldSet.getDefaultInstance()))
+                    .build();
+        }
         if (!message.getEvidence().hasVouch()) {
             return message;
         }

@@ -40,7 +40,7 @@ record Judgement(Progress.State state, Optional<Hang> hang, PauseHistory.Pause r
                 && (hang.isEmpty() || (report.state == Progress.State.MEMBER_HANGS && state != report.state));
     }
 
-    /** The cause is a signal, because agents of every release know that kind, and it opens no case for a repair. */
+    /** The cause is a signal, because that kind opens no case for a repair. */
     Optional<BurnCause> cause(MemberId origin) {
         return burn.map(due -> BurnCause.hang(
                 hang.orElseThrow().members(),

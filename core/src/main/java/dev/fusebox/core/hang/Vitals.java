@@ -8,7 +8,4 @@ package dev.fusebox.core.hang;
  * @param workingMillis time since its work began in this epoch; 0 if it has not
  * @param sign the kind of the last sign of life
  */
-public record Vitals(long lifelessMillis, long raisedTimeoutMillis, long workingMillis, LifeSign sign) {
-    /** What an agent of an earlier release reports. */
-    public static final Vitals UNKNOWN = new Vitals(0, 0, 0, LifeSign.UNKNOWN);
-}
+public record Vitals(long lifelessMillis, long raisedTimeoutMillis, long workingMillis, LifeSign sign) {}

@@ -17,12 +17,12 @@ final class WorkSpan {
         }
     }
 
-    /** The work has begun once it has in half of the members that take part. */
+    /** The work has begun once it has in half of the members that take part, or in one while the job trains. */
     void update(JobReports job) {
         List<TimedActivity> active = job.active();
         if (firstMillis.isEmpty()) {
             List<TimedActivity> begun = job.where(m -> m.vitals().workingMillis() > 0);
-            // Agents of earlier releases do not say when their work began.
+            // When most members only assist, the ranks or the traffic of the others show that the job trains.
             boolean trained = job.phaseByRanks() == Phase.TRAINED || job.phaseByTraffic() == Phase.TRAINED;
             if (begun.isEmpty() || (2 * begun.size() < active.size() && !trained)) {
                 return;

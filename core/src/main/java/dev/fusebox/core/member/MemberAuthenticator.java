@@ -6,15 +6,12 @@ import dev.fusebox.core.roster.RosterMember;
 import java.util.random.RandomGenerator;
 
 /**
- * This member's identity, and the checks for forwarded statements. A peer's own statements are authenticated by its
+ * This member's identity, and the check for forwarded replies. A peer's own statements are authenticated by its
  * connection.
  */
 public interface MemberAuthenticator {
     /** Returns this member's id. */
     MemberId self();
-
-    /** Returns whether the member may forward statements of other members, as agents of the first release do. */
-    boolean mayQuote(RosterMember member);
 
     /** Returns whether the subject itself produced this reply for this member. */
     boolean isAnswerOf(RosterMember subject, ProbeReply reply);
@@ -35,11 +32,6 @@ public interface MemberAuthenticator {
             @Override
             public MemberId self() {
                 return self;
-            }
-
-            @Override
-            public boolean mayQuote(RosterMember member) {
-                return true;
             }
 
             @Override

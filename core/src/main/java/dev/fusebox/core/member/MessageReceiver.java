@@ -196,7 +196,7 @@ final class MessageReceiver {
         if (group.isEmpty()) {
             return;
         }
-        if (!comesFrom(evidence, peer.id(), group.get())) {
+        if (!evidence.observer().equals(peer.id())) {
             out.count(MetricCounter.DROPPED_STRANGER);
         } else {
             group.get().onEvidence(evidence, peer.id(), nowNanos);
@@ -211,26 +211,6 @@ final class MessageReceiver {
             out.count(knownGroup ? MetricCounter.DROPPED_WRONG_EPOCH : MetricCounter.DROPPED_UNKNOWN_GROUP);
         }
         return group;
-    }
-
-    /**
-     * Returns whether the sender is the observer itself or may forward this evidence. An acknowledgement must be about
-     * its own author.
-     */
-    private boolean comesFrom(Evidence evidence, MemberId sender, GroupProtocol group) {
-        boolean acknowledgement = evidence.statement() instanceof Evidence.Acknowledgement;
-        if (acknowledgement && !evidence.observer().equals(evidence.subject())) {
-            return false;
-        }
-        boolean passedOn =
-                (acknowledgement || evidence.flooded()) && !evidence.observer().equals(self.id());
-        return evidence.observer().equals(sender)
-                || (passedOn
-                        && group.fuse()
-                                .roster()
-                                .member(sender)
-                                .filter(self.identity()::mayQuote)
-                                .isPresent());
     }
 
     // ---- probes ----
@@ -297,7 +277,6 @@ final class MessageReceiver {
 
     /** Handles a probe connection that the subject's host accepted. */
     void accepted(MemberId subject, long nonce, long nowNanos) {
-        indirectProbes.accepted(subject, nonce);
         peers.accepted(subject, nonce, nowNanos);
         groups.all().forEach(g -> g.accepted(subject, nonce, nowNanos));
     }

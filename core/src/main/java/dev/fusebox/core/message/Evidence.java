@@ -13,7 +13,7 @@ import dev.fusebox.core.roster.MemberId;
  * @param sequence rises with each statement of the observer's session
  * @param incarnation the subject's incarnation that the statement refers to
  * @param statement the content
- * @param flooded whether each receiver forwards the statement once to its own observers and subjects
+ * @param flooded whether this is an objection to a verdict, which a receiver in a large group repeats in its own name
  */
 public record Evidence(
         GroupEpoch groupEpoch,
@@ -25,7 +25,7 @@ public record Evidence(
         boolean flooded)
         implements Message, Message.Payload {
 
-    /** Creates evidence that is not forwarded. */
+    /** Creates evidence that is not flooded. */
     public Evidence(
             GroupEpoch groupEpoch,
             MemberId observer,
@@ -36,7 +36,7 @@ public record Evidence(
         this(groupEpoch, observer, subject, sequence, incarnation, statement, false);
     }
 
-    /** Returns a copy that receivers forward. */
+    /** Returns a flooded copy. */
     public Evidence flood() {
         return new Evidence(groupEpoch, observer, subject, sequence, incarnation, statement, true);
     }
@@ -52,11 +52,10 @@ public record Evidence(
     /**
      * The observer cannot reach the subject.
      *
-     * @param weight 1, or 0 from an observer that is starved of CPU; such a vote is displayed but not counted
      * @param levelMilli the detector's level in thousandths, at most 300000
      * @param nonce distinguishes rounds
      */
-    public record Vote(int weight, int levelMilli, long nonce) implements Statement {}
+    public record Vote(int levelMilli, long nonce) implements Statement {}
 
     /** The observer has just heard from the subject. */
     public record Vouch() implements Statement {}
@@ -64,20 +63,9 @@ public record Evidence(
     /** Withdraws this observer's vote or vouch. */
     public record Withdrawal() implements Statement {}
 
-    /**
-     * Most of the subject's heartbeats are lost. Counts towards the high quorum only, and no vouch cancels it.
-     *
-     * @param weight as in {@link Vote}
-     */
-    public record LossVote(int weight) implements Statement {}
+    /** Most of the subject's heartbeats are lost. Counts towards the high quorum only, and no vouch cancels it. */
+    public record LossVote() implements Statement {}
 
     /** Withdraws this observer's loss vote. */
     public record LossWithdrawal() implements Statement {}
-
-    /**
-     * The author takes part in the epoch. Used by agents of the first release, which forward it on first receipt.
-     *
-     * @param revision the acknowledged revision of the roster
-     */
-    public record Acknowledgement(long revision) implements Statement {}
 }

@@ -194,11 +194,6 @@ public sealed interface Message
         public enum Outcome {
             ANSWERED,
             REFUSED,
-            /**
-             * The subject's host accepted the connection, but the process did not reply. This cannot be proven, and is
-             * sent only for agents of earlier releases, which then wait longer.
-             */
-            ACCEPTED,
             CANNOT_TELL
         }
     }
@@ -209,15 +204,8 @@ public sealed interface Message
      * @param sentNanos the sender's monotonic time
      * @param revision that of the sender's roster, which determines its witnesses
      * @param heldMilliseconds the hard lease that the sender's commands hold; 0 if one of them holds none
-     * @param asksFinished whether the sender goes on asking a witness whose application has finished
      */
-    record WitnessRequest(
-            GroupEpoch groupEpoch,
-            long sentNanos,
-            long revision,
-            int witnesses,
-            int heldMilliseconds,
-            boolean asksFinished)
+    record WitnessRequest(GroupEpoch groupEpoch, long sentNanos, long revision, int witnesses, int heldMilliseconds)
             implements Message {}
 
     /** Confirms the request that was sent at that time. */

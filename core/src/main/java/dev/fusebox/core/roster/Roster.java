@@ -24,7 +24,7 @@ public final class Roster {
     /** The number returned for an id that is not in the roster. */
     public static final int NOT_FOUND = -1;
 
-    /** The ring seed of a roster whose rings are hashed with its epoch, as all agents up to 0.3.0 do. */
+    /** The ring seed of a roster whose rings are hashed with its epoch, as those of a roster file are. */
     public static final long NO_RING_SEED = 0;
 
     private final GroupEpoch groupEpoch;

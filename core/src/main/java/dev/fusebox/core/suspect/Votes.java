@@ -44,11 +44,11 @@ public final class Votes {
         return Optional.ofNullable(newest.get(observer)).map(ReceivedStatement::evidence);
     }
 
-    /** Returns the observers with an active vote, sorted. Votes of weight 0 are for display only and are left out. */
+    /** Returns the observers with an active vote, sorted. */
     public Set<MemberId> voters() {
         Set<MemberId> voters = new TreeSet<>();
         newest.forEach((observer, held) -> {
-            if (held.evidence.statement() instanceof Evidence.Vote vote && vote.weight() > 0) {
+            if (held.evidence.statement() instanceof Evidence.Vote) {
                 voters.add(observer);
             }
         });

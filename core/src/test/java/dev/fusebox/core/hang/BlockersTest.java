@@ -39,7 +39,7 @@ class BlockersTest {
                                 Long.parseLong(Objects.requireNonNullElse(m.group(6), "0")),
                                 false,
                                 RankActivity.NONE,
-                                Vitals.UNKNOWN),
+                                new Vitals(0, 0, 0, LifeSign.UNKNOWN)),
                         5_000,
                         Long.parseLong(Objects.requireNonNullElse(m.group(4), m.group(3))),
                         Long.parseLong(m.group(3)))));

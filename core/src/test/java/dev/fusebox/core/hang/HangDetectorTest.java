@@ -66,7 +66,7 @@ class HangDetectorTest {
                             0,
                             onlyStartTraffic,
                             RankActivity.NONE,
-                            Vitals.UNKNOWN),
+                            new Vitals(0, 0, 0, LifeSign.UNKNOWN)),
                     millis);
         }
         return detector.evaluate(ROSTER, member -> false, millis);

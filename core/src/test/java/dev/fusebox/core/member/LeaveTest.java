@@ -147,7 +147,7 @@ class LeaveTest {
     @Test
     void returnedMemberDoesNotSuspectPeersThatStillTreatItAsLeft() {
         VirtualGroup group = afterReturnOfFirst(3);
-        // Agents of earlier releases keep the leave.
+        // The operator's fact makes the peers keep the leave.
         group.give(1, new Input.FactReported(EPOCH, m(0), Fact.POD_LEFT, ""));
         group.give(2, new Input.FactReported(EPOCH, m(0), Fact.POD_LEFT, ""));
         for (int i = 0; i < 50; i++) {

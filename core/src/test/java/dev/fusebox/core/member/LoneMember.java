@@ -111,7 +111,7 @@ final class LoneMember {
     }
 
     Evidence vote(MemberId observer, MemberId subject, long sequence, long incarnation) {
-        return new Evidence(EPOCH, observer, subject, sequence, incarnation, new Evidence.Vote(1, 9_000, sequence));
+        return new Evidence(EPOCH, observer, subject, sequence, incarnation, new Evidence.Vote(9_000, sequence));
     }
 
     /** Delivers a message from the peer. An epoch list without a sequence number gets the next one. */

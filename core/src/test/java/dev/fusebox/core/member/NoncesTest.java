@@ -27,11 +27,6 @@ class NoncesTest {
         }
 
         @Override
-        public boolean mayQuote(RosterMember member) {
-            return true;
-        }
-
-        @Override
         public boolean isAnswerOf(RosterMember subject, ProbeReply reply) {
             return true;
         }

@@ -31,7 +31,7 @@ class ReadFirstTest {
 
     /** One wake-up before the dwell is over, so that nothing but the withdrawal comes between. */
     private void quorumThatHasStoodForItsDwell() {
-        say(1, new Evidence.Vote(1, 9_000, 1));
+        say(1, new Evidence.Vote(9_000, 1));
         lone.member.advance(lone.now);
         lone.run(DWELL_NANOS / 1_000_000 - 1);
         lone.now += 1_000_000;
@@ -56,7 +56,7 @@ class ReadFirstTest {
         lone.run(1_000);
         int before = lone.view().members().get(3).votes();
         lone.stall(900);
-        say(1, new Evidence.Vote(1, 9_000, 1));
+        say(1, new Evidence.Vote(9_000, 1));
         say(2, new Evidence.Withdrawal());
         lone.member.advance(lone.now);
         assertThat(lone.view().members().get(3).votes()).isEqualTo(before).isEqualTo(1);
@@ -65,6 +65,6 @@ class ReadFirstTest {
     @Test
     void receivingAMessageTriggersNoVerdictBeforeAllPendingInputIsRead() {
         quorumThatHasStoodForItsDwell();
-        assertThat(say(2, new Evidence.Vote(1, 9_000, 2))).noneMatch(effect -> effect instanceof Effect.Notify);
+        assertThat(say(2, new Evidence.Vote(9_000, 2))).noneMatch(effect -> effect instanceof Effect.Notify);
     }
 }

@@ -129,11 +129,6 @@ class ReceiveFuzzTest {
             }
 
             @Override
-            public boolean mayQuote(RosterMember member) {
-                return false;
-            }
-
-            @Override
             public boolean isAnswerOf(RosterMember subject, Message.ProbeReply reply) {
                 return reply.proof().equals(RIGHT);
             }

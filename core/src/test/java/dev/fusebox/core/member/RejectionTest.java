@@ -66,7 +66,7 @@ class RejectionTest {
     }
 
     private static Evidence vote(GroupEpoch epoch, MemberId observer, MemberId subject, long incarnation) {
-        return new Evidence(epoch, observer, subject, 11, incarnation, new Evidence.Vote(1, 9_000, 1));
+        return new Evidence(epoch, observer, subject, 11, incarnation, new Evidence.Vote(9_000, 1));
     }
 
     private static Reliable burn(GroupEpoch groupEpoch) {
@@ -215,7 +215,7 @@ class RejectionTest {
         lone.give(new Input.StreamOpened(peer(1)));
         lone.receive(peer(1), hello(peer(1), 6));
         assertThat(lone.view().members()).allMatch(m -> m.votes() == 0);
-        assertThat(lone.receive(peer(1), new Evidence(NOW, peer(1), peer(2), 1, 0, new Evidence.Vote(1, 9_000, 1))))
+        assertThat(lone.receive(peer(1), new Evidence(NOW, peer(1), peer(2), 1, 0, new Evidence.Vote(9_000, 1))))
                 .doesNotContain(new Effect.Count(MetricCounter.DROPPED_STALE));
     }
 
@@ -225,11 +225,6 @@ class RejectionTest {
             @Override
             public MemberId self() {
                 return SELF;
-            }
-
-            @Override
-            public boolean mayQuote(RosterMember member) {
-                return false;
             }
 
             @Override
@@ -282,27 +277,12 @@ class RejectionTest {
     }
 
     @Test
-    void evidenceForwardedWithoutPermissionIsRejected() {
-        Evidence another = new Evidence(EPOCH, peer(2), peer(3), 1, 0, new Evidence.Vouch()).flood();
-        LoneMember strict = LoneMember.formed(66, strict());
-        strict.log.clear();
-        strict.receive(peer(1), another);
-        assertThat(strict.counted(MetricCounter.DROPPED_STRANGER)).isEqualTo(1);
-
+    void floodedEvidenceInTheNameOfAnotherMemberIsDropped() {
         LoneMember lone = LoneMember.formed(66);
         lone.log.clear();
-        lone.receive(peer(1), another);
-        assertThat(lone.counted(MetricCounter.DROPPED_STRANGER)).isZero();
-    }
 
-    @Test
-    void rosterAcknowledgementSentOnBehalfOfAnotherMemberIsDropped() {
-        LoneMember lone = LoneMember.formed(4);
-        lone.log.clear();
-        lone.receive(peer(1), new Evidence(EPOCH, peer(1), peer(2), 1, 0, new Evidence.Acknowledgement(9)));
+        lone.receive(peer(1), new Evidence(EPOCH, peer(2), peer(3), 1, 0, new Evidence.Vouch()).flood());
+
         assertThat(lone.counted(MetricCounter.DROPPED_STRANGER)).isEqualTo(1);
-        lone.receive(peer(2), new Evidence(EPOCH, peer(2), peer(2), 1, 0, new Evidence.Acknowledgement(9)));
-        assertThat(lone.counted(MetricCounter.DROPPED_STRANGER)).isEqualTo(1);
-        assertThat(lone.counted(MetricCounter.DROPPED_STALE)).isZero();
     }
 }

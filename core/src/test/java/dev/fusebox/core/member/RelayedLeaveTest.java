@@ -152,17 +152,6 @@ class RelayedLeaveTest {
         assertThat(small.view(0, VirtualGroup.GROUP).members()).noneMatch(view -> view.state() == MemberState.LEFT);
     }
 
-    @Test
-    void leaveReachesAllNewAgentsInAGroupWithAgentsOfEarlierReleases() {
-        IntStream.range(0, MEMBERS).forEach(i -> group.node(i).knowsLeaveTables = i % 2 == 1);
-        receive(roster);
-        give(new Input.ApplicationLeaving("done"));
-        group.run(2_500);
-        others().forEach(i -> assertThat(group.burns(i)).isEmpty());
-        others().filter(i -> i % 2 == 1).forEach(i -> assertThat(stateAt(i)).isEqualTo(MemberState.LEFT));
-        assertThat(group.node(SUBJECT).member.settled()).isTrue();
-    }
-
     private void receive(Roster given) {
         group.giveAll(new Input.RosterReceived(given));
         group.run(1_000);

@@ -136,7 +136,7 @@ class RestartTest {
         lone.run(2);
         assertThat(lone.sentTo(HelpResult.class, Set.of(peer(1))))
                 .extracting(HelpResult::outcome)
-                .endsWith(HelpResult.Outcome.ACCEPTED, HelpResult.Outcome.CANNOT_TELL);
+                .endsWith(HelpResult.Outcome.CANNOT_TELL, HelpResult.Outcome.CANNOT_TELL);
         lone.give(new Input.FreshProbeAnswered(peer(2), new ProbeReply(4, 0, ProbeReplyProof.NONE)));
         assertThat(lone.sent(HelpResult.class)).hasSize(4);
     }

@@ -80,11 +80,10 @@ class VerdictsTravelTest {
                                 Trigger.NONE)));
     }
 
-    /** Delivers an objection from one of the subject's observers. */
+    /** Delivers an observer's objection, which a neighbour repeats in its own name. */
     private void hearThatItLives(MemberId subject) {
-        MemberId observer = graph.observersOf(subject).iterator().next();
         long sequence = 1 + numbers.getOrDefault(sender, 0L);
-        hear(sender, new Evidence(EPOCH, observer, subject, sequence, 0, new Evidence.Vouch()).flood());
+        hear(sender, new Evidence(EPOCH, sender, subject, sequence, 0, new Evidence.Vouch()).flood());
     }
 
     private void hear(MemberId from, Payload payload) {

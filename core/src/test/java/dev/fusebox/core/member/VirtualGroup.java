@@ -131,8 +131,6 @@ final class VirtualGroup {
 
         boolean paused;
         boolean atProbeLimit;
-        /** False for an agent of an earlier release, to which a leave table is a leave of no epoch. */
-        boolean knowsLeaveTables = true;
         /** Number of connections that probes opened to this host. */
         int probeConnections;
 
@@ -391,7 +389,7 @@ final class VirtualGroup {
             case Effect.Send send -> {
                 onSend.sent(nowNanos, node.id, send.to(), send.message());
                 Optional.ofNullable(streams.get(new Path(node.id, send.to())))
-                        .ifPresent(s -> s.send(asRead(node, send)));
+                        .ifPresent(s -> s.send(send.message()));
             }
             case Effect.SendFreshProbe probe
             when node.atProbeLimit ->
@@ -427,14 +425,6 @@ final class VirtualGroup {
             case Effect.Report report -> {}
             case Effect.Count count -> node.counts.merge(count.counter(), 1, Integer::sum);
         }
-    }
-
-    private Message asRead(Node from, Effect.Send send) {
-        return send.message() instanceof Message.Reliable reliable
-                        && reliable.payload() instanceof Message.LeaveTable
-                        && !(from.knowsLeaveTables && node(send.to()).knowsLeaveTables)
-                ? new Message.Reliable(reliable.sequence(), reliable.floor(), new Message.Leave(List.of(), ""))
-                : send.message();
     }
 
     private void freshProbe(Node from, Effect.SendFreshProbe probe) {

@@ -87,10 +87,10 @@ class WitnessesTest {
         burnAt(1);
         group.give(
                 1,
-                new Input.Received(VirtualGroup.m(0), new Message.WitnessRequest(epoch, group.now(), 1, 4, 0, true)));
+                new Input.Received(VirtualGroup.m(0), new Message.WitnessRequest(epoch, group.now(), 1, 4, 0)));
 
         assertThat(group.node(1).member.lastAnswers()).singleElement().satisfies(last -> {
-            assertThat(last.request()).isEqualTo(new Message.WitnessRequest(epoch, sentNanos, 1, 4, 30_000, true));
+            assertThat(last.request()).isEqualTo(new Message.WitnessRequest(epoch, sentNanos, 1, 4, 30_000));
             assertThat(last.atNanos()).isBetween(sentNanos, group.now());
         });
     }
@@ -134,18 +134,5 @@ class WitnessesTest {
         assertThat(group.node(1).member.lastAnswers()).hasSize(1);
         assertThat(group.node(1).member.tookPart(epoch)).contains(false);
         assertThat(group.node(0).member.tookPart(epoch)).contains(true);
-    }
-
-    @Test
-    void finishedWitnessNamesNoLastAnswerToAReleasedAgentWhichHasStoppedAsking() {
-        group.give(
-                1,
-                new Input.Received(
-                        VirtualGroup.m(0), new Message.WitnessRequest(epoch, group.now(), 1, 4, 30_000, false)));
-        group.give(1, new Input.ApplicationLeaving("done"));
-
-        burnAt(1);
-
-        assertThat(group.node(1).member.lastAnswers()).isEmpty();
     }
 }

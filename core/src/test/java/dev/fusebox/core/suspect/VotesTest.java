@@ -32,8 +32,8 @@ class VotesTest {
         return new Evidence(new GroupEpoch("g", 1), observer, S, sequence, 0, statement);
     }
 
-    private static Evidence.Vote vote(int weight) {
-        return new Evidence.Vote(weight, 9_000, 1);
+    private static Evidence.Vote vote() {
+        return new Evidence.Vote(9_000, 1);
     }
 
     private VoteCount count(MemberId... unreachable) {
@@ -42,12 +42,12 @@ class VotesTest {
 
     @Test
     void onlyTheNewestVoteOrWithdrawalOfEachObserverCounts() {
-        hear(A, vote(1));
-        hear(B, vote(1));
+        hear(A, vote());
+        hear(B, vote());
         assertThat(votes.voters()).containsExactly(A, B);
         assertThat(votes.record(evidence(A, sequence + 1, new Evidence.Withdrawal()), 0))
                 .isTrue();
-        assertThat(votes.record(evidence(A, sequence, vote(1)), 0))
+        assertThat(votes.record(evidence(A, sequence, vote()), 0))
                 .as("an older one")
                 .isFalse();
         assertThat(votes.voters()).containsExactly(B);
@@ -55,18 +55,10 @@ class VotesTest {
 
     @Test
     void forgettingAnObserverDiscardsItsVoteAndResetsItsSequenceNumbers() {
-        hear(A, vote(1));
+        hear(A, vote());
         votes.forget(A);
         assertThat(votes.voters()).isEmpty();
-        assertThat(votes.record(evidence(A, 1, vote(1)), 0)).isTrue();
-    }
-
-    /** Agents of the first release send weight 0 when starved of CPU. */
-    @Test
-    void voteWithWeightZeroIsNotCountedTowardsTheQuorum() {
-        hear(A, vote(0));
-        assertThat(votes.voters()).isEmpty();
-        assertThat(count().votes()).isZero();
+        assertThat(votes.record(evidence(A, 1, vote()), 0)).isTrue();
     }
 
     @Test
@@ -79,7 +71,7 @@ class VotesTest {
 
     @Test
     void voteFromAMemberThatIsNotAnObserverOfTheSubjectIsNotCounted() {
-        hear(new MemberId("x"), vote(1));
+        hear(new MemberId("x"), vote());
         assertThat(count().votes()).isZero();
     }
 
@@ -87,14 +79,14 @@ class VotesTest {
     @Test
     void unreachableObserverCountsAsAnImplicitVoteOnlyBesideAnExplicitVote() {
         assertThat(count(C).votes()).isZero();
-        hear(A, vote(1));
+        hear(A, vote());
         assertThat(count(C).votes()).isEqualTo(2);
         assertThat(count(C).explicitVoters()).containsExactly(A);
     }
 
     @Test
     void votesAndVouchesOfAnUnreachableObserverAreDisregarded() {
-        hear(A, vote(1));
+        hear(A, vote());
         hear(C, new Evidence.Vouch());
         assertThat(count().vouchers()).containsExactly(C);
         assertThat(count(C).vouchers()).isEmpty();
@@ -119,7 +111,7 @@ class VotesTest {
 
     @Test
     void voteAgainstASubjectIsNotCountedAsAVouchForIt() {
-        hear(A, vote(1));
+        hear(A, vote());
         assertThat(votes.vouchers(0)).isEmpty();
         assertThat(votes.vouchEndsNanos(0)).isEqualTo(Nanos.NEVER);
     }

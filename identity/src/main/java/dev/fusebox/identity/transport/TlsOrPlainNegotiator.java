@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Accepts TLS and plain text on one port, choosing by the caller's first bytes, so that agents with and without a certificate reach
- * each other and the operator at the same address.
+ * Accepts TLS and plain text on one port, choosing by the caller's first bytes, so that agents with and without a
+ * certificate reach each other and the operator at the same address.
  *
  * @param tls asked for each connection; empty while there is no certificate
  */

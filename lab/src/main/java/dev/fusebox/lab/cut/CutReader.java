@@ -45,7 +45,7 @@ final class CutReader {
         String[] words = text.split("\\s+", -1);
         switch (words[0] + "/" + (words.length - 1)) {
             case "observers/2" -> observers(words[1], words[2]);
-            case "vote/2" -> global.state(observer(words[1]), subject(words[2]), new Evidence.Vote(1, 0, 1));
+            case "vote/2" -> global.state(observer(words[1]), subject(words[2]), new Evidence.Vote(0, 1));
             case "vouch/2" -> global.state(observer(words[1]), subject(words[2]), new Evidence.Vouch());
             case "withdraw/2" -> global.state(observer(words[1]), subject(words[2]), new Evidence.Withdrawal());
             case "time/1" -> time(words[1]);

@@ -302,11 +302,6 @@ public final class GroupProtocol {
         MemberId subject = statement.subject();
         if (!members.contains(statement.observer()) || !members.contains(subject)) {
             out.count(MetricCounter.DROPPED_STRANGER);
-        } else if (statement.statement() instanceof Evidence.Acknowledgement acknowledgement) {
-            // Agents of the first release acknowledge with a separate statement.
-            if (members.acknowledge(subject, acknowledgement.revision())) {
-                onJoined(List.of(subject), nowNanos);
-            }
         } else if (statement.flooded() && statement.statement() instanceof Evidence.Vouch) {
             broadcast.onObjection(subject, from, nowNanos);
         } else if (!statement.aboutLoss() && monitors.containsKey(subject)) {

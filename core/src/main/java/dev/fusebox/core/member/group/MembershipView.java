@@ -157,7 +157,7 @@ public final class MembershipView {
         return ownLeave;
     }
 
-    /** Returns whether this member has left this epoch at any time. Peers of earlier releases then send it no heartbeats. */
+    /** Returns whether this member has left this epoch at any time. A peer that keeps the leave sends it no heartbeats. */
     boolean everLeft() {
         return everLeft;
     }

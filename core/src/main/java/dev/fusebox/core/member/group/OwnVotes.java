@@ -58,7 +58,7 @@ final class OwnVotes {
         boolean silent = monitor.reachability() == SubjectMonitor.Reachability.SILENT && !cutOff;
         if (silent != votes(about)) {
             about.votedNanos = nowNanos;
-            send(about, silent ? new Vote(1, monitor.levelMilli(nowNanos), self.nonce()) : new Withdrawal(), nowNanos);
+            send(about, silent ? new Vote(monitor.levelMilli(nowNanos), self.nonce()) : new Withdrawal(), nowNanos);
         }
         if (silent
                 && about.verdict().isEmpty()

@@ -62,7 +62,7 @@ public final class Witnesses {
         Set<MemberId> witnesses = members.witnesses();
         Roster roster = members.roster();
         WitnessRequest request = new WitnessRequest(
-                roster.groupEpoch(), atNanos, roster.revision(), witnesses.size(), heldMilliseconds, true);
+                roster.groupEpoch(), atNanos, roster.revision(), witnesses.size(), heldMilliseconds);
         latest = Optional.of(request);
         confirmedNanos.keySet().retainAll(witnesses);
         for (MemberId witness : witnesses) {
@@ -138,8 +138,7 @@ public final class Witnesses {
         return given.isEmpty() || role == Role.RESIGNED
                 ? List.of()
                 : given.values().stream()
-                        .filter(last -> !answers(last.member())
-                                && (role == Role.WORKS || last.request().asksFinished()))
+                        .filter(last -> !answers(last.member()))
                         .toList();
     }
 

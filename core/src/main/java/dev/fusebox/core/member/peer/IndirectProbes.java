@@ -22,7 +22,7 @@ public final class IndirectProbes {
     private final PeerConnections peers;
     private final Map<Long, PendingProbe> indirectProbes = new LinkedHashMap<>();
 
-    private record PendingProbe(MemberId asker, MemberId subject, long giveUpNanos, boolean accepted) {}
+    private record PendingProbe(MemberId asker, MemberId subject, long giveUpNanos) {}
 
     public IndirectProbes(PeerConnections peers) {
         this.peers = peers;
@@ -34,8 +34,7 @@ public final class IndirectProbes {
             indirectProbes.remove(indirectProbes.keySet().iterator().next());
         }
         long round = Nanos.ofMillis(Math.min(MAX_ROUND_MILLISECONDS, request.roundMilliseconds()));
-        indirectProbes.put(
-                request.nonce(), new PendingProbe(asker, request.subject(), nowNanos + round * 8 / 10, false));
+        indirectProbes.put(request.nonce(), new PendingProbe(asker, request.subject(), nowNanos + round * 8 / 10));
         return round;
     }
 
@@ -49,13 +48,6 @@ public final class IndirectProbes {
         finish(subject, nonce, Outcome.REFUSED, Optional.empty());
     }
 
-    /** Records that the subject's host accepted the connection. */
-    public void accepted(MemberId subject, long nonce) {
-        indirectProbes.computeIfPresent(
-                nonce,
-                (n, f) -> f.subject.equals(subject) ? new PendingProbe(f.asker, f.subject, f.giveUpNanos, true) : f);
-    }
-
     /** Reports the results of probes that have timed out. */
     public void advance(long nowNanos, EarliestDeadline next) {
         if (indirectProbes.isEmpty()) {
@@ -64,8 +56,7 @@ public final class IndirectProbes {
         for (Map.Entry<Long, PendingProbe> entry : List.copyOf(indirectProbes.entrySet())) {
             PendingProbe probe = entry.getValue();
             if (nowNanos >= probe.giveUpNanos) {
-                Outcome outcome = probe.accepted ? Outcome.ACCEPTED : Outcome.CANNOT_TELL;
-                finish(probe.subject, entry.getKey(), outcome, Optional.empty());
+                finish(probe.subject, entry.getKey(), Outcome.CANNOT_TELL, Optional.empty());
             } else {
                 next.at(probe.giveUpNanos);
             }

@@ -136,7 +136,7 @@ final class GroupFixture {
 
     void vote(int subject, int... observers) {
         for (int observer : observers) {
-            hear(subject, observer, new Evidence.Vote(1, 9_000, ++statements));
+            hear(subject, observer, new Evidence.Vote(9_000, ++statements));
         }
     }
 

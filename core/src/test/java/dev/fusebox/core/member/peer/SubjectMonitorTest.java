@@ -246,12 +246,12 @@ class SubjectMonitorTest {
         assertThat(monitor.reachability()).isEqualTo(Reachability.SILENT);
     }
 
-    /** One helper that lies would delay each verdict by that time. */
+    /** Otherwise one helper that lies could delay each verdict. */
     @Test
-    void subjectIsMarkedSilentEvenIfHelpersClaimThatItsHostAcceptsConnections() {
+    void subjectIsMarkedSilentEvenIfHelpersSayThatTheyCannotTell() {
         until(1_650);
-        onHelpResult(H1, Outcome.ACCEPTED);
-        onHelpResult(H2, Outcome.ACCEPTED);
+        onHelpResult(H1, Outcome.CANNOT_TELL);
+        onHelpResult(H2, Outcome.CANNOT_TELL);
         until(1_710);
         assertThat(monitor.reachability()).isEqualTo(Reachability.SILENT);
     }

@@ -126,11 +126,10 @@ public final class MessageSize {
         int statement =
                 switch (evidence.statement()) {
                     case Evidence.Vote vote -> 2 + varint(vote.levelMilli()) + FIXED64;
-                    case Evidence.Vouch vouch -> ID + FIXED64 + varint(evidence.incarnation());
+                    case Evidence.Vouch vouch -> ID;
                     case Evidence.LossVote vote -> 2;
                     case Evidence.Withdrawal withdrawal -> 0;
                     case Evidence.LossWithdrawal withdrawal -> 0;
-                    case Evidence.Acknowledgement acknowledgement -> varint(acknowledgement.revision());
                 };
         return groupEpoch(evidence.groupEpoch())
                 + 2 * ID

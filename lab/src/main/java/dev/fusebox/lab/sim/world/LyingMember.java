@@ -63,7 +63,7 @@ final class LyingMember {
         Message.ProbeReply reply = new Message.ProbeReply(found.nonce(), 0, forged);
         return List.of(
                 new HelpResult(found.nonce(), found.subject(), HelpResult.Outcome.ANSWERED, Optional.of(reply)),
-                new HelpResult(found.nonce(), found.subject(), HelpResult.Outcome.ACCEPTED, Optional.empty()));
+                new HelpResult(found.nonce(), found.subject(), HelpResult.Outcome.CANNOT_TELL, Optional.empty()));
     }
 
     /** Stops lying. Earlier lies stay valid until the member sends newer evidence; sequence numbers stay high. */
@@ -97,7 +97,7 @@ final class LyingMember {
     }
 
     private Evidence lie(GroupEpoch groupEpoch, MemberId target, long incarnation) {
-        Evidence.Statement lie = accuse ? new Evidence.Vote(1, 300_000, random.nextLong() >>> 1) : new Evidence.Vouch();
+        Evidence.Statement lie = accuse ? new Evidence.Vote(300_000, random.nextLong() >>> 1) : new Evidence.Vouch();
         return numbered(groupEpoch, target, incarnation, lie);
     }
 

@@ -38,11 +38,6 @@ final class ProbeSigner {
             }
 
             @Override
-            public boolean mayQuote(RosterMember member) {
-                return false;
-            }
-
-            @Override
             public boolean isAnswerOf(RosterMember subject, ProbeReply reply) {
                 return prove(subject.id(), self, reply.nonce()).equals(reply.proof());
             }

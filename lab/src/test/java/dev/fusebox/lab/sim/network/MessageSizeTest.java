@@ -79,9 +79,7 @@ class MessageSizeTest {
                                                 .setSequence(300)
                                                 .setIncarnation(4)
                                                 .setVouch(dev.fusebox.proto.v1.Vouch.newBuilder()
-                                                        .setAsker(UID)
-                                                        .setNonce(1)
-                                                        .setIncarnation(4))))
+                                                        .setAsker(UID))))
                                 .build()
                                 .getSerializedSize());
     }

@@ -26,13 +26,10 @@ final class EpochVotes {
     /** The level of suspicion at each observer's first vote: by the subject's UID, then by the observer's. */
     private final Map<String, Map<String, Integer>> levels = new HashMap<>();
 
-    /**
-     * Adds a vote. An observer that is starved of CPU gives its vote no weight. Such a vote is left out, because it
-     * does not count towards declaring a member failed.
-     */
+    /** Adds an observer's first vote against a member. */
     void add(String observer, Evidence vote) {
         Map<String, Integer> against = levels.computeIfAbsent(vote.getSubject(), subject -> new HashMap<>());
-        if (vote.getVote().getWeight() > 0 && against.size() < MAX_VOTES) {
+        if (against.size() < MAX_VOTES) {
             long level = Integer.toUnsignedLong(vote.getVote().getLevelMilli());
             against.putIfAbsent(observer, (int) Math.min(level, MAX_PHI_MILLI));
         }

@@ -143,7 +143,7 @@ public final class OpenFailureCases {
 
     /**
      * Returns the votes against a member. A vote is listed but marked as not counting when the fault may be the voter's
-     * own: the voter is suspected too, or gave its vote the weight 0 because it was starved of CPU.
+     * own: the voter is suspected too.
      */
     private static List<Vote> voters(Suspicion suspicion, Map<String, PodFact> pods, Set<String> underSuspicion) {
         return suspicion.standing().stream()
@@ -152,7 +152,7 @@ public final class OpenFailureCases {
                                 observer.uid(),
                                 observer.node(),
                                 observer.zone(),
-                                evidence.getVote().getWeight() > 0 && !underSuspicion.contains(observer.uid()))))
+                                !underSuspicion.contains(observer.uid()))))
                 .limit(MAX_VOTERS)
                 .toList();
     }

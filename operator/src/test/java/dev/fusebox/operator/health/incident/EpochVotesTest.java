@@ -16,10 +16,10 @@ class EpochVotesTest {
 
     @Test
     void firstVoteOfEachObserverIsKeptInTheOrderOfTheirNames() {
-        vote("y", "a", 1, 9_000);
-        vote("x", "a", 1, 12_000);
-        vote("y", "a", 1, 300_000);
-        vote("a", "x", 1, 8_000);
+        vote("y", "a", 9_000);
+        vote("x", "a", 12_000);
+        vote("y", "a", 300_000);
+        vote("a", "x", 8_000);
 
         assertThat(votes.against(List.of("a"), names))
                 .containsExactly(
@@ -28,16 +28,9 @@ class EpochVotesTest {
     }
 
     @Test
-    void voteWithoutWeightIsLeftOut() {
-        vote("x", "a", 0, 9_000);
-
-        assertThat(votes.against(List.of("a"), names)).isEmpty();
-    }
-
-    @Test
     void levelThatTheApiServerWouldRefuseIsCapped() {
-        vote("x", "a", 1, 300_001);
-        vote("y", "a", 1, -1);
+        vote("x", "a", 300_001);
+        vote("y", "a", -1);
 
         assertThat(votes.against(List.of("a"), names))
                 .extracting(IncidentDetails.Vote::phiMilli)
@@ -47,7 +40,7 @@ class EpochVotesTest {
     @Test
     void membersShareSixteenVotesEqually() {
         List<String> members = List.of("a", "b");
-        members.forEach(member -> IntStream.range(0, 40).forEach(observer -> vote("o" + observer, member, 1, 9_000)));
+        members.forEach(member -> IntStream.range(0, 40).forEach(observer -> vote("o" + observer, member, 9_000)));
 
         assertThat(votes.against(members, names))
                 .hasSize(16)
@@ -55,11 +48,11 @@ class EpochVotesTest {
                 .hasSize(8);
     }
 
-    private void vote(String observer, String subject, int weight, int levelMilli) {
+    private void vote(String observer, String subject, int levelMilli) {
         for (String uid : List.of(observer, subject)) {
             names.put(uid, new IncidentDetails.Member("pod-" + uid, "node-" + uid));
         }
-        Vote.Builder vote = Vote.newBuilder().setWeight(weight).setLevelMilli(levelMilli);
+        Vote.Builder vote = Vote.newBuilder().setLevelMilli(levelMilli);
         votes.add(
                 observer,
                 Evidence.newBuilder().setSubject(subject).setVote(vote).build());

@@ -175,7 +175,7 @@ final class SwarmAgent implements AgentInfo, OperatorCommandListener {
     void suspect(MemberId subject) {
         roster.filter(r -> fuse == FuseState.INTACT).ifPresent(r -> {
             Evidence vote = new Evidence(
-                    r.groupEpoch(), id, subject, ++evidenceSequence, 0, new Evidence.Vote(1, LEVEL_MILLI, 1));
+                    r.groupEpoch(), id, subject, ++evidenceSequence, 0, new Evidence.Vote(LEVEL_MILLI, 1));
             ownStatements.add(vote);
             link.report(vote);
             tell(new Notice.MemberSuspected(r.groupEpoch(), subject, observers(r), observers(r), LEVEL_MILLI));
