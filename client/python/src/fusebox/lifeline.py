@@ -58,7 +58,7 @@ class Lifeline:
     def _announce(self) -> None:
         # A forked child inherits this object, but not the connection.
         if os.getpid() == self._pid and not self._lines.closed:
-            with contextlib.suppress(AgentError):  # The agent is gone, or too old to know the route.
+            with contextlib.suppress(AgentError):  # The agent is gone.
                 self._announce_normal_exit()
 
     def _hold(self) -> None:

@@ -27,7 +27,7 @@ public final class IdentityFolder {
         this.authorities = folder.resolve("authorities.pem");
     }
 
-    /** Returns whether a token has ever been seen. Pods of the first release have none. */
+    /** Returns whether a token has ever been seen. A pod without the volume for it has none. */
     private boolean hasToken() {
         hasToken = hasToken || !Files.notExists(token);
         return hasToken;

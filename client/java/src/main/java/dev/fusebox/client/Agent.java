@@ -186,7 +186,7 @@ public final class Agent {
             return json(ask("GET", "/v1/normal-exit", "", timeout))
                     .field("awaited")
                     .isTrue();
-        } catch (AgentException goneOrOlder) {
+        } catch (AgentException gone) {
             return false;
         }
     }
@@ -194,7 +194,7 @@ public final class Agent {
     private void announceNormalExit() {
         try {
             ask("POST", "/v1/normal-exit", "", timeout);
-        } catch (AgentException goneOrOlder) {
+        } catch (AgentException gone) {
             // The agent then judges the end by the leaves alone.
         }
     }
