@@ -177,8 +177,7 @@ class ReleasedMessagesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("recorded")
-    void peerMessageOfTheLastReleaseIsDecoded(String shown, byte[] sent, Message meant)
-            throws IOException {
+    void peerMessageOfTheLastReleaseIsDecoded(String shown, byte[] sent, Message meant) throws IOException {
         assertThat(PeerCodec.decode(PeerMessage.parseFrom(sent))).contains(meant);
     }
 

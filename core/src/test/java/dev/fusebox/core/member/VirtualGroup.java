@@ -388,8 +388,7 @@ final class VirtualGroup {
         switch (effect) {
             case Effect.Send send -> {
                 onSend.sent(nowNanos, node.id, send.to(), send.message());
-                Optional.ofNullable(streams.get(new Path(node.id, send.to())))
-                        .ifPresent(s -> s.send(send.message()));
+                Optional.ofNullable(streams.get(new Path(node.id, send.to()))).ifPresent(s -> s.send(send.message()));
             }
             case Effect.SendFreshProbe probe
             when node.atProbeLimit ->

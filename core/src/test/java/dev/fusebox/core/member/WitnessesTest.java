@@ -85,9 +85,7 @@ class WitnessesTest {
         assertThat(group.node(1).member.lastAnswers()).isEmpty();
 
         burnAt(1);
-        group.give(
-                1,
-                new Input.Received(VirtualGroup.m(0), new Message.WitnessRequest(epoch, group.now(), 1, 4, 0)));
+        group.give(1, new Input.Received(VirtualGroup.m(0), new Message.WitnessRequest(epoch, group.now(), 1, 4, 0)));
 
         assertThat(group.node(1).member.lastAnswers()).singleElement().satisfies(last -> {
             assertThat(last.request()).isEqualTo(new Message.WitnessRequest(epoch, sentNanos, 1, 4, 30_000));

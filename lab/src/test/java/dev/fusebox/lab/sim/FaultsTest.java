@@ -193,7 +193,8 @@ class FaultsTest {
     void falseVotesOfOneLyingMemberCauseNoVerdictOnAHealthyMember() {
         String yaml = yaml("- {at: 10s, until: 12s, lie: {members: [m3], about: [m5], say: accuse}}", 20);
 
-        assertThat(Scenarios.timeline(yaml, 1)).containsPattern("m[0-9] +hears from m3: m3 about m5.*Vote\\[levelMilli=");
+        assertThat(Scenarios.timeline(yaml, 1))
+                .containsPattern("m[0-9] +hears from m3: m3 about m5.*Vote\\[levelMilli=");
         assertThat(Scenarios.run(yaml, 1).verdicts().healthyAboutHealthy()).isZero();
     }
 

@@ -25,7 +25,6 @@ import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.IdleSummary;
 import dev.fusebox.proto.v1.OperatorMessage;
-import dev.fusebox.proto.v1.ReportedFact;
 import dev.fusebox.proto.v1.Roster;
 import dev.fusebox.proto.v1.SupervisorReport;
 import dev.fusebox.proto.v1.SupervisorReports;
@@ -82,7 +81,8 @@ final class TestingJob {
         this.hub = new Hub(new Grants(granted, granted, true, true), moment(), this::carryOut);
         receive(new HubInput.RoleChanged(true));
         run(70_000);
-        receive(new HubInput.GroupRead(spec, RestoredStatus.of(new EpochState(0, Fuse.NONE)), Optional.of(RepairHistory.empty(spec))));
+        receive(new HubInput.GroupRead(
+                spec, RestoredStatus.of(new EpochState(0, Fuse.NONE)), Optional.of(RepairHistory.empty(spec))));
     }
 
     static String uid(int pod) {
@@ -142,7 +142,8 @@ final class TestingJob {
 
     /** Lets the pod's agent report for two minutes that its application fails its check. */
     void failCheck(int pod) {
-        IdleSummary.Builder summary = IdleSummary.newBuilder().setApplication(ApplicationState.APPLICATION_FAILED_STATE);
+        IdleSummary.Builder summary =
+                IdleSummary.newBuilder().setApplication(ApplicationState.APPLICATION_FAILED_STATE);
         AgentMessage message = AgentMessage.newBuilder().setIdle(summary).build();
         for (int millis = 0; millis < 120_000; millis += 10_000) {
             after(millis, () -> receive(new HubInput.AgentReported(uid(pod), message)));

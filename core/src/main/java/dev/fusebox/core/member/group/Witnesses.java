@@ -61,8 +61,8 @@ public final class Witnesses {
 
         Set<MemberId> witnesses = members.witnesses();
         Roster roster = members.roster();
-        WitnessRequest request = new WitnessRequest(
-                roster.groupEpoch(), atNanos, roster.revision(), witnesses.size(), heldMilliseconds);
+        WitnessRequest request =
+                new WitnessRequest(roster.groupEpoch(), atNanos, roster.revision(), witnesses.size(), heldMilliseconds);
         latest = Optional.of(request);
         confirmedNanos.keySet().retainAll(witnesses);
         for (MemberId witness : witnesses) {

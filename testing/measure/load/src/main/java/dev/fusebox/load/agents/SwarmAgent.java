@@ -174,8 +174,8 @@ final class SwarmAgent implements AgentInfo, OperatorCommandListener {
     /** Votes against the subject as one of its observers, and says that it is suspected. */
     void suspect(MemberId subject) {
         roster.filter(r -> fuse == FuseState.INTACT).ifPresent(r -> {
-            Evidence vote = new Evidence(
-                    r.groupEpoch(), id, subject, ++evidenceSequence, 0, new Evidence.Vote(LEVEL_MILLI, 1));
+            Evidence vote =
+                    new Evidence(r.groupEpoch(), id, subject, ++evidenceSequence, 0, new Evidence.Vote(LEVEL_MILLI, 1));
             ownStatements.add(vote);
             link.report(vote);
             tell(new Notice.MemberSuspected(r.groupEpoch(), subject, observers(r), observers(r), LEVEL_MILLI));
