@@ -49,6 +49,7 @@ def test_upgrade_and_rollback_restart_no_program_and_later_faults_are_repaired_a
     train.freeze_until_replaced(1)
     store.until_whole_after_starts(2, 2, 1)
     assert (train.agent_versions(), store.agent_versions()) == mixed
+    assert (train.status()["type"], store.job.status()["type"]) == ("DistributedJob", "ClusteredService")
 
     change_release(lambda: roll_back(cluster), train, store)
     assert_serves_the_definitions_of(released, cluster)
