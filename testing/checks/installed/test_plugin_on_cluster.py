@@ -24,6 +24,10 @@ STATUS = {
         condition("Stalled", "True"),
         condition("RemediationAllowed", "False"),
     ],
+    "problems": [
+        {"condition": name, "severity": "Error", "reason": "Reason", "message": f"About {name}."}
+        for name in ("Ready", "ApplicationProgressing", "Stalled")
+    ],
     "incidents": [
         {
             "id": "2.1",
