@@ -91,7 +91,7 @@ final class KubernetesLease implements LeaseStore {
                         .build())
                 .withNewSpec()
                 .withHolderIdentity(claim.holder())
-                .withLeaseDurationSeconds(claim.durationSeconds())
+                .withLeaseDurationSeconds(LeaseElection.DURATION_SECONDS)
                 .withLeaseTransitions((int) claim.term())
                 .withRenewTime(now)
                 .endSpec()
@@ -107,7 +107,6 @@ final class KubernetesLease implements LeaseStore {
                 annotations.getOrDefault(ADDRESS, ""),
                 annotations.getOrDefault(TOKEN, ""),
                 spec.map(LeaseSpec::getLeaseTransitions).orElse(0),
-                spec.map(LeaseSpec::getLeaseDurationSeconds).orElse(0),
                 lease.getMetadata().getResourceVersion());
     }
 }

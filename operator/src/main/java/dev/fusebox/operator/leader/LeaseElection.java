@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
  * ignored.
  *
  * <p>A claim is valid for {@link #VALID_NANOS} from the start of the request that wrote it. A rival takes over no
- * earlier than the Lease's duration after it saw that write. So there are never two leaders, as long as clock rates
- * differ by less than the ratio of the two. Earlier releases write a duration of 15 s, and always wait that long.
+ * earlier than {@link #DURATION_SECONDS} after it saw that write. So there are never two leaders, as long as clock rates
+ * differ by less than the ratio of the two.
  *
  * <p>A rival counts only the time in which it could read the Lease, because the holder probably could not renew it in
  * the rest. So the holder keeps its term through an outage of the API server. Not thread-safe.
@@ -21,9 +21,6 @@ import java.util.concurrent.TimeUnit;
 final class LeaseElection {
     /** How long a rival must see the Lease unchanged before it takes over. */
     static final int DURATION_SECONDS = 7;
-
-    /** The duration of earlier releases. It also holds for a Lease that states none, or a longer one. */
-    private static final int LONGEST_DURATION_SECONDS = 15;
 
     /** How long a claim is valid after its write began. */
     static final long VALID_NANOS = 5_000_000_000L;
@@ -136,16 +133,10 @@ final class LeaseElection {
         boolean free = seen.isEmpty()
                 || seen.get().released()
                 || seen.get().holder().equals(self)
-                || unchangedNanos >= durationNanos(seen.get());
+                || unchangedNanos >= TimeUnit.SECONDS.toNanos(DURATION_SECONDS);
         return free
-                ? Optional.of(new LeaseRecord(
-                        self, address, UUID.randomUUID().toString(), highestTerm + 1, DURATION_SECONDS, ""))
+                ? Optional.of(new LeaseRecord(self, address, UUID.randomUUID().toString(), highestTerm + 1, ""))
                 : Optional.empty();
-    }
-
-    private static long durationNanos(LeaseRecord claim) {
-        int stated = claim.durationSeconds() > 0 ? claim.durationSeconds() : LONGEST_DURATION_SECONDS;
-        return TimeUnit.SECONDS.toNanos(Math.clamp(stated, DURATION_SECONDS, LONGEST_DURATION_SECONDS));
     }
 
     /** Returns whether the Lease was ever read. */
@@ -185,7 +176,7 @@ final class LeaseElection {
 
     /** Returns the record that releases the Lease. */
     LeaseRecord release(LeaseRecord mine) {
-        return new LeaseRecord("", "", "", mine.term(), DURATION_SECONDS, "");
+        return new LeaseRecord("", "", "", mine.term(), "");
     }
 
     /**

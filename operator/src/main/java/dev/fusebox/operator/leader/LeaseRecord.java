@@ -5,13 +5,11 @@ package dev.fusebox.operator.leader;
  *
  * @param holder the holder's identity; empty if the Lease was released
  * @param address host:port at which the holder accepts agents
- * @param token random, and new in each term; a successor repeats it to prove that it has read the Lease. Empty from
- *     earlier releases
+ * @param token random, and new in each term; a successor repeats it to prove that it has read the Lease
  * @param term the holder's term: how often the Lease has been acquired
- * @param durationSeconds how long the holder asks rivals to wait; 0 if the Lease does not say
  * @param version changes with each write
  */
-public record LeaseRecord(String holder, String address, String token, long term, int durationSeconds, String version) {
+public record LeaseRecord(String holder, String address, String token, long term, String version) {
     boolean released() {
         return holder.isEmpty();
     }

@@ -28,9 +28,9 @@ final class Predecessors {
         this.sender = sender;
     }
 
-    /** Adds the holder of a replaced claim, unless it is of an earlier release, which has no token and no service. */
+    /** Adds the holder of a replaced claim, unless the claim names no address. */
     synchronized void add(LeaseRecord replaced, long nowNanos) {
-        if (!replaced.token().isEmpty() && !replaced.address().isEmpty()) {
+        if (!replaced.address().isEmpty()) {
             pending.put(replaced, new Schedule(nowNanos, nowNanos));
         }
     }

@@ -6,7 +6,6 @@ import dev.fusebox.proto.v1.TakeoverReply;
 import io.grpc.ChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
@@ -52,10 +51,6 @@ public record TakeoverCalls(Supplier<List<ChannelCredentials>> credentials) impl
             try {
                 return !call(address, takeover, transport).getRepeat();
             } catch (StatusRuntimeException failed) {
-                if (failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                    // A replica of an earlier release has the predecessor's address now.
-                    return true;
-                }
                 LOG.debug("address={} the previous leader does not answer: {}", address, failed.getMessage());
             } catch (IllegalArgumentException malformed) {
                 LOG.warn("address={} the previous leader is not called: the Lease names no valid address", address);

@@ -43,14 +43,17 @@ class KubernetesLeaseTest {
     }
 
     private static LeaseRecord claim(String holder, long term) {
-        return new LeaseRecord(holder, holder + ":7443", "token-" + term, term, 7, "");
+        return new LeaseRecord(holder, holder + ":7443", "token-" + term, term, "");
     }
 
     @Test
     void leaderLeaseCanBeCreatedReadAndReplaced() throws Exception {
         assertThat(lease.read()).isEmpty();
         LeaseRecord first = lease.write(claim("a", 1), Optional.empty()).orElseThrow();
-        assertThat(first).isEqualTo(new LeaseRecord("a", "a:7443", "token-1", 1, 7, first.version()));
+        assertThat(first).isEqualTo(new LeaseRecord("a", "a:7443", "token-1", 1, first.version()));
+        assertThat(api.get(LEASE).orElseThrow().<Integer>get("spec", "leaseDurationSeconds"))
+                .as("what a replica of 0.6.0 waits")
+                .isEqualTo(7);
         assertThat(lease.read()).contains(first);
         LeaseRecord second =
                 lease.write(claim("b", 2), Optional.of(first.version())).orElseThrow();
@@ -74,7 +77,7 @@ class KubernetesLeaseTest {
     @Test
     void leaderLeaseWrittenWithoutAHolderIsReadAsReleased() throws Exception {
         LeaseRecord first = lease.write(claim("a", 1), Optional.empty()).orElseThrow();
-        lease.write(new LeaseRecord("", "", "", 1, 7, ""), Optional.of(first.version()));
+        lease.write(new LeaseRecord("", "", "", 1, ""), Optional.of(first.version()));
         assertThat(lease.read().orElseThrow().released()).isTrue();
     }
 

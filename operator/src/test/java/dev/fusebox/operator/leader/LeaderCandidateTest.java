@@ -77,19 +77,16 @@ class LeaderCandidateTest {
         assertThat(b.told).containsExactly("following", "leading 2");
     }
 
-    /** A replica of 0.1.0 writes 15 and leads for 10 s after each renewal. */
-    @ParameterizedTest
-    @CsvSource({"15, 15", "0, 15", "3600, 15", "1, 7"})
-    void followerWaitsForTheLeaseDurationThatTheHolderWroteWithinBounds(int written, int waited) {
-        lease.stored = Optional.of(new LeaseRecord("old", "old:7443", "", 1, written, "v0"));
+    @Test
+    void followerTakesOverAStoredLeaseWithoutATokenAfterSevenSeconds() {
+        lease.stored = Optional.of(new LeaseRecord("old", "old:7443", "", 1, "v0"));
         b.candidate.round();
-        b.passes(waited - 0.1);
+        b.passes(6.9);
         b.candidate.round();
         assertThat(b.leadership.isLeader()).isFalse();
         b.passes(0.2);
         b.candidate.round();
         assertThat(b.told).containsExactly("following", "leading 2");
-        assertThat(lease.stored.orElseThrow().durationSeconds()).isEqualTo(7);
     }
 
     @Test

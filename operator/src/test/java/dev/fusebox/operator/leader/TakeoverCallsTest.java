@@ -99,9 +99,4 @@ class TakeoverCallsTest {
         assertThat(call(TransportCredentials.insecure(), service(true), plain)).isFalse();
         assertThat(received).containsExactly(TAKEOVER);
     }
-
-    @Test
-    void announcementIsSettledIfTheReplicaDoesNotKnowTheCall() throws IOException {
-        assertThat(call(TransportCredentials.insecure(), List.of(), plain)).isTrue();
-    }
 }

@@ -123,9 +123,9 @@ class TakeoverTest {
     }
 
     @Test
-    void predecessorOfAnEarlierReleaseIsNotCalled() {
-        lease.stored = Optional.of(new LeaseRecord("old", "old:7443", "", 2, 15, "v9"));
-        bRuns(16);
+    void predecessorWithoutAnAddressIsNotCalled() {
+        lease.stored = Optional.of(new LeaseRecord("other", "", "token", 2, "v9"));
+        bRuns(8);
         assertThat(b.leadership.isLeader()).isTrue();
         assertThat(b.calls).isEmpty();
     }

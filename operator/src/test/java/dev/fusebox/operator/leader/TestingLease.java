@@ -32,8 +32,8 @@ final class TestingLease implements LeaseStore {
         }
         versions++;
         writes++;
-        stored = Optional.of(new LeaseRecord(
-                claim.holder(), claim.address(), claim.token(), claim.term(), claim.durationSeconds(), "v" + versions));
+        stored = Optional.of(
+                new LeaseRecord(claim.holder(), claim.address(), claim.token(), claim.term(), "v" + versions));
         if (loseAnswers) {
             throw new Unavailable("lost", new IllegalStateException());
         }

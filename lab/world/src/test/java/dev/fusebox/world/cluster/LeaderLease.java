@@ -21,8 +21,7 @@ record LeaderLease(ApiRequests requests) implements LeaseStore {
     public Optional<LeaseRecord> write(LeaseRecord claim, Optional<String> over) throws Unavailable {
         String lease = "{'metadata':{'name':'fusebox-operator','resourceVersion':'" + over.orElse("") + "'},'holder':'"
                 + claim.holder() + "','address':'" + claim.address() + "','token':'" + claim.token() + "','term':"
-                + claim.term() + ",'seconds':"
-                + claim.durationSeconds() + "}";
+                + claim.term() + "}";
         return record(requests.send(
                 over.isPresent() ? "PUT" : "POST",
                 over.isPresent() ? PATH : LEASES,
@@ -43,7 +42,6 @@ record LeaderLease(ApiRequests requests) implements LeaseStore {
                 lease.path("address").asText(),
                 lease.path("token").asText(),
                 lease.path("term").asLong(),
-                lease.path("seconds").asInt(),
                 lease.at("/metadata/resourceVersion").asText()));
     }
 }
