@@ -227,7 +227,6 @@ public final class Main implements Callable<Integer> {
                         orders -> liveness.timed(new RepairWorker(
                                 new KubernetesApi(client, namespace, instance, candidacy::holdsLease),
                                 orders,
-                                leadership::term,
                                 moments)::run),
                         outputs(
                                 new KubernetesApi(client, namespace, instance, candidacy::holdsLease),

@@ -22,6 +22,10 @@ public final class LedgerFile {
     private static final int MAGIC = 0x46425852;
     private static final int VERSION = 1;
     private static final int MAX_ENTRIES = 1_000;
+
+    /** The format has a place for a leader's term, which releases up to 0.6.0 filled. No decision reads it. */
+    private static final long NO_TERM = 0;
+
     private static final Logger LOG = Logger.getLogger(LedgerFile.class.getName());
 
     private final ChecksummedFile file;
@@ -74,7 +78,7 @@ public final class LedgerFile {
         for (String order : ledger.orders()) {
             out.writeUTF(order);
         }
-        out.writeLong(ledger.leaderEpoch());
+        out.writeLong(NO_TERM);
         out.writeLong(ledger.byFate());
         out.writeLong(ledger.byOrder());
         return bytes.toByteArray();
@@ -95,8 +99,8 @@ public final class LedgerFile {
         for (int left = count(in); left > 0; left--) {
             orders.add(in.readUTF());
         }
-        RestartLedger ledger =
-                new RestartLedger(restarts, epochs, planned, orders, in.readLong(), in.readLong(), in.readLong());
+        in.skipNBytes(Long.BYTES); // the term
+        RestartLedger ledger = new RestartLedger(restarts, epochs, planned, orders, in.readLong(), in.readLong());
         if (in.available() > 0) {
             throw new IOException("it has extra bytes at its end");
         }

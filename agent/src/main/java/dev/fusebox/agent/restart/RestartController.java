@@ -161,7 +161,7 @@ public final class RestartController implements NoticeListener {
             RestartLedger obeyed = ending
                     ? ledger.orElseThrow().alsoObeyed(order.id())
                     : ledger.orElseThrow().obeyed(order.id(), now.orElseThrow());
-            if (!store.save(obeyed.withLeaderEpoch(order.leaderEpoch()))) {
+            if (!store.save(obeyed)) {
                 decision = RestartOrderDecision.refused(
                         RestartOutcome.NO_LEDGER, "the restart cannot be recorded; check --state-dir");
             }

@@ -14,7 +14,6 @@ import java.util.List;
  * @param epochs burnt epochs whose restart was carried out or refused, at most {@value #MAX_EPOCHS}
  * @param planned burnt epochs with a planned restart, at most {@value #MAX_EPOCHS}
  * @param orders ids of obeyed orders, at most {@value #MAX_ORDERS}
- * @param leaderEpoch the highest leader epoch of an obeyed order
  * @param byFate total number of restarts after a burn
  * @param byOrder total number of ordered restarts
  */
@@ -23,21 +22,20 @@ public record RestartLedger(
         List<GroupEpoch> epochs,
         List<GroupEpoch> planned,
         List<String> orders,
-        long leaderEpoch,
         long byFate,
         long byOrder) {
     static final int MAX_EPOCHS = 256;
     static final int MAX_ORDERS = 256;
 
     /** The ledger of a pod that never restarted. */
-    public static final RestartLedger EMPTY = new RestartLedger(List.of(), List.of(), List.of(), List.of(), 0, 0, 0);
+    public static final RestartLedger EMPTY = new RestartLedger(List.of(), List.of(), List.of(), List.of(), 0, 0);
 
     public RestartLedger {
         restarts = newest(restarts, RestartRule.MAX_ACTIONS);
         epochs = newest(epochs, MAX_EPOCHS);
         planned = newest(planned, MAX_EPOCHS);
         orders = newest(orders, MAX_ORDERS);
-        if (leaderEpoch < 0 || byFate < 0 || byOrder < 0) {
+        if (byFate < 0 || byOrder < 0) {
             throw new IllegalArgumentException("a ledger does not count below zero");
         }
     }
@@ -52,18 +50,18 @@ public record RestartLedger(
     RestartLedger planning(GroupEpoch burnt) {
         return planned.contains(burnt)
                 ? this
-                : new RestartLedger(restarts, epochs, and(planned, burnt), orders, leaderEpoch, byFate, byOrder);
+                : new RestartLedger(restarts, epochs, and(planned, burnt), orders, byFate, byOrder);
     }
 
     RestartLedger dropping(Collection<GroupEpoch> dropped) {
-        return new RestartLedger(restarts, epochs, without(planned, dropped), orders, leaderEpoch, byFate, byOrder);
+        return new RestartLedger(restarts, epochs, without(planned, dropped), orders, byFate, byOrder);
     }
 
     /** Returns the ledger in which these epochs cause no restart any more. */
     RestartLedger settling(Collection<GroupEpoch> burnt) {
         List<GroupEpoch> all = new ArrayList<>(epochs);
         all.addAll(burnt);
-        return new RestartLedger(restarts, all, without(planned, burnt), orders, leaderEpoch, byFate, byOrder);
+        return new RestartLedger(restarts, all, without(planned, burnt), orders, byFate, byOrder);
     }
 
     /** Returns the ledger after one restart that covers all these epochs. */
@@ -71,7 +69,7 @@ public record RestartLedger(
         List<GroupEpoch> all = new ArrayList<>(epochs);
         all.addAll(burnt);
         return new RestartLedger(
-                and(restarts, now), all, without(planned, burnt), orders, leaderEpoch, byFate + 1, byOrder);
+                and(restarts, now), all, without(planned, burnt), orders, byFate + 1, byOrder);
     }
 
     /** Returns the ledger after an ordered restart, which also covers all planned ones. */
@@ -79,16 +77,12 @@ public record RestartLedger(
         List<GroupEpoch> all = new ArrayList<>(epochs);
         all.addAll(planned);
         return new RestartLedger(
-                and(restarts, now), all, List.of(), and(orders, order), leaderEpoch, byFate, byOrder + 1);
+                and(restarts, now), all, List.of(), and(orders, order), byFate, byOrder + 1);
     }
 
     /** Returns the ledger with an order that the restart in progress fulfils. */
     RestartLedger alsoObeyed(String order) {
-        return new RestartLedger(restarts, epochs, planned, and(orders, order), leaderEpoch, byFate, byOrder);
-    }
-
-    RestartLedger withLeaderEpoch(long by) {
-        return new RestartLedger(restarts, epochs, planned, orders, Math.max(leaderEpoch, by), byFate, byOrder);
+        return new RestartLedger(restarts, epochs, planned, and(orders, order), byFate, byOrder);
     }
 
     private static <T> List<T> and(List<T> list, T one) {

@@ -14,8 +14,7 @@ import java.util.Optional;
  */
 record RestartOrderDecision(OrderResult.Outcome outcome, RestartOutcome counted, String detail) {
     /**
-     * Decides about an order. Each id is obeyed once, if the order is for this pod and can be executed. Its leader
-     * epoch does not matter: an agent has one stream, and a new installation counts from 1 again.
+     * Decides about an order. Each id is obeyed once, if the order is for this pod and can be executed.
      *
      * @param ruleOnPod whether the agent's exit restarts the pod's containers
      * @param ledger empty if it cannot be read

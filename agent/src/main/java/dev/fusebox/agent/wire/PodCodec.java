@@ -51,7 +51,6 @@ public final class PodCodec {
         return new RestartOrder(
                 FieldValidator.id("order id", wire.getId()),
                 FieldValidator.member(wire.getMember()),
-                FieldValidator.counter("leader epoch", wire.getLeaderEpoch()),
                 FieldValidator.text("reason", wire.getReason(), FieldValidator.MAX_TEXT_LENGTH));
     }
 

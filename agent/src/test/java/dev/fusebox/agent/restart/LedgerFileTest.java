@@ -29,7 +29,6 @@ class LedgerFileTest {
             List.of(G),
             List.of(new GroupEpoch("team/h", 2)),
             List.of("17-1"),
-            4,
             1,
             1);
     private static final Logger LOG = Logger.getLogger("dev.fusebox.agent.restart");
@@ -99,7 +98,7 @@ class LedgerFileTest {
         List<BootTime> restarts = new ArrayList<>();
         IntStream.of(10, 3_000, 5_000).mapToObj(at -> new BootTime("b2", at)).forEach(restarts::add);
         restarts.add(0, new BootTime("b1", 999_999));
-        RestartLedger ledger = new RestartLedger(restarts, List.of(), List.of(), List.of(), 0, 4, 0);
+        RestartLedger ledger = new RestartLedger(restarts, List.of(), List.of(), List.of(), 4, 0);
 
         assertThat(ledger.within(1, new BootTime("b2", 5_999))).isEqualTo(1);
         assertThat(ledger.within(1, new BootTime("b2", 6_000))).isZero();

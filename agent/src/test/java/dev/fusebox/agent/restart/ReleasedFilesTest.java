@@ -31,7 +31,6 @@ class ReleasedFilesTest {
                         List.of(new GroupEpoch("team/g", 7)),
                         List.of(new GroupEpoch("team/h", 2)),
                         List.of("17-1"),
-                        4,
                         1,
                         1));
     }

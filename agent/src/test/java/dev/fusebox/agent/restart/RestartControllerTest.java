@@ -185,7 +185,7 @@ class RestartControllerTest {
         Files.write(folder.resolve("restarts"), new byte[] {1});
         restarts = start(true);
         burnAndRestart(2);
-        restarts.order(new RestartOrder("o1", SELF, 1, ""));
+        restarts.order(new RestartOrder("o1", SELF, ""));
         pod.run(60_000);
         assertThat(pod.happened).containsExactly("REFUSED o1");
         assertThat(restarts.count(RestartOutcome.NO_LEDGER)).isEqualTo(2);
@@ -206,7 +206,7 @@ class RestartControllerTest {
         restarts.rules(rules(1, true, 0));
         Files.createDirectory(folder.resolve("restarts.next"));
         burn(1);
-        restarts.order(new RestartOrder("o1", SELF, 1, ""));
+        restarts.order(new RestartOrder("o1", SELF, ""));
         pod.run(2_000);
         assertThat(pod.happened).containsExactly("REFUSED o1");
     }
@@ -274,7 +274,7 @@ class RestartControllerTest {
         restarts.rules(rules(1, true, 1_000));
         burn(1);
         restarts.terminating();
-        restarts.order(new RestartOrder("o1", SELF, 1, ""));
+        restarts.order(new RestartOrder("o1", SELF, ""));
         pod.run(60_000);
         assertThat(pod.happened).containsExactly("REFUSED o1");
     }
@@ -291,7 +291,7 @@ class RestartControllerTest {
 
     @Test
     void restartOrderIsAnsweredAndObeyedOnlyOnce() {
-        RestartOrder order = new RestartOrder("17-1", SELF, 4, "Unreachable");
+        RestartOrder order = new RestartOrder("17-1", SELF, "Unreachable");
         restarts.order(order);
         assertThat(pod.happened).containsExactly("OBEYED 17-1", "leave");
         pod.run(100);
@@ -310,30 +310,25 @@ class RestartControllerTest {
         restarts.rules(rules(1, true, 0));
         burn(1);
         pod.run(10);
-        restarts.order(new RestartOrder("17-1", SELF, 4, ""));
+        restarts.order(new RestartOrder("17-1", SELF, ""));
         pod.run(2_000);
         assertThat(pod.happened).containsExactly("leave", "OBEYED 17-1", "end");
         restarts = start(true);
-        restarts.order(new RestartOrder("17-1", SELF, 4, ""));
+        restarts.order(new RestartOrder("17-1", SELF, ""));
         assertThat(pod.happened).containsExactly("REPEATED 17-1");
     }
 
     @Test
-    void restartOrderForAnotherPodIsRefusedButOneWithALowerTermIsObeyed() {
-        restarts.order(new RestartOrder("a", new MemberId("other"), 9, ""));
+    void restartOrderForAnotherPodIsRefused() {
+        restarts.order(new RestartOrder("a", new MemberId("other"), ""));
         assertThat(pod.happened).containsExactly("REFUSED a");
         assertThat(restarts.count(RestartOutcome.REFUSED_ORDER)).isEqualTo(1);
-        restarts.order(new RestartOrder("b", SELF, 4, ""));
-        pod.run(100);
-        restarts = start(true);
-        restarts.order(new RestartOrder("c", SELF, 3, ""));
-        assertThat(pod.happened).contains("OBEYED c");
     }
 
     @Test
     void restartOrderIsRefusedIfThePodLacksTheRestartRule() {
         restarts = start(false);
-        restarts.order(new RestartOrder("17-1", SELF, 4, ""));
+        restarts.order(new RestartOrder("17-1", SELF, ""));
         pod.run(60_000);
         assertThat(pod.happened).containsExactly("REFUSED 17-1");
         assertThat(restarts.count(RestartOutcome.NO_RULE_ON_POD)).isEqualTo(1);
@@ -343,7 +338,7 @@ class RestartControllerTest {
     @Test
     void restartOrdersUseUpTheLocalBudgetButAreNotLimitedByIt() {
         for (int i = 1; i <= 3; i++) {
-            restarts.order(new RestartOrder("o" + i, SELF, 4, ""));
+            restarts.order(new RestartOrder("o" + i, SELF, ""));
             pod.run(100);
             assertThat(pod.happened).endsWith("end");
             restarts = start(true);

@@ -14,6 +14,7 @@ import dev.fusebox.proto.v1.ApplicationCheck.HttpGet;
 import dev.fusebox.proto.v1.CaseWatch;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.Roster;
+import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -138,16 +139,21 @@ class PodCodecTest {
         return dev.fusebox.proto.v1.RestartOrder.newBuilder()
                 .setId("17-1")
                 .setMember("a")
-                .setLeaderEpoch(4)
                 .setReason("Unreachable");
     }
 
     @Test
-    void restartOrderIsDecodedWithItsIdMemberTermAndReason() {
+    void restartOrderIsDecodedWithItsIdMemberAndReason() {
         assertThat(OperatorCodec.decode(
                         OperatorMessage.newBuilder().setRestart(order()).build()))
-                .contains(new OperatorCodec.RestartOrdered(
-                        new RestartOrder("17-1", new MemberId("a"), 4, "Unreachable")));
+                .contains(new OperatorCodec.RestartOrdered(new RestartOrder("17-1", new MemberId("a"), "Unreachable")));
+    }
+
+    @Test
+    void restartOrderWithTheTermThatTheLastReleaseSendsIsDecodedLikeOneWithout() throws IOException {
+        byte[] termFourInFieldThree = {0x18, 4};
+        assertThat(PodCodec.decode(order().mergeFrom(termFourInFieldThree).build()))
+                .isEqualTo(PodCodec.decode(order().build()));
     }
 
     static Stream<dev.fusebox.proto.v1.RestartOrder.Builder> wrongOrders() {
@@ -155,7 +161,6 @@ class PodCodecTest {
                 order().setId(""),
                 order().setId("x".repeat(64)),
                 order().setMember(""),
-                order().setLeaderEpoch(-1),
                 order().setReason("x".repeat(257)));
     }
 

@@ -165,7 +165,7 @@ class RepairComesTest extends Scenario {
     }
 
     @Test
-    void restartOrdersAreStillObeyedAfterAReinstallResetsTheLeaderTerm() {
+    void restartOrdersAreStillObeyedAfterAReinstall() {
         SimGroup group = start(RESTART);
         leader().crash();
         world.run(90);

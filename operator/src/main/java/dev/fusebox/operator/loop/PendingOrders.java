@@ -24,10 +24,10 @@ final class PendingOrders implements Orders {
     }
 
     @Override
-    public Outcome restart(String podUid, String id, long leaderEpoch, String reason) {
+    public Outcome restart(String podUid, String id, String reason) {
         CompletableFuture<Outcome> reply = new CompletableFuture<>();
         pending.put(podUid + "/" + id, reply);
-        sender.accept(Orders.message(podUid, id, leaderEpoch, reason));
+        sender.accept(Orders.message(podUid, id, reason));
         reply.completeOnTimeout(Outcome.OUTCOME_UNSPECIFIED, WAIT_SECONDS, TimeUnit.SECONDS)
                 .join();
         pending.remove(podUid + "/" + id);

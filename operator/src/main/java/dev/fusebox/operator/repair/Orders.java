@@ -21,18 +21,16 @@ public interface Orders {
      * Orders a pod's agent to restart the pod's containers, and blocks until it answers.
      *
      * @param id identifies the repair, so that the agent obeys a repeated order only once
-     * @param leaderEpoch the term of the operator's leader; older agents refuse a term below one that they have obeyed
      * @param reason why the pod is restarted, as text for people
      * @return the agent's answer, or {@code OUTCOME_UNSPECIFIED} if none came within {@link #WAIT_SECONDS}
      */
-    OrderResult.Outcome restart(String podUid, String id, long leaderEpoch, String reason);
+    OrderResult.Outcome restart(String podUid, String id, String reason);
 
     /** Returns the message that carries an order. */
-    static AgentPush message(String podUid, String id, long leaderEpoch, String reason) {
+    static AgentPush message(String podUid, String id, String reason) {
         RestartOrder.Builder order = RestartOrder.newBuilder()
                 .setId(id)
                 .setMember(podUid)
-                .setLeaderEpoch(leaderEpoch)
                 .setReason(reason.substring(0, Math.min(MAX_REASON, reason.length())));
         return new AgentPush(
                 podUid, OperatorMessage.newBuilder().setRestart(order).build());

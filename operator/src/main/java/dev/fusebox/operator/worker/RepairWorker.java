@@ -24,7 +24,6 @@ import dev.fusebox.operator.rules.Situation;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,10 +31,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Does the planner's jobs, and keeps nothing between them. An action cannot happen twice: pods, nodes and the history
  * are changed only in the version that was read, and an agent obeys each id once.
- *
- * @param term of this leader, which orders carry
  */
-public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, Supplier<Moment> clock) {
+public record RepairWorker(KubernetesApi api, Orders orders, Supplier<Moment> clock) {
     /** The evidence of an older plan is out of date, so its request is not sent. */
     public static final int PLAN_SECONDS = 10;
 
@@ -143,7 +140,7 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
         }
         requireFresh(job);
         LOG.info("group={} id={} {} of {}: {}", now.spec().key(), now.id(), action.name(), action.object(), now.why());
-        return action.kind() == Action.Kind.RESTART ? order(now, found(group).leaderEpoch()) : send(now, version);
+        return action.kind() == Action.Kind.RESTART ? order(now) : send(now, version);
     }
 
     /** Finds what would refuse the action, before it counts against the budget. */
@@ -177,9 +174,8 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
                 Reason.PDB_BLOCKED);
     }
 
-    private Result order(Situation now, long firstReleasesTerm) {
-        return switch (orders.restart(
-                now.pod().uid(), now.id(), Math.max(term.getAsLong(), firstReleasesTerm), "Restart")) {
+    private Result order(Situation now) {
+        return switch (orders.restart(now.pod().uid(), now.id(), "Restart")) {
             case OBEYED, REPEATED -> Result.DONE;
             case REFUSED -> Result.DISOBEYED;
             case OUTCOME_UNSPECIFIED, UNRECOGNIZED -> Result.blocked(Reason.READ_NOT_FRESH);

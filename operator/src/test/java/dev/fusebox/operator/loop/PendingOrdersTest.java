@@ -23,7 +23,7 @@ class PendingOrdersTest {
             sent.add(push);
             answers.accept(orders[0]);
         });
-        return orders[0].restart("a", "i-1", 7, "its application has failed");
+        return orders[0].restart("a", "i-1", "its application has failed");
     }
 
     @Test
@@ -33,7 +33,7 @@ class PendingOrdersTest {
         assertThat(sent).singleElement().satisfies(push -> {
             assertThat(push.uid()).isEqualTo("a");
             assertThat(push.message().getRestart().getMember()).isEqualTo("a");
-            assertThat(push.message().getRestart().getLeaderEpoch()).isEqualTo(7);
+            assertThat(push.message().getRestart().getId()).isEqualTo("i-1");
         });
     }
 

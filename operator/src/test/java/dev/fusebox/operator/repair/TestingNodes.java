@@ -78,7 +78,7 @@ final class TestingNodes {
     }
 
     Result run(Job job, ApiRequests through) {
-        return new RepairWorker(api(through), (pod, id, term, why) -> OrderResult.Outcome.REFUSED, () -> 1, this::now)
+        return new RepairWorker(api(through), (pod, id, why) -> OrderResult.Outcome.REFUSED, this::now)
                 .run(job);
     }
 

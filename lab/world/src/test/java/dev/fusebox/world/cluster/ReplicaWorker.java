@@ -29,7 +29,7 @@ final class ReplicaWorker implements ApiRequests, Orders {
         thread = new Coroutine(replica.process);
         KubernetesApi api = new KubernetesApi(
                 this, "fusebox-system", replica.name, () -> replica.election.holdsLease(), world::wall);
-        worker = new RepairWorker(api, this, replica.leadership::term, replica::now);
+        worker = new RepairWorker(api, this, replica::now);
     }
 
     void start(Job job) {
@@ -75,11 +75,11 @@ final class ReplicaWorker implements ApiRequests, Orders {
     }
 
     @Override
-    public OrderResult.Outcome restart(String podUid, String id, long leaderEpoch, String reason) {
+    public OrderResult.Outcome restart(String podUid, String id, String reason) {
         answers.clear();
         RequestFault fault = begin("ORDER " + podUid);
         if (fault != RequestFault.REQUEST_LOST) {
-            replica.send(Orders.message(podUid, id, leaderEpoch, reason));
+            replica.send(Orders.message(podUid, id, reason));
         }
         boolean answered = finish(fault);
         if (!answers.containsKey(id)) {

@@ -39,11 +39,8 @@ public final class KubernetesApi {
     /** Differs from the status's field manager, so that managed fields show what repairs changed on pods and nodes. */
     static final String FIELD_MANAGER = "fusebox-remediation";
 
-    /**
-     * A FailureGroup as it is now. Its spec is empty if the group is invalid or has an unknown value;
-     * {@code leaderEpoch} is the term that 0.1.0 wrote.
-     */
-    public record GroupNow(Optional<GroupSpec> spec, Optional<RepairHistory> history, long leaderEpoch) {}
+    /** A FailureGroup as it is now. Its spec is empty if the group is invalid or has an unknown value. */
+    public record GroupNow(Optional<GroupSpec> spec, Optional<RepairHistory> history) {}
 
     private final RepairRequests requests;
     private final NodeRepairLock nodeLock;
@@ -109,10 +106,7 @@ public final class KubernetesApi {
     public Read<GroupNow> group(String key) {
         return read(StoredHistory.path(key), body -> {
             FailureGroup group = convert(body, FailureGroup.class);
-            return new GroupNow(
-                    spec(group),
-                    StoredHistory.of(group),
-                    body.at("/status/leaderEpoch").asLong());
+            return new GroupNow(spec(group), StoredHistory.of(group));
         });
     }
 

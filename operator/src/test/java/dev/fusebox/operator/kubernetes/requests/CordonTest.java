@@ -69,8 +69,7 @@ class CordonTest {
     private Result undo(String name, NodeFact planned) {
         return new RepairWorker(
                         api(name),
-                        (pod, id, term, why) -> OrderResult.Outcome.OUTCOME_UNSPECIFIED,
-                        () -> 1,
+                        (pod, id, why) -> OrderResult.Outcome.OUTCOME_UNSPECIFIED,
                         () -> new Moment(0, Instant.EPOCH, true, 0))
                 .run(new Job.Release("shop/cart", planned, new ReleaseRule(30, 0), false, Optional.empty(), false));
     }
