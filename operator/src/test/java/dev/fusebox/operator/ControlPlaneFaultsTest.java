@@ -110,7 +110,7 @@ class ControlPlaneFaultsTest {
         start();
         claimExpired = true;
         beginTerm();
-        await(() -> refused.containsAll(Set.of("GroupReconciler", "LegacyCleanup")));
+        await(() -> refused.containsAll(Set.of("GroupReconciler", "GroupMigration")));
         assertThat(to.api.requests).noneMatch(request -> request.startsWith("patch"));
 
         claimExpired = false;

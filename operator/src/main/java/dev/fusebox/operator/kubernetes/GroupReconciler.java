@@ -92,11 +92,11 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
         this.wall = wall;
     }
 
-    /** Reconciles every group and starts {@link LegacyCleanup}. Called when this replica becomes the leader. */
+    /** Reconciles every group and starts {@link GroupMigration}. Called when this replica becomes the leader. */
     public void termBegins() {
         reconcileAll();
         cleanup.ifPresent(Thread::interrupt);
-        cleanup = watched.map(w -> new LegacyCleanup(w.getClient(), w.getPrimaryCache(), leads, hasTerm))
+        cleanup = watched.map(w -> new GroupMigration(w.getClient(), w.getPrimaryCache(), leads, hasTerm))
                 .map(Thread.ofVirtual().name("first-release")::start);
     }
 

@@ -327,7 +327,7 @@ public final class KubernetesApi {
 
     /** Reads what earlier releases recorded about the group; empty if that fails. */
     public Optional<RepairHistory> formerHistory(GroupSpec spec) {
-        return LegacyLedger.read(requests, namespace, spec, wall.get());
+        return LedgerMigration.read(requests, namespace, spec, wall.get());
     }
 
     /** Writes the history into the group's status, if the group still has that version. */

@@ -19,10 +19,10 @@ import org.slf4j.LoggerFactory;
  * Reads a group's spent budget from the ConfigMap in which earlier releases kept it. The ledger has ages as of its last
  * write. Its budgets for owners and for the cluster no longer exist, and are ignored.
  */
-final class LegacyLedger {
-    private static final Logger LOG = LoggerFactory.getLogger(LegacyLedger.class);
+final class LedgerMigration {
+    private static final Logger LOG = LoggerFactory.getLogger(LedgerMigration.class);
 
-    private LegacyLedger() {}
+    private LedgerMigration() {}
 
     /** Returns an empty history if there is no ledger, and nothing if the ledger cannot be read. */
     static Optional<RepairHistory> read(ApiRequests requests, String namespace, GroupSpec spec, Instant now) {

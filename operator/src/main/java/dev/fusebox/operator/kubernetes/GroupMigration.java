@@ -21,10 +21,10 @@ import org.slf4j.LoggerFactory;
  * Removes what version 0.1.0 left on FailureGroups: a finalizer that would block deletion for ever, and the intent of
  * an unfinished action. Runs on the leader, and also covers terminating groups, which the SDK passes to no reconciler.
  */
-record LegacyCleanup(
+record GroupMigration(
         KubernetesClient client, Cache<FailureGroup> groups, BooleanSupplier leads, BooleanSupplier hasTerm)
         implements Runnable {
-    private static final Logger LOG = LoggerFactory.getLogger(LegacyCleanup.class);
+    private static final Logger LOG = LoggerFactory.getLogger(GroupMigration.class);
     private static final String FINALIZER = "fusebox.dev/undo-cordons";
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
     private static final long INTERVAL_SECONDS = 5;
