@@ -80,7 +80,7 @@
 {{- end }}
 
 {{/*
-The operator's rights in its own namespace: leader election, the ledger of earlier releases, its keys, and remediation
+The operator's rights in its own namespace: leader election, the migration of stored budgets, its keys, and remediation
 templates. RBAC cannot limit a plain create to one name.
 */}}
 {{- define "fusebox.ownRules" -}}

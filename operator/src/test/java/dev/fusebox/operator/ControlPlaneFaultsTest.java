@@ -105,7 +105,7 @@ class ControlPlaneFaultsTest {
     }
 
     @Test
-    void groupCreatedInAGapOfTheClaimGetsItsStatusAndCleanupAfterwards() throws IOException {
+    void groupCreatedInAGapOfTheClaimGetsItsStatusAndMigrationAfterwards() throws IOException {
         group("finalizers: [fusebox.dev/undo-cordons]", "");
         start();
         claimExpired = true;

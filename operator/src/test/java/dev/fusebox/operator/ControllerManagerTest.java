@@ -95,7 +95,7 @@ class ControllerManagerTest {
         cluster = new ControllerManager(client, Set.of("shop"), groups);
     }
 
-    /** Also counts reconciles, which begin with this call. The cleanup and the watch call it too, and do not count. */
+    /** Also counts reconciles, which begin with this call. The migration and the watch call it too, and do not count. */
     private boolean leads() {
         StackWalker.StackFrame caller = StackWalker.getInstance()
                 .walk(frames -> frames.skip(1).findFirst().orElseThrow());
@@ -215,14 +215,14 @@ class ControllerManagerTest {
     }
 
     @Test
-    void operatorRemovesItsLegacyFinalizerSoThatAGroupCanBeDeleted() throws Exception {
+    void migrationRemovesTheStoredFinalizerSoThatAGroupCanBeDeleted() throws Exception {
         group("generation: 1, deletionTimestamp: '2026-01-01T00:00:00Z', finalizers: [fusebox.dev/undo-cordons]");
         lead();
         await(() -> api.get(GROUP).isEmpty());
     }
 
     @Test
-    void operatorKeepsForeignFinalizersWhenItRemovesItsLegacyOne() throws Exception {
+    void migrationKeepsForeignFinalizers() throws Exception {
         group("generation: 1, finalizers: [fusebox.dev/undo-cordons, example.com/theirs]");
         lead();
         await(() -> api.get(GROUP).orElseThrow().getMetadata().getFinalizers().size() == 1);
@@ -230,11 +230,11 @@ class ControllerManagerTest {
     }
 
     @Test
-    void legacyIntentIsRemovedFromTheStatusAndLeaderEpochIsKept() throws Exception {
+    void migrationRemovesTheStoredIntentAndKeepsTheEpoch() throws Exception {
         burnt("u1", "", "epoch: 3, fuse: Burnt, leaderEpoch: 4, intent: {id: i-1, action: Evict}");
         lead();
         await(() -> stored("intent").isEmpty() && stored("observedGeneration").isPresent());
-        assertThat(stored("leaderEpoch")).hasToString("Optional[4]");
+        assertThat(storedEpoch()).isEqualTo(3);
     }
 
     @Test

@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes what version 0.1.0 left on FailureGroups: a finalizer that would block deletion for ever, and the intent of
- * an unfinished action. Runs on the leader, and also covers terminating groups, which the SDK passes to no reconciler.
+ * Migrates the FailureGroups that release 0.1.0 has stored. It removes a finalizer that would block deletion for ever,
+ * and the intent of an unfinished action. Runs on the leader, and also covers terminating groups, which the SDK passes
+ * to no reconciler.
  */
 record GroupMigration(
         KubernetesClient client, Cache<FailureGroup> groups, BooleanSupplier leads, BooleanSupplier hasTerm)

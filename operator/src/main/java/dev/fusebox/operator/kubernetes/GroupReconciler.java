@@ -65,7 +65,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
     private final StatusTrigger trigger;
     private final Clock wall;
     private volatile Optional<EventSourceContext<FailureGroup>> watched = Optional.empty();
-    private volatile Optional<Thread> cleanup = Optional.empty();
+    private volatile Optional<Thread> migration = Optional.empty();
     private volatile boolean watchHasEnded;
 
     /**
@@ -95,9 +95,9 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
     /** Reconciles every group and starts {@link GroupMigration}. Called when this replica becomes the leader. */
     public void termBegins() {
         reconcileAll();
-        cleanup.ifPresent(Thread::interrupt);
-        cleanup = watched.map(w -> new GroupMigration(w.getClient(), w.getPrimaryCache(), leads, hasTerm))
-                .map(Thread.ofVirtual().name("first-release")::start);
+        migration.ifPresent(Thread::interrupt);
+        migration = watched.map(w -> new GroupMigration(w.getClient(), w.getPrimaryCache(), leads, hasTerm))
+                .map(Thread.ofVirtual().name("migration")::start);
     }
 
     /** Must be called before the SDK stops, because that empties the cache although no group was deleted. */

@@ -235,7 +235,7 @@ public record RepairWorker(KubernetesApi api, Orders orders, Supplier<Moment> cl
         Read<GroupNow> group = api.group(planned.key());
         GroupSpec spec = spec(group);
         Instant now = clock.get().wall();
-        Optional<RepairHistory> history = found(group).history().or(() -> api.formerHistory(spec));
+        Optional<RepairHistory> history = found(group).history().or(() -> api.migratedHistory(spec));
         require(history.isPresent(), Reason.LEDGER_UNKNOWN);
         save(spec, history.get().current(spec, now), group.version());
         return Result.DONE;

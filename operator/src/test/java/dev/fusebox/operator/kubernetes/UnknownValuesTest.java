@@ -241,7 +241,7 @@ class UnknownValuesTest {
                 {"version": 1, "later": 1, "groups": [{"key": "u", "agesNanos": [1, 2], "later": {}}]}""";
         JsonNode map = Serialization.jsonMapper().valueToTree(Map.of("data", Map.of("ledger.json", ledger)));
         assertThat(apiThatAnswers(map)
-                        .formerHistory(SpecReader.spec(group("", "{}")))
+                        .migratedHistory(SpecReader.spec(group("", "{}")))
                         .orElseThrow()
                         .actions())
                 .hasSize(2);

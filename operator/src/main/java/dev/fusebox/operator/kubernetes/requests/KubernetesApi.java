@@ -325,8 +325,8 @@ public final class KubernetesApi {
                 .orElse(Answer.ABSENT);
     }
 
-    /** Reads what earlier releases recorded about the group; empty if that fails. */
-    public Optional<RepairHistory> formerHistory(GroupSpec spec) {
+    /** Reads the history that a group without {@code status.repairs} begins with; empty if that fails. */
+    public Optional<RepairHistory> migratedHistory(GroupSpec spec) {
         return LedgerMigration.read(requests, namespace, spec, wall.get());
     }
 

@@ -16,7 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads a group's spent budget from the ConfigMap in which earlier releases kept it. The ledger has ages as of its last
+ * Migrates a group's spent budget from the ConfigMap in which releases up to 0.1.0 have stored it. The repair worker
+ * asks for it while the group has no {@code status.repairs}, and writes it there. The ledger has ages as of its last
  * write. Its budgets for owners and for the cluster no longer exist, and are ignored.
  */
 final class LedgerMigration {
