@@ -24,7 +24,6 @@ public final class HangSpec {
             + " limits, hangs are only reported. 1 to 86400 s.")
     public Integer burnAfterSeconds;
 
-    // Has no default, because operators up to 0.2.0 exit when they read a field that they do not know.
     @Min(1)
     @Max(86400)
     @JsonPropertyDescription("Burns the fuse once every rank has waited for this long, as with a stuck GPU kernel or"

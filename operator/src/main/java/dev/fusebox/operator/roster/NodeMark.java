@@ -8,8 +8,7 @@ import java.util.regex.Pattern;
  * The value of the annotation by which Fusebox holds a node: {@code namespace/name/id} for a cordon, with
  * {@code .taint} appended for a taint, and with a space and the template for a remediation.
  *
- * <p>Releases up to 0.2.0 wrote a taint's mark like a cordon's. They read the suffix as a part of the id, so they
- * still release such a node.
+ * <p>A stored mark without the suffix may be a taint's too, because releases up to 0.2.0 wrote none.
  *
  * @param group as {@code namespace/name}
  * @param id of the action
@@ -21,10 +20,7 @@ public record NodeMark(String group, String id, boolean taint, String template) 
 
     private static final String AVOID = "avoid";
 
-    /**
-     * Returns the mark of a node that is only the scheduler's last choice. Earlier releases take it for the mark of a
-     * taint of their own, so after a rollback they remove both.
-     */
+    /** Returns the mark of a node that is only the scheduler's last choice. */
     public static NodeMark ofAvoidance(String group) {
         return new NodeMark(group, AVOID, true, "");
     }

@@ -9,8 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The mark of a node that a pod has left because it failed there. All of it is in the id of a {@link NodeMark}, so
- * earlier releases take it for the mark of any taint.
+ * The mark of a node that a pod has left because it failed there. All of it is in the id of a {@link NodeMark}.
  *
  * @param group as {@code namespace/name}
  * @param evidence the text of a {@link Removal.Ground}

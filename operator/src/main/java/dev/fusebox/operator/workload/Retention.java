@@ -45,10 +45,7 @@ public final class Retention {
                 .isPresent();
     }
 
-    /**
-     * Returns the merge patch that ends a group. The added requirement hides all pods from it, for every reader and for
-     * earlier releases too.
-     */
+    /** Returns the merge patch that ends a group. The added requirement hides all pods from it, for every reader. */
     public static ObjectNode endPatch(ExistingGroup group, Instant now) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         ObjectNode metadata = patch.putObject("metadata").put("uid", group.uid());

@@ -63,9 +63,8 @@ final class PodDiagnoses {
                     + " container; make sure that the limit is high, such as 2147483647");
     private static final PodDiagnosis NO_READINESS_PROBE = new PodDiagnosis(
             Kind.NO_READINESS_PROBE,
-            "its agent has no readiness probe, so it stays in its Service while the group is broken; give the chart's"
-                    + " agentImage a tag of 0.3.0 or later, or use sidecar-serving.yaml from the ConfigMap"
-                    + " RELEASE-sidecar");
+            "its agent has no readiness probe, so it stays in its Service while the group is broken; use"
+                    + " sidecar-serving.yaml from the chart's ConfigMap RELEASE-sidecar, or replace an injected pod");
 
     private PodDiagnoses() {}
 

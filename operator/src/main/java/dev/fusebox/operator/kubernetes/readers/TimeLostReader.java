@@ -28,7 +28,7 @@ final class TimeLostReader {
                 Optional.ofNullable(stored.ongoing).flatMap(TimeLostReader::interruption),
                 number(stored.measuredInterruptions),
                 Optional.ofNullable(stored.remainder)
-                        // Release 0.3.0 keeps this field after the pods have returned.
+                        // A status that 0.3.0 has stored can have this field after the pods have returned.
                         .filter(rest -> stored.ongoing != null || status.fuse != FailureGroupStatus.FuseState.Intact)
                         .flatMap(TimeLostReader::interruption),
                 ended.with(Optional.ofNullable(status.hang).flatMap(hang -> span(hang.since, hang.seconds))));
