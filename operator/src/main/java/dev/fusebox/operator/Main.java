@@ -216,22 +216,23 @@ public final class Main implements Callable<Integer> {
                         version(),
                         this::unready,
                         liveness::fault);
-                HubLoop hub = new HubLoop(
-                        new Grants(
-                                Set.copyOf(nodeActionNamespaces),
-                                Set.copyOf(unattendedNamespaces),
-                                !noPodActions,
-                                !noNodeActions,
-                                !noAvoidBadNodes),
-                        moments,
-                        orders -> liveness.timed(new RepairWorker(
-                                new KubernetesApi(client, namespace, instance, candidacy::holdsLease),
-                                orders,
-                                moments)::run),
-                        outputs(
-                                new KubernetesApi(client, namespace, instance, candidacy::holdsLease),
-                                monitoring,
-                                events));
+                HubLoop hub =
+                        new HubLoop(
+                                new Grants(
+                                        Set.copyOf(nodeActionNamespaces),
+                                        Set.copyOf(unattendedNamespaces),
+                                        !noPodActions,
+                                        !noNodeActions,
+                                        !noAvoidBadNodes),
+                                moments,
+                                orders -> liveness.timed(new RepairWorker(
+                                        new KubernetesApi(client, namespace, instance, candidacy::holdsLease),
+                                        orders,
+                                        moments)::run),
+                                outputs(
+                                        new KubernetesApi(client, namespace, instance, candidacy::holdsLease),
+                                        monitoring,
+                                        events));
                 TransportSecurity security = security(client, instance, hub.hub(), monitoring, clock, wall);
                 AgentGateway agents = new AgentGateway(
                         agentsPort,

@@ -68,16 +68,14 @@ public record RestartLedger(
     RestartLedger restarted(Collection<GroupEpoch> burnt, BootTime now) {
         List<GroupEpoch> all = new ArrayList<>(epochs);
         all.addAll(burnt);
-        return new RestartLedger(
-                and(restarts, now), all, without(planned, burnt), orders, byFate + 1, byOrder);
+        return new RestartLedger(and(restarts, now), all, without(planned, burnt), orders, byFate + 1, byOrder);
     }
 
     /** Returns the ledger after an ordered restart, which also covers all planned ones. */
     RestartLedger obeyed(String order, BootTime now) {
         List<GroupEpoch> all = new ArrayList<>(epochs);
         all.addAll(planned);
-        return new RestartLedger(
-                and(restarts, now), all, List.of(), and(orders, order), byFate, byOrder + 1);
+        return new RestartLedger(and(restarts, now), all, List.of(), and(orders, order), byFate, byOrder + 1);
     }
 
     /** Returns the ledger with an order that the restart in progress fulfils. */

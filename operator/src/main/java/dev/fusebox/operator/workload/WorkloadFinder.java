@@ -52,12 +52,7 @@ public record WorkloadFinder(
                 .filter(this::isCandidate)
                 .findFirst()
                 .map(first -> new Workload(
-                        key,
-                        first,
-                        pods,
-                        groups,
-                        profileName(first).found().orElse(""),
-                        asGranted(profile(first))));
+                        key, first, pods, groups, profileName(first).found().orElse(""), asGranted(profile(first))));
     }
 
     private Read<Profile> asGranted(Read<Profile> read) {

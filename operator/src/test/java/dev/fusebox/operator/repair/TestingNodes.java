@@ -78,8 +78,7 @@ final class TestingNodes {
     }
 
     Result run(Job job, ApiRequests through) {
-        return new RepairWorker(api(through), (pod, id, why) -> OrderResult.Outcome.REFUSED, this::now)
-                .run(job);
+        return new RepairWorker(api(through), (pod, id, why) -> OrderResult.Outcome.REFUSED, this::now).run(job);
     }
 
     private static KubernetesApi api(ApiRequests requests) {
