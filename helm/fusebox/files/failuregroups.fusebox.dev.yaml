@@ -1182,8 +1182,7 @@ spec:
                 type: "array"
               protection:
                 description: "What each kind of fault would do. If it is present,\
-                  \ problems is complete. Both may be left out while an older replica\
-                  \ of the operator may run."
+                  \ problems is complete."
                 properties:
                   agentVersions:
                     description: "The agents' versions, distinct and sorted. At most\

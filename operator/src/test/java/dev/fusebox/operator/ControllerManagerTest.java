@@ -230,11 +230,11 @@ class ControllerManagerTest {
     }
 
     @Test
-    void migrationRemovesTheStoredIntentAndKeepsTheEpoch() throws Exception {
+    void migrationRemovesTheStoredIntentAndKeepsLeaderEpoch() throws Exception {
         burnt("u1", "", "epoch: 3, fuse: Burnt, leaderEpoch: 4, intent: {id: i-1, action: Evict}");
         lead();
         await(() -> stored("intent").isEmpty() && stored("observedGeneration").isPresent());
-        assertThat(storedEpoch()).isEqualTo(3);
+        assertThat(stored("leaderEpoch")).hasToString("Optional[4]");
     }
 
     @Test

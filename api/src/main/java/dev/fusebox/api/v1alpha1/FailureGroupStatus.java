@@ -17,8 +17,8 @@ import java.util.TreeMap;
 /**
  * The observed state of a group. Contains no clocks, suspicion levels or other values that change with each heartbeat.
  *
- * <p>{@link #leaderEpoch} and {@link #intent} are applied by a separate field manager. The writer of the other fields
- * leaves them null, and so neither owns nor removes them.
+ * <p>{@link #repairs} belongs to a separate field manager. The writer of the other fields leaves it null, and so
+ * neither owns nor removes it.
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class FailureGroupStatus {
@@ -31,11 +31,6 @@ public final class FailureGroupStatus {
     @JsonPropertyDescription("What the pods are: ClusteredService, DistributedJob or ModelReplica. Absent until the"
             + " group has had a pod.")
     public String type;
-
-    @Min(0)
-    @Max(9_007_199_254_740_991L)
-    @JsonPropertyDescription("Only written by version 0.1.0: the term of the operator's leader.")
-    public Long leaderEpoch;
 
     @Min(0)
     @Max(9_007_199_254_740_991L)
@@ -80,9 +75,6 @@ public final class FailureGroupStatus {
             + " whole job are left out.")
     public List<IncidentStatus> incidents = new ArrayList<>();
 
-    @JsonPropertyDescription("Only written by version 0.1.0: the repair that was about to begin.")
-    public IntentStatus intent;
-
     @JsonPropertyDescription("The newest repair that was carried out or given up.")
     public LastAction lastAction;
 
@@ -94,8 +86,7 @@ public final class FailureGroupStatus {
             "What is wrong, most urgent first: present trouble, then gaps in the set-up. At most 16; absent if nothing is.")
     public List<ProblemStatus> problems;
 
-    @JsonPropertyDescription("What each kind of fault would do. If it is present, problems is complete. Both may be"
-            + " left out while an older replica of the operator may run.")
+    @JsonPropertyDescription("What each kind of fault would do. If it is present, problems is complete.")
     public ProtectionStatus protection;
 
     @Size(max = 16)
@@ -103,7 +94,7 @@ public final class FailureGroupStatus {
             "The group's conditions. Their reasons are listed in docs/reference/status.md of Fusebox's repository.")
     public List<Condition> conditions = new ArrayList<>();
 
-    /** Fields of a later release, and fields with an unknown value, which replace those above when written. */
+    /** Fields of another release, and fields with an unknown value, which replace those above when written. */
     @JsonIgnore
     public Map<String, Object> unknownFields = new TreeMap<>();
 

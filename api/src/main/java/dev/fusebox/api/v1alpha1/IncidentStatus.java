@@ -62,10 +62,6 @@ public final class IncidentStatus {
     @JsonPropertyDescription("Under fusebox-run: the error of the command that failed first.")
     public FirstErrorStatus firstError;
 
-    @Size(max = 253)
-    @JsonPropertyDescription("Only written by version 0.1.0: the member that burnt the fuse first.")
-    public String origin;
-
     @Size(max = 32)
     @JsonPropertyDescription("UIDs of the pods that the cause is about. At most 32.")
     public List<@Size(max = 63) String> podUIDs;
@@ -92,15 +88,11 @@ public final class IncidentStatus {
     @JsonPropertyDescription("True while fate RestartPods replaces the survivors.")
     public Boolean replacingPods;
 
-    @Size(max = 32)
-    @JsonPropertyDescription("Only written by version 0.1.0: the result of each repair rule.")
-    public List<Rule> rules;
-
     @Size(max = 40)
     @JsonPropertyDescription("When the operator learnt of the burn.")
     public String at;
 
-    /** Fields of a later release, which are written back as they were read. */
+    /** Fields of another release, which are written back as they were read. */
     @JsonIgnore
     public Map<String, Object> unknownFields = new TreeMap<>();
 
@@ -159,20 +151,5 @@ public final class IncidentStatus {
         @Max(9_007_199_254_740_991L)
         @JsonPropertyDescription("Time since the first point.")
         public Long milliseconds;
-    }
-
-    /** The result of one of the operator's rules for an incident. */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    public static final class Rule {
-        @Size(max = 63)
-        @JsonPropertyDescription("Name of the rule.")
-        public String rule;
-
-        @JsonPropertyDescription("Whether it allowed an action.")
-        public Boolean holds;
-
-        @Size(max = 64)
-        @JsonPropertyDescription("Why, as one CamelCase word.")
-        public String reason;
     }
 }

@@ -51,9 +51,6 @@ public final class SuspectStatus {
             "Observers whose votes count. Absent if the verdict is unconfirmed, or the pod reported its own failure.")
     public List<Voter> voters;
 
-    @JsonPropertyDescription("Only written by version 0.1.0: evidence from sources other than the observers.")
-    public Channels channels;
-
     @Size(max = 63)
     @JsonPropertyDescription("The repair that settings and evidence call for, or None. Absent without a decision.")
     public String action;
@@ -80,48 +77,5 @@ public final class SuspectStatus {
         @Size(max = 63)
         @JsonPropertyDescription("Zone of the observer's node, absent if it has none.")
         public String zone;
-
-        @Min(0)
-        @Max(300_000)
-        @JsonPropertyDescription("Only written by version 0.1.0: the observer's suspicion level, in thousandths.")
-        public Integer phiMilli;
-    }
-
-    /** Evidence from sources other than the members. */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    public static final class Channels {
-        @JsonPropertyDescription(
-                "The node's Lease, by when the operator saw it change: Fresh; Stale from half of its duration without a change; Expired from the whole; Unknown if the operator has not looked for so long itself.")
-        public NodeLease nodeLease;
-
-        @JsonPropertyDescription("Condition Ready of the node.")
-        public Ready nodeReady;
-
-        @JsonPropertyDescription("Condition Ready of the pod.")
-        public Ready podReady;
-
-        @JsonPropertyDescription("The stream of the pod's agent to the operator.")
-        public AgentStream agentStream;
-    }
-
-    /** States of a node's Lease. */
-    public enum NodeLease {
-        Fresh,
-        Stale,
-        Expired,
-        Unknown
-    }
-
-    /** The status values of a Kubernetes condition. */
-    public enum Ready {
-        True,
-        False,
-        Unknown
-    }
-
-    /** States of an agent's stream to the operator. */
-    public enum AgentStream {
-        Connected,
-        Lost
     }
 }

@@ -16,8 +16,8 @@ import java.util.Objects;
 
 /**
  * The CRD as it is shipped: what the generator makes of the classes, with what it has no annotations for: printer
- * columns in the order in which people read them, lists that are maps by a key or sets, an intent that is never merged,
- * the bounds of a number or percentage, and what the fields of a condition mean.
+ * columns in the order in which people read them, lists that are maps by a key or sets, the bounds of a number or
+ * percentage, what the fields of a condition mean, and the {@link RetiredFields}.
  */
 final class CrdDocument {
     /** The path of the shipped document, relative to this module. */
@@ -56,7 +56,6 @@ final class CrdDocument {
             boundRemediation(
                     parts.get("spec").getProperties().get("remediation").getProperties());
             Map<String, JSONSchemaProps> status = parts.get("status").getProperties();
-            status.get("intent").setXKubernetesMapType("atomic");
             KEYS.forEach((list, key) -> {
                 JSONSchemaProps schema = status.get(list);
                 schema.setXKubernetesListType("map");
@@ -64,6 +63,7 @@ final class CrdDocument {
                 schema.getItems().getSchema().setRequired(List.of(key));
             });
             describeConditions(status.get("conditions").getItems().getSchema().getProperties());
+            RetiredFields.addTo(parts.get("status"));
             return crd;
         }
     }

@@ -91,7 +91,7 @@ class FailureGroupDeserializerTest {
             epoch: 3-a                                           | epoch
             members: {healthy: 3000000000}                       | members.healthy
             incidents: {newest: 1}                               | incidents
-            suspects: [{podUID: u, channels: {podReady: Maybe}}] | suspects[0].channels.podReady
+            suspects: [{podUID: u, voters: [{zone: [a]}]}]       | suspects[0].voters[0].zone
             """)
     void unknownStatusValueIsListedAndWrittenBackUnchanged(String status, String field) {
         FailureGroup group = read(SELECTOR, status);

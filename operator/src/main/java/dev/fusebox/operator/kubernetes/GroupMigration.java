@@ -46,7 +46,7 @@ record GroupMigration(
     }
 
     private static boolean hasIntent(FailureGroup group) {
-        return group.getStatus() != null && group.getStatus().intent != null;
+        return group.getStatus() != null && group.getStatus().unknownFields.get("intent") != null;
     }
 
     private void clean(FailureGroup group) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.api.v1alpha1.IncidentStatus;
-import dev.fusebox.api.v1alpha1.IntentStatus;
 import dev.fusebox.api.v1alpha1.SuspectStatus;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.hub.Hub;
@@ -38,8 +37,8 @@ class GroupSyncTest {
     void statusApplyOmitsTheFieldsThatAnotherManagerOwns() {
         FailureGroupStatus status = new FailureGroupStatus();
         status.epoch = 3L;
-        status.leaderEpoch = 4L;
-        status.intent = new IntentStatus();
+        status.unknownFields.put("leaderEpoch", 4L);
+        status.unknownFields.put("intent", Map.of("id", "i-1"));
         String sent = Serialization.asJson(GroupSync.document(group(), status));
         assertThat(sent).contains("\"epoch\":3").doesNotContain("leaderEpoch", "intent", "null");
     }

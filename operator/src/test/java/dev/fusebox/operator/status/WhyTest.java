@@ -16,7 +16,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.api.v1alpha1.IncidentStatus;
-import dev.fusebox.api.v1alpha1.IntentStatus;
 import dev.fusebox.api.v1alpha1.SuspectStatus;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.model.Case;
@@ -28,6 +27,7 @@ import dev.fusebox.operator.roster.RemediationPolicy.Mode;
 import dev.fusebox.operator.rules.Action;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -211,15 +211,13 @@ class WhyTest {
     }
 
     @Test
-    void composedStatusNeverContainsLeaderEpochOrIntent() {
+    void composedStatusIsWrittenWithoutAStoredLeaderEpochOrIntent() {
         FailureGroupStatus stored = first(burnt(view(Mode.ENFORCE)));
-        stored.leaderEpoch = 4L;
-        stored.intent = new IntentStatus();
-        FailureGroupStatus next = next(burnt(view(Mode.ENFORCE)), stored);
-        assertThat(next.leaderEpoch).isNull();
-        assertThat(next.intent).isNull();
-        assertThat(InvalidSpec.status("wrong", 9, Optional.of(stored), LATE).intent)
-                .isNull();
-        assertThat(StatusComposer.summary(stored)).usingRecursiveComparison().isEqualTo(next);
+        stored.unknownFields.putAll(Map.of("leaderEpoch", 4L, "intent", Map.of("id", "i-1")));
+        FailureGroupStatus written = StatusComposer.summary(next(burnt(view(Mode.ENFORCE)), stored));
+        assertThat(written.unknownFields).isEmpty();
+        assertThat(InvalidSpec.status("wrong", 9, Optional.of(stored), LATE).unknownFields)
+                .isEmpty();
+        assertThat(StatusComposer.summary(stored)).usingRecursiveComparison().isEqualTo(written);
     }
 }

@@ -138,7 +138,6 @@ class StatusReaderTest {
         voter.podUID = "uid-b";
         voter.nodeName = "node-b";
         voter.zone = "zone-b";
-        voter.phiMilli = 9_000;
         suspect.voters = List.of(voter);
         status.suspects = List.of(suspect);
         assertThat(StatusReader.stored(Optional.of(status), NOW).cases())
