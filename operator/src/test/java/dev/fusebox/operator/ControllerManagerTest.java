@@ -2,6 +2,7 @@ package dev.fusebox.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.hub.HubInput;
@@ -235,6 +236,21 @@ class ControllerManagerTest {
         lead();
         await(() -> stored("intent").isEmpty() && stored("observedGeneration").isPresent());
         assertThat(stored("leaderEpoch")).hasToString("Optional[4]");
+    }
+
+    @Test
+    void recordedGroupOfTheFirstReleaseLosesItsFinalizerAndIntentAndKeepsItsIncident() throws Exception {
+        ObjectNode recorded = Recording.all().getFirst().group("service-cordon");
+        assertThat(recorded.at("/metadata/finalizers")).hasSize(1);
+        assertThat(recorded.at("/status/intent/action").asText()).isEqualTo("Evict");
+        recorded.put("apiVersion", "fusebox.dev/v1alpha1").put("kind", "FailureGroup");
+        api.put(GROUP, recorded.toString());
+
+        lead();
+
+        await(() -> stored("intent").isEmpty()
+                && api.get(GROUP).orElseThrow().getFinalizers().isEmpty());
+        assertThat(stored("incidents").toString()).contains("Unreachable cart-n1");
     }
 
     @Test

@@ -2,30 +2,23 @@ package dev.fusebox.agent.restart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.agent.Recording;
 import dev.fusebox.agent.pod.ApplicationCheck;
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.pod.RestartRule;
 import dev.fusebox.core.roster.GroupEpoch;
-import java.net.URISyntaxException;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** What an agent of release 0.1.0-alpha kept about restarts of its pod: {@code testing/compat/record}. */
+/** What the agent of each release has kept about restarts of its pod. */
 class ReleasedFilesTest {
-    private final Path folder;
-
-    ReleasedFilesTest() throws URISyntaxException {
-        folder = Path.of(Objects.requireNonNull(ReleasedFilesTest.class.getResource("/0.1.0-alpha"))
-                .toURI());
-    }
-
-    @Test
-    void restartLedgerWrittenByAnEarlierReleaseIsStillReadable() {
-        assertThat(new LedgerFile(folder).read())
+    @ParameterizedTest
+    @MethodSource("dev.fusebox.agent.Recording#all")
+    void restartLedgerOfEachReleaseKeepsItsSpentBudget(Recording recording) {
+        assertThat(new LedgerFile(recording.folder()).read())
                 .contains(new RestartLedger(
                         List.of(new BootTime("b1", 5), new BootTime("b2", 9)),
                         List.of(new GroupEpoch("team/g", 7)),
@@ -35,10 +28,11 @@ class ReleasedFilesTest {
                         1));
     }
 
-    @Test
-    void podRulesFileWrittenByAnEarlierReleaseIsStillReadable() {
+    @ParameterizedTest
+    @MethodSource("dev.fusebox.agent.Recording#all")
+    void rulesFileOfEachReleaseKeepsEveryKindOfCheck(Recording recording) {
         RestartRule rule = new RestartRule(true, 600_000, 1_000, 86_400);
-        assertThat(new RulesFile(folder).read())
+        assertThat(new RulesFile(recording.folder()).read())
                 .isEqualTo(Stream.of(
                                 new ApplicationCheck.HttpGet("/healthz?full", 8_080),
                                 new ApplicationCheck.TcpPort(1),

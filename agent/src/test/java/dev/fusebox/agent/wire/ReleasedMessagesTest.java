@@ -3,6 +3,7 @@ package dev.fusebox.agent.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.UnknownFieldSet;
+import dev.fusebox.agent.Recording;
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.detect.GossipTable;
 import dev.fusebox.core.detect.PathHeartbeat;
@@ -27,11 +28,9 @@ import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Session;
 import dev.fusebox.proto.v1.PeerMessage;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
@@ -40,7 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What agents of release 0.6.0 send, one of each kind, written by such an agent: {@code testing/compat/record}. */
+/** What agents of release 0.6.0 send, one of each kind, written by such an agent: {@code testing/stored/record}. */
 class ReleasedMessagesTest {
     private static final MemberId A = new MemberId("a");
     private static final MemberId B = new MemberId("b");
@@ -161,18 +160,13 @@ class ReleasedMessagesTest {
     }
 
     static Stream<Arguments> recorded() throws IOException {
-        try (InputStream file =
-                Objects.requireNonNull(ReleasedMessagesTest.class.getResourceAsStream("/0.6.0/peer-messages"))) {
-            List<String> lines = new String(file.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .toList();
-            List<Message> meant = meant();
-            assertThat(lines).hasSameSizeAs(meant);
-            return IntStream.range(0, lines.size()).mapToObj(i -> {
-                String[] words = lines.get(i).split(" ", 2);
-                return Arguments.of(words[1], HexFormat.of().parseHex(words[0]), meant.get(i));
-            });
-        }
+        List<String> lines = Files.readAllLines(Recording.MESSAGES.resolve("peer"));
+        List<Message> meant = meant();
+        assertThat(lines).hasSameSizeAs(meant);
+        return IntStream.range(0, lines.size()).mapToObj(i -> {
+            String[] words = lines.get(i).split(" ", 2);
+            return Arguments.of(words[1], HexFormat.of().parseHex(words[0]), meant.get(i));
+        });
     }
 
     @ParameterizedTest(name = "{0}")

@@ -262,7 +262,8 @@ final class TestingNamespace implements ApiRequests {
         store(resource, Patches.apply(MERGE_PATCH, object, patch).orElseThrow());
     }
 
-    private void store(String resource, ObjectNode object) {
+    /** Stores an object with the UID that it has. */
+    void store(String resource, ObjectNode object) {
         object.withObjectProperty("metadata").put("resourceVersion", Integer.toString(++version));
         all(resource).put(object.at("/metadata/name").asText(), object);
         if (resource.equals("pods") && podWatchWorks) {
