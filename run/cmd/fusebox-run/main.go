@@ -156,7 +156,7 @@ func groupAt(endpoint string, o options.Options) (*rendezvous.Group, error) {
 		ByLabel: o.ByLabel, FailureLimit: o.FailureLimit, OwnWait: o.OwnWait,
 		Options: agent.Options{
 			WatchRanks: o.WatchRanks, SaveWithinMilliseconds: o.SaveWithin.Milliseconds(), Restarts: o.Restarts > 0,
-			Ignored: agent.JoinIgnored(o.Ignored), FenceBoundMilliseconds: o.FenceBound.Milliseconds(),
+			Ignored: agent.JoinIgnored(o.Ignored), FenceBoundMilliseconds: o.FenceBound.Milliseconds(), NeedsRank: o.NeedsRank,
 		},
 	}, err
 }

@@ -5,13 +5,15 @@ import "strings"
 // maxIgnoredBytes keeps a report below the agent's 4 KiB, even if JSON needs six bytes for each.
 const maxIgnoredBytes = 500
 
-// Options are those in effect, on which the operator's forecast rests.
+// Options are those in effect, on which the operator's forecast and its advice rest.
 type Options struct {
 	WatchRanks             bool  `json:"watchRanks"`
 	SaveWithinMilliseconds int64 `json:"saveWithinMilliseconds"`
 	Restarts               bool  `json:"restarts"`
 	// FenceBoundMilliseconds lets the agent advise a command to step aside while no operator has heard its pod.
 	FenceBoundMilliseconds int64 `json:"fenceBoundMilliseconds,omitempty"`
+	// NeedsRank tells the operator whether a command that the label wraps may step aside beside its peers.
+	NeedsRank *bool `json:"needsRank,omitempty"`
 	// Ignored is a result of JoinIgnored.
 	Ignored string `json:"ignoredOptions,omitempty"`
 }

@@ -11,6 +11,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"fusebox.dev/run/internal/ranks"
 )
 
 // LabelVariable holds the annotation fusebox.dev/run-options. It is set, if only to nothing, exactly where the label
@@ -63,7 +65,9 @@ func ByLabel(label Options, words []string, environment func(string) string, log
 	o.Conventions.WrappedLine = strings.Join(o.Command, " ")
 	o.OwnWait = hasOption(valid, "wait") || o.SaveWithin > 0
 	o.setLimit(hasOption(valid, "restarts"), environment, log)
-	if slices.Contains(builtInProfiles, environment(ProfileVariable)) && o.Conventions.AreStated(environment) {
+	need := o.Conventions.Need(environment)
+	o.NeedsRank = new(need == ranks.NeedsRank)
+	if slices.Contains(builtInProfiles, environment(ProfileVariable)) && need == ranks.NeedsNothing {
 		// The label's grace is the pod's grace period, for which a predecessor may save whatever the annotation says.
 		o.FenceBound = max(label.Grace, o.LongestGrace()) + longestTimeout
 	}

@@ -126,3 +126,42 @@ func TestFenceIsBoundedOnlyUnderABuiltInProfileForACommandWithRanksOfItsOwn(t *t
 		}
 	}
 }
+
+func TestCommandNeedsItsRankUnlessThePodOrTheLineStatesIt(t *testing.T) {
+	for _, c := range []struct {
+		variables, line string
+		want            bool
+	}{
+		{"", "-- python train.py", false},
+		{"", "-- sh -c serve $FUSEBOX_RANK", true},
+		{"", "--torchrun -- python train.py", true},
+		{"RANK=1", "--torchrun -- python train.py", false},
+		{"TF_CONFIG={}", "--torchrun -- python train.py", false},
+		{"", "--torchrun -- torchrun --rdzv-endpoint=a train.py", false},
+		{"", "--torchrun -- sh -c torchrun --node-rank=$RANK train.py", true},
+		{"RANK=1", "--torchrun -- sh -c torchrun --node-rank=$RANK train.py", false},
+		{"RANK=1", "--torchrun -- torchrun train.py", true},
+		{"PET_NODE_RANK=1", "--torchrun -- torchrun train.py", false},
+		{"", "--torchrun -- sh -c RANK=$INDEX python train.py", false},
+		{"", "--torchrun -- sh -c redis-server", false},
+		{LabelVariable + "=--lightning", "-- python train.py", true},
+		{LabelVariable + "=-lightning", "-- python train.py", true},
+		{LabelVariable + "=--lightning=yes", "-- python train.py", false},
+		{LabelVariable + "=--torchrun=false", "--torchrun -- python train.py", false},
+	} {
+		variables := map[string]string{}
+		for variable := range strings.FieldsSeq(c.variables) {
+			name, value, _ := strings.Cut(variable, "=")
+			variables[name] = value
+		}
+		environment := func(name string) string { return variables[name] }
+		words := strings.Fields(c.line)
+		label, err := Parse(words, environment, io.Discard)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := *ByLabel(label, words, environment, func(string) {}).NeedsRank; got != c.want {
+			t.Errorf("%+v: got %v", c, got)
+		}
+	}
+}

@@ -77,6 +77,8 @@ type Options struct {
 	// FenceBound is the longest fence time that the pod's group can have. It is 0 if the profile is not built in, or the
 	// command needs its rank from Fusebox. With 0, the command does not start without an operator.
 	FenceBound time.Duration
+	// NeedsRank is whether only Fusebox can give the command its rank. It is nil unless the label wraps the command.
+	NeedsRank *bool
 }
 
 const (

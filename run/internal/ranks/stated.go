@@ -5,7 +5,19 @@ import (
 	"regexp"
 )
 
-// The operator's WrappedCommandReader has the same patterns. It must find every command for which AreStated is true.
+// Need is what a wrapped command lacks without Fusebox. The operator reads no command line, and believes the report
+// that fusebox-run makes of it.
+type Need int
+
+const (
+	// NeedsNothing means that the command finds its rank and its peers by itself.
+	NeedsNothing Need = iota
+	// NeedsMaster means that the pod states the command's rank, but not the master's address.
+	NeedsMaster
+	// NeedsRank means that the command would take itself for rank 0.
+	NeedsRank
+)
+
 var (
 	readsFusebox   = regexp.MustCompile(`FUSEBOX_(RANK|WORLD_SIZE|MEMBERS|LEADER_ADDRESS)`)
 	setsRank       = regexp.MustCompile(`\b(NODE_)?RANK=("?\$\{?(NODE_)?RANK)?`)
@@ -16,11 +28,15 @@ var (
 	mayStartTorch  = regexp.MustCompile(`python|torchrun|accelerate|deepspeed|\.(py|sh)\b|\./`)
 )
 
-// AreStated returns whether a wrapped command finds its rank and its peers without Fusebox. A rank without the master's
-// address is not enough.
+// AreStated returns whether a wrapped command finds its rank and its peers without Fusebox.
 func (c Conventions) AreStated(environment func(string) string) bool {
+	return c.Need(environment) == NeedsNothing
+}
+
+// Need returns what a wrapped command lacks without Fusebox.
+func (c Conventions) Need(environment func(string) string) Need {
 	if readsFusebox.MatchString(c.WrappedLine) {
-		return false
+		return NeedsRank
 	}
 	tensorFlow := environment("TF_CONFIG")
 	rank := cmp.Or(environment("RANK"), environment("NODE_RANK"), environment("GROUP_RANK"), environment("PET_NODE_RANK"))
@@ -28,10 +44,17 @@ func (c Conventions) AreStated(environment func(string) string) bool {
 	if startsTorchrun.MatchString(c.WrappedLine) && !readsRank.MatchString(c.WrappedLine) {
 		rank, tensorFlow = environment("PET_NODE_RANK"), ""
 	}
-	return !c.Torch && !c.Lightning && !c.OpenMPI ||
-		rank != "" && cmp.Or(environment("MASTER_ADDR"), environment("PET_MASTER_ADDR")) != "" ||
-		cmp.Or(environment("PET_RDZV_ENDPOINT"), tensorFlow) != "" ||
-		!mayReadRank(c.WrappedLine)
+	switch {
+	case !c.Torch && !c.Lightning && !c.OpenMPI,
+		cmp.Or(environment("PET_RDZV_ENDPOINT"), tensorFlow) != "",
+		!mayReadRank(c.WrappedLine):
+		return NeedsNothing
+	case rank == "":
+		return NeedsRank
+	case cmp.Or(environment("MASTER_ADDR"), environment("PET_MASTER_ADDR")) == "":
+		return NeedsMaster
+	}
+	return NeedsNothing
 }
 
 // mayReadRank takes a program in the image to use the variables that its label asks for.

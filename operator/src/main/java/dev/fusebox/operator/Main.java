@@ -135,6 +135,7 @@ public final class Main implements Callable<Integer> {
     private boolean noGroupsByLabel;
 
     // These components depend on each other in a cycle, so each is empty until it has been created.
+    private final PodIndex pods = new PodIndex();
     private volatile Optional<AgentGateway> gateway = Optional.empty();
     private volatile Optional<GroupReconciler> reconciler = Optional.empty();
     private volatile Optional<ControllerManager> cluster = Optional.empty();
@@ -245,7 +246,6 @@ public final class Main implements Callable<Integer> {
                         clock)) {
             loop = Optional.of(hub);
             gateway = Optional.of(agents);
-            PodIndex pods = new PodIndex();
             GroupReconciler groups =
                     new GroupReconciler(leadership::isLeader, leadership::hasTerm, hub, pods, events, rights, wall);
             reconciler = Optional.of(groups);
@@ -258,11 +258,7 @@ public final class Main implements Callable<Integer> {
             LeaderHandover handover = new LeaderHandover(redirects, hub, agents, groups, events);
             ReplicaIdentity replica = ReplicaIdentity.of(System.getenv(), agents.port());
             Thread workloads = workloadThread(
-                    client,
-                    pods,
-                    groups,
-                    events,
-                    () -> stop.getCount() > 0 && leadership.isLeader() && watches.areCurrent());
+                    client, groups, events, () -> stop.getCount() > 0 && leadership.isLeader() && watches.areCurrent());
             try (ControllerManager running = new ControllerManager(client, Set.copyOf(watchNamespaces), groups)) {
                 cluster = Optional.of(running);
                 liveness.checkHub(hub::lagNanos);
@@ -295,11 +291,7 @@ public final class Main implements Callable<Integer> {
     }
 
     private Thread workloadThread(
-            KubernetesClient client,
-            PodIndex pods,
-            GroupReconciler groups,
-            EventQueue events,
-            BooleanSupplier mayWrite) {
+            KubernetesClient client, GroupReconciler groups, EventQueue events, BooleanSupplier mayWrite) {
         GroupsByLabel.Environment environment = new GroupsByLabel.Environment(
                 !noGroupsByLabel,
                 unattendedNamespaces::contains,
@@ -337,7 +329,8 @@ public final class Main implements Callable<Integer> {
                 (uid, reason) -> {
                     monitoring.dropped(uid, reason);
                     gateway.ifPresent(g -> g.refused(uid, reason));
-                });
+                },
+                reported -> pods.reported(reported.uid(), reported.report()));
     }
 
     /** Returns the admission rules. An agent that can get a certificate from this operator must attach with it. */

@@ -90,10 +90,11 @@ final class SupervisorRoute {
         }
     }
 
-    /** Options only inform the forecast, so a bad one does not cost a command its lease. */
+    /** A bad option counts as unstated, so that it does not cost a command its lease. */
     private static Optional<SupervisorOptions> options(Map<String, String> fields) {
         OptionalLong fenceBound =
                 WholeNumber.parse(fields.getOrDefault("fenceBoundMilliseconds", "0"), 0, Integer.MAX_VALUE);
+        String needsRank = fields.get("needsRank");
         String ignored = PrintableText.of(fields.getOrDefault("ignoredOptions", ""));
         return WholeNumber.parse(fields.getOrDefault("saveWithinMilliseconds", ""), 0, PodCodec.MAX_GRACE_MILLISECONDS)
                 .stream()
@@ -102,8 +103,9 @@ final class SupervisorRoute {
                         .setWatchRanks("true".equals(fields.get("watchRanks")))
                         .setRestarts("true".equals(fields.get("restarts")))
                         .setFenceBoundMilliseconds((int) fenceBound.orElse(0))
-                        .setIgnored(ignored.substring(0, Math.min(ignored.length(), MAX_IGNORED_LENGTH)))
-                        .build())
+                        .setIgnored(ignored.substring(0, Math.min(ignored.length(), MAX_IGNORED_LENGTH))))
+                .map(options -> needsRank == null ? options : options.setNeedsRank(!needsRank.equals("false")))
+                .map(SupervisorOptions.Builder::build)
                 .findFirst();
     }
 

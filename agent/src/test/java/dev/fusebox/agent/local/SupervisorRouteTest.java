@@ -145,6 +145,22 @@ class SupervisorRouteTest {
     }
 
     @Test
+    void onlyAnExplicitFalseTellsTheOperatorThatACommandNeedsNoRank() {
+        String waiting = "'state':'waiting','saveWithinMilliseconds':0,'needsRank':";
+        SupervisorOptions.Builder options = SupervisorOptions.newBuilder();
+
+        post(RUN, waiting + "false");
+        assertThat(supervision.reports().getReports(0).getOptions())
+                .isEqualTo(options.setNeedsRank(false).build());
+        post(RUN, waiting + "true");
+        assertThat(supervision.reports().getReports(0).getOptions())
+                .isEqualTo(options.setNeedsRank(true).build());
+        post(RUN, waiting + "'perhaps'");
+        assertThat(supervision.reports().getReports(0).getOptions())
+                .isEqualTo(options.setNeedsRank(true).build());
+    }
+
+    @Test
     void statedOptionsReachTheOperatorAsShortPrintableTextAndUnstatedOnesStayAbsent() {
         post(RUN, "'state':'waiting'");
         assertThat(supervision.reports().getReports(0).hasOptions()).isFalse();

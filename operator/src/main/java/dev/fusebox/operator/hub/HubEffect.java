@@ -6,7 +6,9 @@ import dev.fusebox.operator.ingest.DropReason;
 import dev.fusebox.operator.repair.Job;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RankReport;
 import dev.fusebox.proto.v1.OrderResult;
+import java.util.Optional;
 
 /** Something that the {@link Hub} wants done. */
 public sealed interface HubEffect {
@@ -30,6 +32,9 @@ public sealed interface HubEffect {
 
     /** Read the pod from the API server, and answer its agent's question with that number. */
     record AnswerExit(PodFact pod, long number) implements HubEffect {}
+
+    /** Tell the planning of workloads what the pod's supervisor has reported; empty once the pod is forgotten. */
+    record RankReported(String uid, Optional<RankReport> report) implements HubEffect {}
 
     /** Report a bug. It cost one evaluation of one group. */
     record Defect(RuntimeException cause) implements HubEffect {}

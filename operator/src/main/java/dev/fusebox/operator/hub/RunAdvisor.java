@@ -4,6 +4,7 @@ import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RankReport;
 import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.OperatorMessage;
@@ -12,6 +13,7 @@ import dev.fusebox.proto.v1.SupervisorReports;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -33,6 +35,9 @@ final class RunAdvisor {
     /** By UID, whether a command is aside only until a restart. An agent may report before the watch shows its pod. */
     private final Map<String, Boolean> aside = new HashMap<>();
 
+    /** By UID, because these too may come before their pods. */
+    private final Map<String, RankReport> rankReports = new HashMap<>();
+
     private volatile Map<String, Integer> waitingByNamespace = Map.of();
 
     RunAdvisor(AgentStates agentStates, ClusterFacts facts, ManagedGroups groups, Consumer<HubEffect> effects) {
@@ -45,6 +50,7 @@ final class RunAdvisor {
     void podChanged(PodFact pod) {
         if (pod.command().wrapped().isPresent()) {
             wrapped.add(pod.uid());
+            addRankReport(pod.uid());
             markIfAside(pod.uid());
         }
     }
@@ -55,6 +61,12 @@ final class RunAdvisor {
     }
 
     void reported(String uid, SupervisorReports reports) {
+        RankReport.of(reports.getReportsList())
+                .filter(report -> !report.equals(rankReports.put(uid, report)))
+                .ifPresent(report -> {
+                    addRankReport(uid);
+                    effects.accept(new HubEffect.RankReported(uid, Optional.of(report)));
+                });
         if (reports.getSteppedAside()) {
             if (aside.putIfAbsent(uid, reports.getAsideUntilRestart()) == null) {
                 markIfAside(uid);
@@ -63,6 +75,14 @@ final class RunAdvisor {
             // The agent has dropped its advice.
             sent.remove(uid);
             wrapped.add(uid);
+            addRankReport(uid);
+            groups.commandChanged(uid);
+        }
+    }
+
+    private void addRankReport(String uid) {
+        RankReport report = rankReports.get(uid);
+        if (report != null && facts.command(uid, command -> command.with(report))) {
             groups.commandChanged(uid);
         }
     }
@@ -84,6 +104,9 @@ final class RunAdvisor {
         wrapped.remove(uid);
         aside.remove(uid);
         sent.remove(uid);
+        if (rankReports.remove(uid) != null) {
+            effects.accept(new HubEffect.RankReported(uid, Optional.empty()));
+        }
     }
 
     void send(String uid, RunAdvice advice) {

@@ -46,7 +46,18 @@ public final class HubLoop implements AgentListener, AutoCloseable {
             Consumer<HubEffect.AnswerExit> exits,
             Consumer<String> statuses,
             BiConsumer<GroupSpec, HealthEvent> events,
-            DropListener dropped) {}
+            DropListener dropped,
+            Consumer<HubEffect.RankReported> ranks) {
+        /** Creates the outputs of an operator that creates no groups for workloads. */
+        public Outputs(
+                Consumer<AgentPush> agents,
+                Consumer<HubEffect.AnswerExit> exits,
+                Consumer<String> statuses,
+                BiConsumer<GroupSpec, HealthEvent> events,
+                DropListener dropped) {
+            this(agents, exits, statuses, events, dropped, reported -> {});
+        }
+    }
 
     /** Starts the loop. {@code workers} creates the worker, given the way to send orders. */
     public HubLoop(
@@ -140,6 +151,7 @@ public final class HubLoop implements AgentListener, AutoCloseable {
             case HubEffect.WriteStatus(String key) -> outputs.statuses().accept(key);
             case HubEffect.Emit emit -> outputs.events().accept(emit.group(), emit.event());
             case HubEffect.Dropped drop -> outputs.dropped().dropped(drop.uid(), drop.reason());
+            case HubEffect.RankReported reported -> outputs.ranks().accept(reported);
             case HubEffect.OrderAnswered answer -> orders.result(answer.uid(), answer.result());
             case HubEffect.RunJob(Job job) ->
                 Thread.ofVirtual().name("remediation").start(() -> submit(new HubInput.JobEnded(job, runJob(job))));

@@ -82,6 +82,21 @@ public record CommandFact(
                 options);
     }
 
+    /** Returns the fact with its supervisor's report, which counts only for a wrapped command. */
+    public CommandFact with(RankReport report) {
+        return new CommandFact(
+                supervised,
+                running,
+                terminated,
+                gracePeriodSeconds,
+                deletion,
+                wrapped.map(command -> command.with(report)),
+                rules,
+                aside,
+                asideUntilRestart,
+                options);
+    }
+
     /** Returns the fact for a command that has stepped aside for its pod's life. */
     public CommandFact steppedAside() {
         return steppedAside(false);

@@ -124,14 +124,17 @@ record RulePlanner(Workload workload, NamespaceView view, WorkloadAdapter adapte
                 .or(() -> Optional.of("This pod's role is outside the workload's group.")
                         .filter(why -> outside))
                 .filter(why -> membership.kind() != Membership.Obstacle.UNKNOWN_SIZE)
-                .map(why -> needsRanks(pod)
-                        ? new NoGroup(why + NEED_RANKS, Optional.empty())
+                .map(why -> mayShareRank(pod)
+                        ? new NoGroup(pod.awaitsReport() ? why : why + NEED_RANKS, Optional.empty())
                         : new NoGroup(why, Optional.of(asideNanos)));
     }
 
-    /** Returns whether the pod is one of several that would each take themselves for the only rank. */
-    boolean needsRanks(WorkloadPod pod) {
-        if (membership.kind() == Membership.Obstacle.NOT_TOGETHER || adapter.isWatchedOnly() || !pod.needsRanks()) {
+    /**
+     * Returns whether the pod is one of several that would each take themselves for the only rank. A pod counts as such
+     * until its supervisor has reported otherwise.
+     */
+    boolean mayShareRank(WorkloadPod pod) {
+        if (membership.kind() == Membership.Obstacle.NOT_TOGETHER || adapter.isWatchedOnly() || !pod.mayNeedRank()) {
             return false;
         }
         Stream<WorkloadPod> peers = pod.isBare()
@@ -140,6 +143,6 @@ record RulePlanner(Workload workload, NamespaceView view, WorkloadAdapter adapte
                 : workload.pods().stream()
                         .filter(other -> membership.obstacle().isPresent()
                                 || workload.roleOf(other).equals(workload.roleOf(pod)));
-        return peers.filter(WorkloadPod::needsRanks).count() > 1;
+        return peers.filter(WorkloadPod::mayNeedRank).count() > 1;
     }
 }

@@ -36,9 +36,15 @@ record VolcanoAdapter(JsonNode object) implements WorkloadAdapter {
                 : all;
     }
 
-    /** Such commands cannot step aside, so a group is their only way to start. */
+    /**
+     * Such commands cannot step aside, so a group is their only way to start. A new group takes one supervisor's word.
+     * An existing one stays without it, because a new leader of the operator has no reports yet.
+     */
     private static boolean needsRanks(Workload workload) {
-        return workload.pods().stream().filter(WorkloadPod::needsRanks).count() > 1;
+        List<WorkloadPod> pods =
+                workload.pods().stream().filter(WorkloadPod::mayNeedRank).toList();
+        return pods.size() > 1
+                && (!workload.groups().isEmpty() || !pods.stream().allMatch(WorkloadPod::awaitsReport));
     }
 
     private List<Role> members() {

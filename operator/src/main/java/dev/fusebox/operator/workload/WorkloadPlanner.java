@@ -142,7 +142,12 @@ public final class WorkloadPlanner {
     }
 
     private boolean waits(WorkloadPod pod) {
-        return pod.wrapped().isPresent() ? rules.needsRanks(pod) : pod.supervised();
+        return pod.wrapped().isPresent() ? rules.mayShareRank(pod) : pod.supervised();
+    }
+
+    /** Returns whether an event can already say if the pod's command waits or steps aside. */
+    private boolean isDecided(WorkloadPod pod) {
+        return !pod.awaitsReport() || !rules.mayShareRank(pod);
     }
 
     private boolean exists() {
@@ -178,9 +183,13 @@ public final class WorkloadPlanner {
                 && workload.profile().found().isPresent()
                 && workload.first().wrapped().isPresent()) {
             String why = membership.obstacle().get();
-            return waits(workload.first())
-                    ? warn(why + RulePlanner.NEED_RANKS)
-                    : WorkloadPlan.warn(WorkloadEvents.steppedAside(why));
+            return workload.pods().stream()
+                    .filter(pod -> pod.wrapped().isPresent() && isDecided(pod))
+                    .findFirst()
+                    .map(pod -> waits(pod)
+                            ? warn(why + RulePlanner.NEED_RANKS)
+                            : WorkloadPlan.warn(WorkloadEvents.steppedAside(why)))
+                    .orElse(WorkloadPlan.NOTHING);
         }
         Optional<String> obstacle = unknownSettings().or(this::foreignPod).or(this::missingAgent);
         if (obstacle.isPresent()) {
@@ -270,7 +279,7 @@ public final class WorkloadPlanner {
 
     private Optional<GroupEvent> leftOut() {
         return workload.pods().stream()
-                .filter(pod -> pod.asksForGroup() && !membership.selector().selects(pod))
+                .filter(pod -> pod.asksForGroup() && !membership.selector().selects(pod) && isDecided(pod))
                 .findFirst()
                 .map(pod -> WorkloadEvents.leftOut(pod, waits(pod)));
     }

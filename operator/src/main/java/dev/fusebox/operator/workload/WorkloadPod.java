@@ -2,6 +2,7 @@ package dev.fusebox.operator.workload;
 
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RankReport;
 import dev.fusebox.operator.roster.WrappedCommand;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
@@ -81,7 +82,7 @@ public record WorkloadPod(
                         // A change of readiness must not cause a read of the workload.
                         fact.command()
                                 .wrapped()
-                                .map(its -> new WrappedCommand(its.container(), its.needsRanks(), its.restarts())),
+                                .map(its -> new WrappedCommand(its.container(), Optional.empty(), its.restarts())),
                         earlier))
                 .filter(read ->
                         read.mayNeedGroup() || WorkloadKind.of(controller).isKnown());
@@ -102,9 +103,32 @@ public record WorkloadPod(
         return labels.containsKey(GROUP) || labels.containsKey(RUN);
     }
 
-    /** Returns whether a label has wrapped its command, whose rank can come only from Fusebox. */
-    boolean needsRanks() {
-        return wrapped.filter(WrappedCommand::needsRanks).isPresent();
+    /** Returns the pod with its supervisor's report. */
+    public WorkloadPod with(RankReport report) {
+        return new WorkloadPod(
+                uid,
+                name,
+                labels,
+                controller,
+                injected,
+                ending,
+                down,
+                statedSize,
+                replicaSize,
+                service,
+                supervised,
+                wrapped.map(command -> command.with(report)),
+                earlier);
+    }
+
+    /** Returns whether a label has wrapped its command, and its supervisor has not said that it needs no rank. */
+    boolean mayNeedRank() {
+        return wrapped.filter(WrappedCommand::mayNeedRank).isPresent();
+    }
+
+    /** Returns whether a label has wrapped its command, and its supervisor has yet to report. */
+    boolean awaitsReport() {
+        return wrapped.filter(command -> command.report().isEmpty()).isPresent();
     }
 
     /** Returns its controller, or the Deployment behind that. */

@@ -7,6 +7,7 @@ import dev.fusebox.operator.health.model.Protection.Forecast;
 import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.NewPodRules;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RankReport;
 import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.operator.roster.WorkloadState;
 import dev.fusebox.operator.roster.WrappedCommand;
@@ -24,7 +25,8 @@ class OwnLimitsTest {
                 new NewPodRules(Long.MAX_VALUE, failuresLeft, false, NewPodRules.Placement.FREE, delaySeconds, shared);
         RunRules rules = new RunRules(
                 Optional.empty(), 3, WorkloadState.RUNNING, false, false, false, false, Set.of(), false, newPod);
-        Optional<WrappedCommand> wrapped = Optional.of(new WrappedCommand("train", true, true));
+        Optional<WrappedCommand> wrapped =
+                Optional.of(new WrappedCommand("train", Optional.of(new RankReport(true, false)), true));
         job.lastPod(pod -> pod.command(new CommandFact(
                 true, true, false, 30, Optional.empty(), wrapped, rules, false, false, TestingJob.TORCHRUN)));
         return job.protection().forecasts().get(fault.ordinal());

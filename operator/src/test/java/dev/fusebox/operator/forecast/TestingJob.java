@@ -24,6 +24,7 @@ import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.NodeStanding;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RankReport;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
 import dev.fusebox.operator.roster.RunOptions;
@@ -116,7 +117,8 @@ final class TestingJob {
     }
 
     static CommandFact wrapped(RunOptions options) {
-        WrappedCommand command = new WrappedCommand(options.container(), true, options.restarts());
+        WrappedCommand command =
+                new WrappedCommand(options.container(), Optional.of(new RankReport(true, false)), options.restarts());
         return new CommandFact(
                 true, true, false, 30, Optional.empty(), Optional.of(command), RunRules.NONE, false, false, options);
     }

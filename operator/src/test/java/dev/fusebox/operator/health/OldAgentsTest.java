@@ -13,6 +13,7 @@ import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.kubernetes.readers.StatusReader;
 import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.RankReport;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
 import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.operator.roster.TestingPod;
@@ -55,7 +56,8 @@ class OldAgentsTest extends SupervisedGroupFixture {
     }
 
     private void wrapAll() {
-        Optional<WrappedCommand> wrapped = Optional.of(new WrappedCommand("app", true, true));
+        Optional<WrappedCommand> wrapped =
+                Optional.of(new WrappedCommand("app", Optional.of(new RankReport(true, false)), true));
         CommandFact command = new CommandFact(true, true, false, 0, Optional.empty(), wrapped, RunRules.NONE, false);
         List.of(0, 1, 2)
                 .forEach(number -> change(number, pod -> pod.running(true).command(command)));
@@ -230,7 +232,10 @@ class OldAgentsTest extends SupervisedGroupFixture {
         assertThat(condition("Stalled").getMessage()).contains("may have an agent older than 0.6.0: cart-1. ");
 
         cluster.pods.put(
-                uid(3), TestingPod.like(cluster.state().selected().getFirst(), uid(3)).named("cart-3").fact());
+                uid(3),
+                TestingPod.like(cluster.state().selected().getFirst(), uid(3))
+                        .named("cart-3")
+                        .fact());
         attach(1, groupReport(1, 1, FuseState.INTACT));
         cluster.run(100);
         assertThat(condition("Stalled").getStatus()).isEqualTo("False");

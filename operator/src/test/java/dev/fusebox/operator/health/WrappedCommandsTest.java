@@ -10,6 +10,7 @@ import dev.fusebox.operator.health.recovery.Attempt;
 import dev.fusebox.operator.health.recovery.Attempts;
 import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.NewPodRules;
+import dev.fusebox.operator.roster.RankReport;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
 import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.operator.roster.TestingPolicy;
@@ -54,7 +55,8 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
     private void wrap(boolean needsRanks, int... numbers) {
         RunRules rules = new RunRules(
                 Optional.empty(), 3, WorkloadState.RUNNING, false, false, false, failsAlone, fatalCodes, false, newPod);
-        Optional<WrappedCommand> wrapped = Optional.of(new WrappedCommand("app", needsRanks, true));
+        Optional<WrappedCommand> wrapped =
+                Optional.of(new WrappedCommand("app", Optional.of(new RankReport(needsRanks, false)), true));
         for (int number : numbers) {
             change(number, pod -> pod.running(true)
                     .command(new CommandFact(true, true, false, 0, Optional.empty(), wrapped, rules, false)));

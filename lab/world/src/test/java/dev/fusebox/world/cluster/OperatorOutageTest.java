@@ -3,6 +3,7 @@ package dev.fusebox.world.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.rules.Limits;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -177,6 +178,24 @@ class OperatorOutageTest {
 
         awaitWork(200);
         await(() -> isCalledUnprotected(job), 10);
+    }
+
+    @Test
+    void podThatNeverReachesTheOperatorIsReplacedWhenTheOthersReportThatTheyNeedTheirRanks() {
+        world.run(Limits.WARM_UP_SECONDS);
+        UnattendedJob job = add(SimOwner.STATEFUL_SET);
+        job.job.ignoresStatedRanks = true;
+        awaitWork(90);
+        List<SimPod> blocked = new ArrayList<>();
+        job.workload.onScheduled.add(pod -> pod.operatorBlocked = blocked.isEmpty() && blocked.add(pod));
+
+        job.workload.pod(1).evict();
+
+        // A pod that has never connected gets five minutes to start its agent.
+        await(() -> !blocked.isEmpty() && blocked.getFirst().removedByOperator, 360);
+        await(job::works, 120);
+        assertThat(isCalledUnprotected(job)).as(world::timeline).isFalse();
+        assertThat(job.violations()).as(world::timeline).isEmpty();
     }
 
     @Test

@@ -208,6 +208,7 @@ public final class Replica implements LeadershipListener {
                 world.log("  event " + event.reason() + ": " + event.message());
             }
             case HubEffect.Dropped drop -> world.log("  a message of " + drop.uid() + " is dropped: " + drop.reason());
+            case HubEffect.RankReported reported -> informers.pods.reported(reported.uid(), reported.report());
             case HubEffect.OrderAnswered answer -> worker.onAnswer(answer.result());
             case HubEffect.RunJob(Job job) -> worker.start(job);
             case HubEffect.Defect defect -> throw defect.cause();

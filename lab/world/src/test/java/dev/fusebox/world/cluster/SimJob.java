@@ -40,6 +40,9 @@ public final class SimJob {
      */
     public Optional<String> statesRanksUnder = Optional.empty();
 
+    /** Whether the commands need their ranks from Fusebox although their pods have that label. */
+    boolean ignoresStatedRanks;
+
     /** The pods whose commands survive SIGKILL. */
     public final Set<SimPod> unkillable = new HashSet<>();
 
@@ -187,5 +190,9 @@ public final class SimJob {
                     .filter(other -> other.ranks.epoch() == command.ranks.epoch())
                     .forEach(other -> other.crashAfter(world.random.nextDouble(3), Crash.LOST_PEER));
         }
+    }
+
+    boolean needsRanks() {
+        return statesRanksUnder.isEmpty() || ignoresStatedRanks;
     }
 }

@@ -312,14 +312,15 @@ final class SimSupervisor {
                 0,
                 onJoin,
                 Optional.of(SupervisorOptions.newBuilder()
-                                .setWatchRanks(job.labelled)
-                                .setRestarts(job.restarts > 0)
-                                .setFenceBoundMilliseconds(
-                                        job.statesRanksUnder.isPresent()
-                                                ? 1_000 * (job.settings.longestGraceSeconds() + LONGEST_TIMEOUT_SECONDS)
-                                                : 0)
-                                .setSaveWithinMilliseconds(1_000 * job.settings.saveWithinSeconds())
-                                .build()));
+                        .setWatchRanks(job.labelled)
+                        .setRestarts(job.restarts > 0)
+                        .setNeedsRank(job.needsRanks())
+                        .setFenceBoundMilliseconds(
+                                !job.needsRanks()
+                                        ? 1_000 * (job.settings.longestGraceSeconds() + LONGEST_TIMEOUT_SECONDS)
+                                        : 0)
+                        .setSaveWithinMilliseconds(1_000 * job.settings.saveWithinSeconds())
+                        .build()));
     }
 
     void onSigterm() {

@@ -124,7 +124,7 @@ public final class CommandDeadlines implements Fence {
         return CommandEvidence.kubeletHasBegun(pod) && isNeverHeard(pod);
     }
 
-    /** Returns whether the pod can start without an operator, and no leader is known to have heard it. */
+    /** Returns whether the pod may start without an operator, and no leader is known to have heard it. */
     private boolean isNeverHeard(PodFact pod) {
         return pod.command().wrapped().filter(WrappedCommand::startsAlone).isPresent()
                 && evidence.hasNeverConnected(pod)

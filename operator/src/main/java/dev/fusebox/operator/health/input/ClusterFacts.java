@@ -6,6 +6,7 @@ import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.WrappedCommand;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -54,12 +55,18 @@ public final class ClusterFacts {
     }
 
     /**
-     * Carries over two things that a pod's object does not show, and that an update from the watch would otherwise
-     * erase: what its workload (such as its Job) allows Fusebox to do with its command, and whether the command has
-     * stepped aside, which means that its wrapper {@code fusebox-run} no longer supervises it.
+     * Carries over what a pod's object does not show, and an update from the watch would otherwise erase: what its
+     * workload (such as its Job) allows Fusebox to do with its command, whether the command needs its rank, and whether
+     * it has stepped aside, which means that its wrapper {@code fusebox-run} no longer supervises it.
      */
     private static PodFact keepLearnt(PodFact known, PodFact read) {
-        CommandFact command = read.command().with(known.command().rules());
+        CommandFact ruled = read.command().with(known.command().rules());
+        CommandFact command = known.command()
+                .wrapped()
+                .filter(any -> ruled.wrapped().flatMap(WrappedCommand::report).isEmpty())
+                .flatMap(WrappedCommand::report)
+                .map(ruled::with)
+                .orElse(ruled);
         return read.with(
                 known.command().aside() ? command.steppedAside(known.command().asideUntilRestart()) : command);
     }

@@ -50,6 +50,15 @@ public record Commands(Observation seen) {
                 .toList();
     }
 
+    /**
+     * Returns whether a new pod is expected to start by itself while it lacks the operator. Such a pod cannot report
+     * that, so the reports of the job's other pods count for it. No rule that keeps two commands apart may rest on this.
+     */
+    public boolean allStartAlone() {
+        return wrappedPods().stream()
+                .allMatch(pod -> pod.command().wrapped().orElseThrow().startsAlone());
+    }
+
     /** Returns whether the pod's present supervisor takes orders, has run its command, and has not exited. */
     boolean hasRun(PodFact pod) {
         return acceptsRunAdvice(pod)

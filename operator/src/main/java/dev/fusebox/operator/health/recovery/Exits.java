@@ -168,7 +168,7 @@ public record Exits(
      */
     private static boolean isIndependentShard(PodFact pod) {
         return pod.command().rules().failsAlone()
-                && pod.command().wrapped().filter(WrappedCommand::needsRanks).isEmpty();
+                && pod.command().wrapped().filter(WrappedCommand::mayNeedRank).isEmpty();
     }
 
     /** Returns an exit code that the pod's workload does not declare fatal (not to be retried), if there is one. */

@@ -73,7 +73,7 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
                     && failure.pods().stream().anyMatch(pod -> pod.containers().restarts() > 0)
                     && failure.pods().stream()
                             .flatMap(pod -> pod.command().wrapped().stream())
-                            .noneMatch(WrappedCommand::needsRanks);
+                            .noneMatch(WrappedCommand::mayNeedRank);
             return handOverIf(
                     matches,
                     HandOver.Manner.ALL_RUN_ON,

@@ -86,9 +86,14 @@ enum LostPodRule implements Rule<LostPodRule.Candidate, LostPodRule.Loss> {
         @Override
         public Optional<Loss> match(Candidate it) {
             boolean disconnected = it.pod.live() && it.job.disconnectedSeconds(it.pod) >= DISCONNECTED_SECONDS;
-            boolean needsEpoch = !it.job.server().isServer()
-                    && !it.job.seen().barrier().fence().mayStartAlone(it.pod);
-            return lostIf(disconnected && !it.mayBeStarting() && needsEpoch, Ground.NO_OPERATOR);
+            return lostIf(disconnected && !it.mayBeStarting() && needsEpoch(it), Ground.NO_OPERATOR);
+        }
+
+        private static boolean needsEpoch(Candidate it) {
+            Observation seen = it.job.seen();
+            boolean startsByItself = seen.barrier().fence().mayStartAlone(it.pod)
+                    && seen.commands().allStartAlone();
+            return !it.job.server().isServer() && !startsByItself;
         }
     };
 

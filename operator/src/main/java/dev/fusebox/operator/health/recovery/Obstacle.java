@@ -2,6 +2,7 @@ package dev.fusebox.operator.health.recovery;
 
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.WrappedCommand;
 import dev.fusebox.proto.v1.RunAdvice;
 import java.util.Optional;
 
@@ -27,11 +28,20 @@ record Obstacle(Rule<?, ?> rule, RunAdvice.Action action, String why, long secon
      */
     RunAdvice order(PodFact pod) {
         return RunAdvice.newBuilder()
-                .setAction(action)
+                .setAction(awaitsReport(pod) ? RunAdvice.Action.WAIT : action)
                 .setReason(why)
                 .setUntilRestart(untilRestart)
                 .setExitCode(Exits.neutralCode(pod))
                 .build();
+    }
+
+    /**
+     * Returns whether the order has to wait until the pod's supervisor has reported. An agent keeps its advice, so a
+     * command that needs its rank would otherwise step aside in answer to the very report that says so.
+     */
+    boolean awaitsReport(PodFact pod) {
+        return action == RunAdvice.Action.STEP_ASIDE
+                && pod.command().wrapped().flatMap(WrappedCommand::report).isEmpty();
     }
 
     /** Returns the event for the moment at which the obstacle takes effect; none if the commands keep waiting. */

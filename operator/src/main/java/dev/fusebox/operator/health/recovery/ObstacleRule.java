@@ -207,6 +207,7 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
                     .filter(unheard)
                     .findFirst()
                     .filter(pod -> start.isGathering()
+                            && seen.commands().allStartAlone()
                             && !start.hasEnough(unheard.negate())
                             && start.wrapped.stream().anyMatch(seen.commands()::waits))
                     .map(pod -> new Obstacle(
@@ -273,10 +274,11 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
                     >= seen.pods().minMembers();
         }
 
+        /** Returns whether a supervisor has said so. A command without a report gets no order to step aside. */
         boolean needRanks() {
             return wrapped.stream()
                     .flatMap(pod -> pod.command().wrapped().stream())
-                    .anyMatch(WrappedCommand::needsRanks);
+                    .anyMatch(WrappedCommand::needsRank);
         }
 
         /** Lets the commands step aside. While they need ranks, or the workload has not been read, they wait. */

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  *
  * @param found the obstacle of the last decision
  * @param unchanged runs while that obstacle stays the same
- * @param inEffect the same obstacle, once it has lasted for its time
+ * @param inEffect the same obstacle, once it has lasted for its time, and some command can get its order
  * @param withoutEpoch runs while the pods occupy nodes and no epoch runs, so that the status can warn of a long wait
  * @param ranUnprotected the UIDs of the pods whose commands still run from a time at which all had stepped aside
  */
@@ -57,7 +57,8 @@ record ObstacleWatch(
         return new ObstacleWatch(
                 current,
                 lasted,
-                current.filter(obstacle -> lasted.hasReached(obstacle.seconds(), now)),
+                current.filter(obstacle -> lasted.hasReached(obstacle.seconds(), now)
+                        && !wrapped.stream().allMatch(obstacle::awaitsReport)),
                 withoutEpoch.runningIf(!seen.isIntact() && holdsNodes, now),
                 unprotected);
     }

@@ -56,9 +56,8 @@ final class AdviceComposer {
         // supervisor of rank 0 can then stop waiting.
         boolean noRankWorks = seen.epoch().fuse() == Fuse.INTACT
                 && wrapped.stream().noneMatch(pod -> mayRunWatchedRank(pod, spec.key(), agents));
-        boolean newPodsStart = WorkloadLimits.affordsNewPods(wrapped, false)
-                && wrapped.stream()
-                        .allMatch(pod -> pod.command().wrapped().orElseThrow().startsAlone());
+        boolean newPodsStart =
+                WorkloadLimits.affordsNewPods(wrapped, false) && seen.commands().allStartAlone();
         return wrapped.stream()
                 .collect(Collectors.toMap(
                         PodFact::uid,

@@ -74,7 +74,8 @@ final class Sentences {
                         "It has one pod.",
                         Optional.of(job.nowNanos + TimeUnit.SECONDS.toNanos(seconds(words.group(1)))))));
         on("the workload creates a pod only when the last one is ready", words -> workload.holdsUpPeers = true);
-        on("the commands can start without the operator", words -> workload.startsAlone = true);
+        on("the commands can start without the operator", words -> workload.hasBuiltInProfile = true);
+        on("the pods name a built-in profile", words -> workload.hasBuiltInProfile = true);
         on("the workload counts retries for each index", words -> workload.failsAlone = true);
         on("the workload recreates all pods after a failure", words -> workload.recreatesAllPods = true);
         on("the workload has a restart to spare", words -> workload.hasSpareRestart = true);

@@ -6,6 +6,7 @@ import dev.fusebox.operator.roster.ContainerStart;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.PodDiagnosis;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RankReport;
 import dev.fusebox.operator.roster.RunOptions;
 import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.operator.roster.Scheduling;
@@ -79,8 +80,11 @@ final class StoryPod {
     }
 
     PodFact fact(StoryWorkload workload) {
+        Optional<RankReport> report = Optional.of(
+                        new RankReport(workload.needsRanks, workload.hasBuiltInProfile && !workload.needsRanks))
+                .filter(any -> connected);
         Optional<WrappedCommand> command = Optional.of(new WrappedCommand(
-                        "app", workload.needsRanks, true, probeSeconds, Optional.empty(), workload.startsAlone))
+                        "app", report, true, probeSeconds, Optional.empty(), workload.hasBuiltInProfile))
                 .filter(any -> wrapped && supervised && !aside);
         OptionalInt comingBack = agentCrashes ? OptionalInt.of(1) : OptionalInt.empty();
         ContainerStart start =

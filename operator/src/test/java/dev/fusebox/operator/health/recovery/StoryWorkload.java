@@ -17,7 +17,7 @@ final class StoryWorkload {
     WorkloadState state = WorkloadState.RUNNING;
     Optional<RunRules.NoGroup> noGroup = Optional.empty();
     boolean needsRanks;
-    boolean startsAlone;
+    boolean hasBuiltInProfile;
     boolean watchedOnly;
     boolean holdsUpPeers;
     boolean failsAlone;

@@ -145,6 +145,7 @@ class SharedManifestsTest {
             container.set("command", template.at("/spec/containers/0/command"));
         }
         ml.add("pods", pod);
+        ml.report("", false);
     }
 
     private void store(ObjectNode object) {

@@ -15,6 +15,7 @@ import dev.fusebox.operator.kubernetes.requests.ApiRequests;
 import dev.fusebox.operator.kubernetes.requests.ApiRequests.Reply;
 import dev.fusebox.operator.roster.DisruptionBudget;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RankReport;
 import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.operator.roster.WorkloadGap;
 import dev.fusebox.operator.roster.WorkloadState;
@@ -158,6 +159,15 @@ final class TestingNamespace implements ApiRequests {
 
     void editPods(String prefix, String patch) {
         names("pods", prefix).forEach(name -> edit("pods", name, patch));
+    }
+
+    /** Lets the supervisors of the pods whose names begin so say whether their commands need their ranks. */
+    void report(String prefix, boolean needsRank) {
+        names("pods", prefix).stream()
+                .map(name -> Objects.requireNonNull(all("pods").get(name))
+                        .at("/metadata/uid")
+                        .asText())
+                .forEach(uid -> index.reported(uid, Optional.of(new RankReport(needsRank, false))));
     }
 
     /** Removes the objects whose names begin so. */

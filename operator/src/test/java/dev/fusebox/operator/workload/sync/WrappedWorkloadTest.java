@@ -11,20 +11,16 @@ import dev.fusebox.operator.workload.ExistingGroup;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class WrappedWorkloadTest {
     private final TestingNamespace ml = new TestingNamespace();
     private final TestingWorkloads workloads = new TestingWorkloads(ml);
 
-    private void wrap(String words, String variable) {
+    private void wrap() {
         ml.editPods(
                 "",
-                "spec: {containers: [{name: main, command: [fusebox-run, %s], env: [{name: FUSEBOX_RUN_OPTIONS}, {name: %s}]}]}"
-                        .formatted(words, variable));
-    }
-
-    private void wrap() {
-        wrap("--torchrun, --, python, train.py", "OTHER");
+                "spec: {containers: [{name: main, command: [fusebox-run, --, train], env: [{name: FUSEBOX_RUN_OPTIONS}]}]}");
     }
 
     @Test
@@ -69,24 +65,43 @@ class WrappedWorkloadTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        true  | OTHER | --, python, train.py
-        false | OTHER | --, sh, -c, serve $FUSEBOX_RANK
-        false | OTHER | --torchrun, --, python, train.py
-        true  | RANK  | --torchrun, --, python, train.py
-        true  | OTHER | --torchrun, --, torchrun, --rdzv-endpoint=a, train.py
-        false | OTHER | --torchrun, --, sh, -c, torchrun --node-rank=$RANK train.py
-        true  | OTHER | --torchrun, --, sh, -c, RANK=$INDEX python train.py
-        true  | OTHER | --torchrun, --, sh, -c, redis-server
-        """)
-    void podsOfAnUnknownKindStepAsideAfterAMinuteUnlessTheyNeedRanks(boolean aside, String variable, String words) {
+    @ValueSource(booleans = {true, false})
+    void podsOfAnUnknownKindStepAsideAfterAMinuteUnlessTheyNeedRanks(boolean aside) {
         workloads.foreign("own", TRAINING).start(2);
-        wrap(words, variable);
+        wrap();
+        ml.report("", !aside);
         ml.run(59);
         assertThat(ml.stepsAside("own-0")).isFalse();
         ml.run(1);
         assertThat(ml.stepsAside("own-0")).isEqualTo(aside);
         assertThat(ml.warning()).contains(aside ? "as without the labels" : "get their ranks from Fusebox");
+    }
+
+    @Test
+    void podWithPeersWaitsWithoutAWarningUntilItsSupervisorHasReported() {
+        workloads.foreign("own", TRAINING).start(3);
+        wrap();
+        ml.run(100);
+        assertThat(ml.stepsAside("own-0")).isFalse();
+        assertThat(ml.warnings()).isEmpty();
+
+        ml.report("own-0", false);
+        ml.run(1);
+        assertThat(ml.stepsAside("own-0")).isTrue();
+        assertThat(ml.stepsAside("own-1")).isFalse();
+    }
+
+    @Test
+    void podThatNeedsItsRankStepsAsideOnceAllOthersHaveReportedThatTheyNeedNone() {
+        workloads.foreign("own", TRAINING).start(2);
+        wrap();
+        ml.report("own-0", true);
+        ml.run(100);
+        assertThat(ml.stepsAside("own-0")).isFalse();
+
+        ml.report("own-1", false);
+        ml.run(1);
+        assertThat(ml.stepsAside("own-0")).isTrue();
     }
 
     @ParameterizedTest
@@ -113,33 +128,41 @@ class WrappedWorkloadTest {
         assertThat(ml.rules("pi-0").watchedOnly()).isTrue();
     }
 
-    @ParameterizedTest
-    @CsvSource({"RANK, 0", "OTHER, 1"})
-    void volcanoJobThatMayStartInPartGetsAGroupOnlyIfItNeedsRanks(String variable, int groups) {
+    private void startVolcanoJobThatMayStartInPart() {
         String uid = ml.put("jobs", "train", "spec: {minAvailable: 1, tasks: [{name: a, replicas: 2}]}");
         String labels = "volcano.sh/job-name: train, volcano.sh/task-spec: a, " + TRAINING;
         new TestingWorkloads.Template(ml, new Owner("batch.volcano.sh/v1alpha1", "Job", "train", uid), labels, "")
                 .start(2);
-        wrap("--torchrun, --, python, train.py", variable);
+        wrap();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 0", "true, 1"})
+    void volcanoJobThatMayStartInPartGetsAGroupOnlyIfItNeedsRanks(boolean needsRank, int groups) {
+        startVolcanoJobThatMayStartInPart();
+        ml.run(20);
+        assertThat(ml.groups()).isEmpty();
+        assertThat(ml.stepsAside("train-0")).isFalse();
+
+        ml.report("train-0", needsRank);
         ml.run(20);
         assertThat(ml.groups()).hasSize(groups);
         assertThat(ml.stepsAside("train-0")).isEqualTo(groups == 0);
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "'torchrun, train.py', RANK, true",
-        "'torchrun, train.py', PET_NODE_RANK, false",
-        "'sh, -c, torchrun --node-rank=$RANK train.py', RANK, false"
-    })
-    void torchrunNeedsItsRankUnlessItGetsItsOwnVariableOrOption(String command, String variable, boolean needs) {
-        String uid = ml.put("jobs", "train", "spec: {minAvailable: 1, tasks: [{name: a, replicas: 2}]}");
-        String labels = "volcano.sh/job-name: train, volcano.sh/task-spec: a, " + TRAINING;
-        new TestingWorkloads.Template(ml, new Owner("batch.volcano.sh/v1alpha1", "Job", "train", uid), labels, "")
-                .start(2);
-        wrap("--torchrun, --, " + command, variable);
+    @Test
+    void volcanoJobThatMayStartInPartKeepsItsGroupWhileItsNewPodsHaveNotReported() {
+        startVolcanoJobThatMayStartInPart();
+        ml.report("", true);
         ml.run(20);
-        assertThat(ml.stepsAside("train-0")).isEqualTo(!needs);
+
+        ml.remove("pods", "");
+        startVolcanoJobThatMayStartInPart();
+        ml.run(20);
+
+        assertThat(ml.rules("train-0").noGroup()).isEmpty();
+        assertThat(ml.rules("train-0").size()).isEqualTo(2);
+        assertThat(ml.warnings()).isEmpty();
     }
 
     @Test
