@@ -5,10 +5,16 @@ package commandline
 import (
 	"errors"
 	"io"
+	"slices"
 	"strings"
 
 	"fusebox.dev/run/internal/options"
 )
+
+// BuiltInProfiles returns the names of the profiles that need no FailureGroupProfile.
+func BuiltInProfiles() []string {
+	return slices.Clone(options.BuiltInProfiles)
+}
 
 // Reading is the effect of a command line.
 type Reading struct {

@@ -13,6 +13,7 @@ import (
 	"fusebox.dev/plugin/internal/inject"
 	"fusebox.dev/plugin/internal/manifest"
 	"fusebox.dev/plugin/internal/terminal"
+	"fusebox.dev/run/commandline"
 )
 
 type injectCommand struct {
@@ -43,7 +44,7 @@ The agent's image and settings are those of the installed chart.`,
 	flags.StringVar(&c.settingsFile, "settings", "", "take them from a `FILE` with the chart's ConfigMap, and ask no cluster")
 	flags.BoolVar(&c.offline, "offline", false, "take the chart's defaults, and ask no cluster")
 	flags.StringVar(&c.image, "agent-image", "", "take the agent from this `IMAGE`")
-	completeFlag(cmd, "group", oneOf("training", "unattended", "serving"))
+	completeFlag(cmd, "group", oneOf(commandline.BuiltInProfiles()...))
 	completeFlag(cmd, "run", oneOf("torchrun", "plain"))
 	return cmd
 }

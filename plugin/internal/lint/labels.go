@@ -8,6 +8,7 @@ import (
 
 	"fusebox.dev/plugin/internal/inject"
 	"fusebox.dev/plugin/internal/manifest"
+	"fusebox.dev/run/commandline"
 )
 
 const (
@@ -22,7 +23,7 @@ const (
 var (
 	podLabels       = []string{groupLabel, runLabel, injectLabel, inPlaceLabel}
 	podAnnotations  = []string{runOptions, sizeKey}
-	builtInProfiles = []string{"training", "unattended", "serving"}
+	builtInProfiles = commandline.BuiltInProfiles()
 )
 
 // place is a mapping of labels or annotations, somewhere in the object.

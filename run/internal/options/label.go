@@ -25,7 +25,8 @@ const ProfileVariable = "FUSEBOX_RUN_PROFILE"
 // longestTimeout is the longest detection timeout of any built-in profile. The operator's BuiltInProfileTest checks it.
 const longestTimeout = 60 * time.Second
 
-var builtInProfiles = []string{"training", "unattended", "serving"}
+// BuiltInProfiles has the names of the operator's BuiltInProfile, which that test checks too.
+var BuiltInProfiles = []string{"training", "unattended", "serving"}
 
 var (
 	word   = regexp.MustCompile(`(?:"[^"]*"|'[^']*'|\S)+`)
@@ -67,7 +68,7 @@ func ByLabel(label Options, words []string, environment func(string) string, log
 	o.setLimit(hasOption(valid, "restarts"), environment, log)
 	need := o.Conventions.Need(environment)
 	o.NeedsRank = new(need == ranks.NeedsRank)
-	if slices.Contains(builtInProfiles, environment(ProfileVariable)) && need == ranks.NeedsNothing {
+	if slices.Contains(BuiltInProfiles, environment(ProfileVariable)) && need == ranks.NeedsNothing {
 		// The label's grace is the pod's grace period, for which a predecessor may save whatever the annotation says.
 		o.FenceBound = max(label.Grace, o.LongestGrace()) + longestTimeout
 	}

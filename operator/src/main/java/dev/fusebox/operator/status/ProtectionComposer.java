@@ -4,6 +4,7 @@ import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.api.v1alpha1.ProtectionStatus;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.model.Protection;
+import dev.fusebox.operator.roster.BuiltInProfile;
 import dev.fusebox.operator.roster.Unattended;
 import dev.fusebox.operator.rules.Reason;
 import java.util.Objects;
@@ -56,8 +57,9 @@ final class ProtectionComposer {
 
     /** Where the built-in profile unattended is withheld, its groups get the settings of training. */
     private static @Nullable String inForce(String profile, Unattended unattended) {
-        if (profile.equals("unattended") && unattended.whyWithheld().isPresent()) {
-            return "training";
+        if (profile.equals(BuiltInProfile.UNATTENDED.text())
+                && unattended.whyWithheld().isPresent()) {
+            return BuiltInProfile.TRAINING.text();
         }
         return profile.isEmpty() ? null : profile;
     }

@@ -1,8 +1,13 @@
 package dev.fusebox.operator.workload;
 
+import static dev.fusebox.operator.roster.BuiltInProfile.SERVING;
+import static dev.fusebox.operator.roster.BuiltInProfile.TRAINING;
+import static dev.fusebox.operator.roster.BuiltInProfile.UNATTENDED;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.fusebox.operator.roster.BuiltInProfile;
 import dev.fusebox.operator.roster.Unattended;
 import java.util.List;
 
@@ -13,10 +18,6 @@ import java.util.List;
  * @param unattended whether the replacements that it asks for are in effect
  */
 public record Profile(JsonNode spec, Unattended unattended) {
-    static final String TRAINING = "training";
-    static final String SERVING = "serving";
-    static final String UNATTENDED = "unattended";
-
     private static final String LIFELESS = "burnWhenLifelessAfterSeconds";
     private static final String PROGRESS_LIMIT = "maxSecondsWithoutProgress";
 
@@ -32,11 +33,12 @@ public record Profile(JsonNode spec, Unattended unattended) {
     /** Reads the spec of a FailureGroupProfile. */
     public static Profile of(JsonNode spec) {
         return new Profile(
-                spec, spec.path("extends").asText().equals(UNATTENDED) ? Unattended.ACTIVE : Unattended.NOT_ASKED);
+                spec,
+                spec.path("extends").asText().equals(UNATTENDED.text()) ? Unattended.ACTIVE : Unattended.NOT_ASKED);
     }
 
-    static Profile builtIn(String name) {
-        return of(JsonNodeFactory.instance.objectNode().put("extends", name));
+    static Profile builtIn(BuiltInProfile profile) {
+        return of(JsonNodeFactory.instance.objectNode().put("extends", profile.text()));
     }
 
     /** Returns the profile as it applies in a namespace that the chart's unattended.namespaces does not name. */
@@ -133,7 +135,7 @@ public record Profile(JsonNode spec, Unattended unattended) {
                 .put("refusedTimeoutMilliseconds", 0);
     }
 
-    private boolean isBasedOn(String builtIn) {
-        return spec.path("extends").asText().equals(builtIn);
+    private boolean isBasedOn(BuiltInProfile builtIn) {
+        return spec.path("extends").asText().equals(builtIn.text());
     }
 }

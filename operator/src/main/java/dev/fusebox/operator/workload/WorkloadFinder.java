@@ -1,6 +1,7 @@
 package dev.fusebox.operator.workload;
 
 import dev.fusebox.operator.kubernetes.requests.Read;
+import dev.fusebox.operator.roster.BuiltInProfile;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -92,17 +93,16 @@ public record WorkloadFinder(
     private Read<Profile> profile(WorkloadPod pod) {
         return switch (profileName(pod)) {
             case Read.Found<String> name ->
-                isBuiltIn(name.value()) ? new Read.Found<>(Profile.builtIn(name.value())) : custom(name.value());
+                BuiltInProfile.named(name.value())
+                        .filter(builtIn -> builtIn.isReserved() || hasNoProfileNamed(name.value()))
+                        .<Read<Profile>>map(builtIn -> new Read.Found<>(Profile.builtIn(builtIn)))
+                        .orElseGet(() -> custom(name.value()));
             case Read.Unknown<String> failed -> new Read.Unknown<>(failed.why());
             case Read.Absent<String> none -> new Read.Absent<>();
         };
     }
 
-    /** The name unattended was free in release 0.3.0, so a FailureGroupProfile of that name wins. */
-    private boolean isBuiltIn(String name) {
-        if (!name.equals(Profile.UNATTENDED)) {
-            return name.equals(Profile.TRAINING) || name.equals(Profile.SERVING);
-        }
+    private boolean hasNoProfileNamed(String name) {
         return switch (profiles.get()) {
             case Read.Found<Map<String, Profile>> all -> !all.value().containsKey(name);
             case Read.Unknown<Map<String, Profile>> failed -> false;

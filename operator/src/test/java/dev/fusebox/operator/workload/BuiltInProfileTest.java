@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.fusebox.api.v1alpha1.DetectionSpec;
 import dev.fusebox.api.v1alpha1.FailureGroupSpec;
 import dev.fusebox.core.cut.LongestTimeout;
-import dev.fusebox.operator.roster.Unattended;
+import dev.fusebox.operator.roster.BuiltInProfile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,22 +15,68 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the built-in profiles with what the other programs assume of them. */
 class BuiltInProfileTest {
     private static final String SUPERVISOR = "run/internal/options/label.go";
+    private static final String DEFINITION = "api/src/main/crd/failuregroupprofiles.fusebox.dev.yaml";
+    private static final List<String> ALL =
+            Stream.of(BuiltInProfile.values()).map(BuiltInProfile::text).toList();
+    private static final List<String> RESERVED = Stream.of(BuiltInProfile.values())
+            .filter(BuiltInProfile::isReserved)
+            .map(BuiltInProfile::text)
+            .toList();
+
+    /** The plugin takes its list from the supervisor. */
+    @Test
+    void supervisorAndDefinitionKnowExactlyTheBuiltInProfiles() throws IOException {
+        assertThat(names(find(SUPERVISOR, "BuiltInProfiles = (.*)").getFirst())).hasSameElementsAs(ALL);
+        assertThat(names(find(DEFINITION, "(?s)extends:.*?enum:((\\s+- \\S+)+)").getFirst()))
+                .hasSameElementsAs(ALL);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+        api/src/main/crd/failuregroupprofiles.fusebox.dev.yaml; metadata.name in (.*)]
+        helm/fusebox/templates/injection.yaml;                  [pP]rofile in (.*?)]
+        plugin/internal/inject/labels.go;                       func isReserved(.*)
+        """)
+    void definitionChartAndPluginListExactlyTheReservedNames(String file, String list) throws IOException {
+        assertThat(find(file, list)).allSatisfy(text -> assertThat(names(text)).hasSameElementsAs(RESERVED));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "helm/fusebox/templates/injection.yaml",
+                "helm/fusebox/templates/_pod_labels.tpl",
+                "plugin/internal/inject/agent.go",
+                "plugin/internal/inject/labels.go"
+            })
+    void injectionComparesAProfileOnlyWithBuiltInNames(String file) throws IOException {
+        assertThat(find(file, "profile(?:\\(\\))? [=!]= ['\"](\\w+)")).isSubsetOf(ALL);
+    }
+
+    @Test
+    void supervisorAndOperatorAssumeTheSameLongestTimeout() throws IOException {
+        assertThat(find(SUPERVISOR, "longestTimeout = (\\d+) \\* time.Second"))
+                .containsExactly(String.valueOf(BuiltInProfile.LONGEST_TIMEOUT_SECONDS));
+    }
 
     /** A pod that starts without the operator waits only this long for the command of its predecessor to end. */
     @ParameterizedTest
-    @ValueSource(strings = {Profile.TRAINING, Profile.UNATTENDED, Profile.SERVING})
-    void noTimeoutOfABuiltInProfileExceedsWhatTheSupervisorAssumes(String name) throws IOException {
-        String seconds = find(SUPERVISOR, "longestTimeout = (\\d+) \\* time.Second");
-        Duration assumed = Duration.ofSeconds(Long.parseLong(seconds));
-        Profile granted = Profile.builtIn(name);
+    @EnumSource
+    void noTimeoutOfABuiltInProfileExceedsWhatTheSupervisorAssumes(BuiltInProfile builtIn) {
+        Duration assumed = Duration.ofSeconds(BuiltInProfile.LONGEST_TIMEOUT_SECONDS);
+        Profile granted = Profile.builtIn(builtIn);
 
-        for (Profile profile : List.of(granted, new Profile(granted.spec(), Unattended.NOT_GRANTED))) {
+        for (Profile profile : List.of(granted, granted.withoutGrant())) {
             assertThat(longestTimeout(profile.settings(true))).isLessThanOrEqualTo(assumed);
             assertThat(longestTimeout(profile.settings(false))).isLessThanOrEqualTo(assumed);
         }
@@ -46,13 +92,22 @@ class BuiltInProfileTest {
                 Objects.requireNonNullElse(detection.refusedTimeoutMilliseconds, 0)));
     }
 
-    /** Returns the first group of the pattern's first match in a file of the repository. */
-    private static String find(String file, String pattern) throws IOException {
+    /** Returns the first group of each match in a file of the repository, which must have one. */
+    private static List<String> find(String file, String pattern) throws IOException {
+        List<String> found = groups(Files.readString(Path.of("..", file)), pattern);
+        assertThat(found).as("matches of %s in %s", pattern, file).isNotEmpty();
+        return found;
+    }
+
+    private static List<String> names(String text) {
+        return groups(text, "['\"](\\w+)['\"]");
+    }
+
+    private static List<String> groups(String text, String pattern) {
         return Pattern.compile(pattern)
-                .matcher(Files.readString(Path.of("..", file)))
+                .matcher(text)
                 .results()
-                .map(found -> found.group(1))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError(file + " has no match for " + pattern));
+                .map(match -> match.group(1))
+                .toList();
     }
 }

@@ -1,6 +1,7 @@
 package dev.fusebox.operator.health.recovery;
 
 import dev.fusebox.operator.health.input.GroupPods;
+import dev.fusebox.operator.roster.BuiltInProfile;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RunRules;
 import dev.fusebox.operator.roster.WorkloadState;
@@ -225,15 +226,15 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
                     start.silences.isSilent(pod) && !pod.excluded() && WorkloadLimits.survivesEvictions(pod, 1);
             return Math.max(
                     replaceable ? REPLACEMENT_SECONDS : ALONE_SECONDS,
-                    pod.command().gracePeriodSeconds() + LONGEST_TIMEOUT_SECONDS);
+                    pod.command().gracePeriodSeconds() + BuiltInProfile.LONGEST_TIMEOUT_SECONDS);
         }
     };
 
-    /** A command whose pod does not reach the operator steps aside after this time at the earliest. */
+    /**
+     * A command whose pod does not reach the operator steps aside after this time at the earliest. It also waits for its
+     * grace period and the longest timeout of a built-in profile.
+     */
     private static final long ALONE_SECONDS = 120;
-
-    /** It also waits for its grace period and this time, the longest detection timeout of a built-in profile. */
-    private static final long LONGEST_TIMEOUT_SECONDS = 60;
 
     /** {@link LostPodRule} has evicted a pod within this time if it never answers its peers. */
     private static final long REPLACEMENT_SECONDS = 330;

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.kubernetes.readers;
 
+import dev.fusebox.operator.roster.BuiltInProfile;
 import dev.fusebox.operator.roster.PodDiagnosis;
 import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import io.fabric8.kubernetes.api.model.Container;
@@ -111,7 +112,8 @@ final class PodDiagnoses {
                 && pod.getSpec().getContainers().stream().noneMatch(ContainersReader::isSupervised)) {
             found.add(notWrapped(pod));
         }
-        if ("serving".equals(labels.get("fusebox.dev/group")) && agent.getReadinessProbe() == null) {
+        if (BuiltInProfile.SERVING.text().equals(labels.get("fusebox.dev/group"))
+                && agent.getReadinessProbe() == null) {
             found.add(NO_READINESS_PROBE);
         }
         ContainersReader containers = new ContainersReader(pod);

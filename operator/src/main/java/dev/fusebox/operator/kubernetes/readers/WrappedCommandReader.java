@@ -1,5 +1,6 @@
 package dev.fusebox.operator.kubernetes.readers;
 
+import dev.fusebox.operator.roster.BuiltInProfile;
 import dev.fusebox.operator.roster.RunOptions;
 import dev.fusebox.operator.roster.WrappedCommand;
 import io.fabric8.kubernetes.api.model.Container;
@@ -10,7 +11,6 @@ import io.fabric8.kubernetes.api.model.Probe;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,9 +24,6 @@ final class WrappedCommandReader {
     private static final String OPTIONS_VARIABLE = "FUSEBOX_RUN_OPTIONS";
 
     private static final String PROFILE_LABEL = "fusebox.dev/group";
-
-    /** The profiles whose fence time {@code fusebox-run} can bound. */
-    private static final Set<String> BUILT_IN_PROFILES = Set.of("training", "unattended", "serving");
 
     private static final String OPTIONS_ANNOTATION = "fusebox.dev/run-options";
 
@@ -52,7 +49,8 @@ final class WrappedCommandReader {
                 !NO_RESTARTS.matcher(options).find(),
                 ready ? OptionalLong.empty() : probeSeconds(container),
                 ServerProbeReader.read(container),
-                BUILT_IN_PROFILES.contains(LabelsAndAnnotations.labels(pod).getOrDefault(PROFILE_LABEL, ""))));
+                BuiltInProfile.named(LabelsAndAnnotations.labels(pod).getOrDefault(PROFILE_LABEL, ""))
+                        .isPresent()));
     }
 
     /** Returns the options of any container that names {@code fusebox-run}, also one that no label has wrapped. */
