@@ -77,9 +77,12 @@ class ControllerManagerTest {
                 () -> new Moment(10 * System.nanoTime(), Instant.EPOCH, false, 0),
                 orders -> job -> Result.DONE,
                 new HubLoop.Outputs(
-                        push -> rosters.add(new long[] {
-                            push.message().getRoster().getGroupEpoch().getEpoch(), storedEpoch()
-                        }),
+                        push -> {
+                            if (push.message().hasRoster()) {
+                                long epoch = push.message().getRoster().getGroupEpoch().getEpoch();
+                                rosters.add(new long[] {epoch, storedEpoch()});
+                            }
+                        },
                         question -> {},
                         key -> reconciler.ifPresent(r -> r.enqueue(key)),
                         (group, event) -> {},

@@ -3,7 +3,6 @@ package dev.fusebox.operator.hub;
 import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.ExitAnswerOffer;
 import dev.fusebox.proto.v1.OperatorMessage;
 import java.util.HashMap;
@@ -32,11 +31,9 @@ final class ExitQuestions {
         this.effects = effects;
     }
 
-    void attached(AgentHello hello) {
-        if (hello.getExitQuestions()) {
-            withoutPod.add(hello.getMember());
-            facts.pod(hello.getMember()).ifPresent(this::podChanged);
-        }
+    void attached(String uid) {
+        withoutPod.add(uid);
+        facts.pod(uid).ifPresent(this::podChanged);
     }
 
     void podChanged(PodFact pod) {

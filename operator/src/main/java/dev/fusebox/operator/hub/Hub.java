@@ -389,7 +389,7 @@ public final class Hub {
         groups.agentStateChanged(uid);
         send(groups.dismissals(hello));
         probeAssignments.reattached(uid);
-        exits.attached(hello);
+        exits.attached(uid);
         advisor.attached(hello);
     }
 

@@ -110,7 +110,7 @@ final class RunAdvisor {
     }
 
     void send(String uid, RunAdvice advice) {
-        if (agentStates.acceptsRunAdvice(uid) && !advice.equals(sent.put(uid, advice))) {
+        if (agentStates.isAttached(uid) && !advice.equals(sent.put(uid, advice))) {
             String reason =
                     advice.getReason().substring(0, Math.min(advice.getReason().length(), MAX_REASON_LENGTH));
             effects.accept(new HubEffect.Send(new AgentPush(

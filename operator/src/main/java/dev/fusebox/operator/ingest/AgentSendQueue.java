@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 
 /**
  * The messages queued for one agent, such as facts and the newest roster of each group. They are written only while the
@@ -19,18 +18,14 @@ final class AgentSendQueue {
 
     private final ServerCallStreamObserver<OperatorMessage> stream;
     private final Map<String, OperatorMessage> waiting = new LinkedHashMap<>();
-    private final RosterDiffs diffs;
-    private UnaryOperator<OperatorMessage> encoder = UnaryOperator.identity();
+    /** Rosters become differences only on writing, because a queued roster may still be replaced. */
+    private final RosterDiffEncoder encoder;
+
     private boolean closed;
 
     AgentSendQueue(ServerCallStreamObserver<OperatorMessage> stream, RosterDiffs diffs) {
         this.stream = stream;
-        this.diffs = diffs;
-    }
-
-    /** Sends later rosters as differences. These are made on writing, because a queued roster may still be replaced. */
-    synchronized void enableRosterDiffs() {
-        encoder = new RosterDiffEncoder(diffs)::encode;
+        this.encoder = new RosterDiffEncoder(diffs);
     }
 
     synchronized void offer(OperatorMessage message) {
@@ -57,7 +52,7 @@ final class AgentSendQueue {
     synchronized void drain() {
         Iterator<OperatorMessage> messages = waiting.values().iterator();
         while (!closed && stream.isReady() && messages.hasNext()) {
-            stream.onNext(encoder.apply(messages.next()));
+            stream.onNext(encoder.encode(messages.next()));
             messages.remove();
         }
     }

@@ -22,7 +22,6 @@ final class AgentSession implements StreamObserver<AgentGrpcMethods.Incoming> {
     private final RedundantReports redundant = new RedundantReports();
     private volatile Optional<String> uid = Optional.empty();
     private volatile boolean over;
-    private volatile boolean wantsAcks;
 
     /** What a session needs of the gateway. */
     interface Sessions {
@@ -163,9 +162,6 @@ final class AgentSession implements StreamObserver<AgentGrpcMethods.Incoming> {
                     "this agent's certificate is for another pod; check FUSEBOX_POD_UID and FUSEBOX_NAMESPACE"));
             return;
         }
-        if (hello.getRosterDiffs()) {
-            sendQueue.enableRosterDiffs();
-        }
         caller.connection().accepted(this);
         Optional<Refusal> refusal = sessions.admit(claimed, this);
         if (refusal.isPresent()) {
@@ -175,7 +171,6 @@ final class AgentSession implements StreamObserver<AgentGrpcMethods.Incoming> {
             return;
         }
         uid = Optional.of(claimed);
-        wantsAcks = hello.getAcks();
         acknowledge();
         if (!sessions.listener().attached(hello)) {
             drop(DropReason.NO_ROOM);
@@ -183,9 +178,9 @@ final class AgentSession implements StreamObserver<AgentGrpcMethods.Incoming> {
         }
     }
 
-    /** Tells the agent that this operator is alive. From any thread. */
+    /** Tells the agent that this operator is alive, once its hello is accepted. From any thread. */
     void acknowledge() {
-        if (wantsAcks) {
+        if (uid.isPresent()) {
             sendQueue.offer(OperatorMessage.newBuilder()
                     .setAck(OperatorAck.newBuilder().setHardLeases(true))
                     .build());

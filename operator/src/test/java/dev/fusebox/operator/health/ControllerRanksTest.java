@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** The order in the roster of a JobSet, whose indexes run against its pods' names. */
 class ControllerRanksTest {
     private static VirtualCluster jobSet(VirtualCluster cluster) {
-        cluster.pods(3).agentsKnowReadinessAndRanks = true;
+        cluster.pods(3);
         cluster.controller.spec(new TestingSpec().controllerRanks().spec());
         index(cluster, 0, "1", "0");
         index(cluster, 1, "0", "10");
@@ -67,13 +67,5 @@ class ControllerRanksTest {
         VirtualCluster cluster = jobSet(new VirtualCluster());
         cluster.controller.spec(VirtualCluster.SPEC);
         assertThat(orders(cluster.attachAll())).containsOnly(0L);
-    }
-
-    @Test
-    void oneOlderAgentMakesAllKeepTheOrderOfTheNames() {
-        VirtualCluster cluster = jobSet(new VirtualCluster()).attachAll();
-        cluster.agentsKnowReadinessAndRanks = false;
-        cluster.attach(2);
-        assertThat(orders(cluster)).containsOnly(0L);
     }
 }

@@ -21,7 +21,7 @@ class DismissalsTest {
     private static final GroupReport INTACT = groupReport(1, 1, FuseState.INTACT);
     private final VirtualCluster cluster = VirtualCluster.intact(3);
 
-    /** Evaluates twice, and returns the kinds of the messages for the agent. */
+    /** Evaluates twice, and returns the kinds of the messages for the agent, except its readiness rules. */
     private List<String> sentTo(int number) {
         cluster.pushes.clear();
         cluster.run(100);
@@ -29,6 +29,7 @@ class DismissalsTest {
         return cluster.pushes.stream()
                 .filter(push -> push.uid().equals(uid(number)))
                 .map(AgentPush::message)
+                .filter(message -> !message.hasReadiness())
                 .map(message -> message.hasFact()
                         ? message.getFact().getKind().name()
                         : message.getBodyCase().name())
@@ -120,7 +121,10 @@ class DismissalsTest {
     void memberLeftOutOfAnEpochIsDismissedOnlyWhenItsGroupIsDeleted() {
         reformWithoutSecond();
         assertThat(cluster.pushes).noneMatch(push -> push.message().hasGroupRemoved());
-        assertThat(cluster.controller.removed()).map(AgentPush::uid).containsExactlyInAnyOrder(uid(0), uid(1), uid(2));
+        assertThat(cluster.controller.removed())
+                .filteredOn(push -> push.message().hasGroupRemoved())
+                .map(AgentPush::uid)
+                .containsExactlyInAnyOrder(uid(0), uid(1), uid(2));
     }
 
     @Test
@@ -159,6 +163,7 @@ class DismissalsTest {
                 .map(push -> push.message().getGroupRemoved().getReason())
                 .contains(GroupRemoved.Reason.NOT_SELECTED);
         assertThat(cluster.controller.removed())
+                .filteredOn(push -> !push.message().hasReadiness())
                 .map(push -> push.message().getGroupRemoved().getReason())
                 .containsOnly(GroupRemoved.Reason.GROUP_DELETED);
     }

@@ -89,7 +89,7 @@ class GroupControllerTest {
         cluster.run(100);
         cluster.run(10_000);
         assertThat(cluster.state().fuse()).isEqualTo(Fuse.FORMING);
-        assertThat(cluster.pushes).isEmpty();
+        assertThat(cluster.pushes).allMatch(push -> push.message().hasReadiness());
         cluster.apiServer = true;
         cluster.run(100);
         cluster.run(100);
@@ -369,7 +369,7 @@ class GroupControllerTest {
         VirtualCluster cluster = new VirtualCluster(new EpochState(7, Fuse.INTACT)).pods(3);
         cluster.attach(0, groupReport(7, 4, FuseState.INTACT));
         cluster.run(1_000);
-        assertThat(cluster.pushes).isEmpty();
+        assertThat(cluster.pushes).allMatch(push -> push.message().hasReadiness());
         cluster.attach(1, groupReport(7, 4, FuseState.INTACT));
         cluster.attach(2, groupReport(7, 4, FuseState.INTACT));
         cluster.run(1_000);

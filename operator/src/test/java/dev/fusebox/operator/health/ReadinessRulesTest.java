@@ -20,7 +20,6 @@ class ReadinessRulesTest {
     private final VirtualCluster cluster = new VirtualCluster();
 
     ReadinessRulesTest() {
-        cluster.agentsKnowReadinessAndRanks = true;
         cluster.controller.spec(new TestingSpec().minMembers(3).groupReadiness().spec());
     }
 
@@ -89,12 +88,5 @@ class ReadinessRulesTest {
         cluster.pods(1).attachAll().run(100);
         cluster.pushes.addAll(cluster.controller.removed());
         assertThat(sizes(0)).containsExactly(3, WITHDRAWN);
-    }
-
-    @Test
-    void olderAgentGetsNoRule() {
-        cluster.agentsKnowReadinessAndRanks = false;
-        cluster.pods(3).formed();
-        assertThat(sizes(0)).isEmpty();
     }
 }

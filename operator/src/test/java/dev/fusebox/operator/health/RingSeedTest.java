@@ -11,20 +11,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A large group's roster has a ring seed while all its agents understand it. */
+/** A large group's roster has a ring seed. */
 class RingSeedTest {
     private static final int LARGE = 65;
 
-    private static VirtualCluster formed(int members, boolean known) {
-        VirtualCluster cluster = new VirtualCluster().pods(members);
-        cluster.agentsKnowRingSeeds = known;
-        return cluster.formed();
-    }
-
     @ParameterizedTest
-    @CsvSource({"65, true, 1", "65, false, 0", "64, true, 0"})
-    void onlyALargeGroupOfAgentsThatUnderstandItGetsARingSeed(int members, boolean known, long seed) {
-        Roster only = formed(members, known).rosters(0).getLast();
+    @CsvSource({"65, 1", "64, 0"})
+    void onlyALargeGroupGetsARingSeed(int members, long seed) {
+        Roster only = VirtualCluster.intact(members).rosters(0).getLast();
 
         assertThat(only.getRingSeed()).isEqualTo(seed);
         assertThat(only.getRevision()).isEqualTo(1);
@@ -32,7 +26,7 @@ class RingSeedTest {
 
     @Test
     void nextEpochHasTheSameRingSeed() {
-        VirtualCluster cluster = formed(LARGE, true);
+        VirtualCluster cluster = VirtualCluster.intact(LARGE);
         for (int i = 0; i < LARGE; i++) {
             cluster.report(i, 1, FuseState.BURNT);
         }
@@ -44,36 +38,22 @@ class RingSeedTest {
         assertThat(cluster.rosters(0)).extracting(Roster::getRingSeed).containsOnly(1L);
     }
 
-    @ParameterizedTest
-    @CsvSource({"true, 1", "false, 0"})
-    void podThatJoinsWithAnOlderAgentDropsTheRingSeedForAll(boolean known, long seed) {
-        VirtualCluster cluster = formed(LARGE, true);
-        cluster.agentsKnowRingSeeds = known;
+    @Test
+    void podThatJoinsGetsTheRingSeedOfTheOthers() {
+        VirtualCluster cluster = VirtualCluster.intact(LARGE);
         cluster.pod(LARGE, true, false);
         cluster.attach(LARGE);
         cluster.run(100);
 
-        assertThat(cluster.rosters(LARGE)).extracting(Roster::getRingSeed).containsExactly(seed);
+        assertThat(cluster.rosters(LARGE)).extracting(Roster::getRingSeed).containsExactly(1L);
         assertThat(cluster.rosters(0).getLast())
                 .isEqualTo(cluster.rosters(LARGE).getLast());
-    }
-
-    @Test
-    void memberThatReturnsWithAnOlderAgentDropsTheRingSeedInANewRevision() {
-        VirtualCluster cluster = formed(LARGE, true);
-        cluster.agentsKnowRingSeeds = false;
-        cluster.attach(3, groupReport(1, 1, FuseState.INTACT));
-        cluster.run(100);
-
-        assertThat(cluster.rosters(0).getLast().getRevision()).isEqualTo(2);
-        assertThat(cluster.rosters(0).getLast().getRingSeed()).isZero();
     }
 
     @ParameterizedTest
     @CsvSource({"65, 65, 1", "3, 3, 1", "65, 64, 0", "65, 0, 0"})
     void newLeaderKeepsTheRingSeedOnlyIfAllAgentsReportIt(int members, int reporters, long seed) {
         VirtualCluster cluster = new VirtualCluster(new EpochState(7, Fuse.INTACT)).pods(members);
-        cluster.agentsKnowRingSeeds = true;
         for (int i = 0; i < members; i++) {
             cluster.attach(
                     i,

@@ -47,7 +47,6 @@ abstract class SupervisedGroupFixture {
                 .setMember(uid(number))
                 .setNamespace("shop")
                 .setAgentVersion(version)
-                .setRunAdvice(!releasedAgents)
                 .addAllGroups(List.of(known))
                 .setSupervisors(SupervisorReports.getDefaultInstance());
         cluster.agentStates.attached(hello.build(), cluster.nowNanos);

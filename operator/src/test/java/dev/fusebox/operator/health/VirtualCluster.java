@@ -40,8 +40,6 @@ public final class VirtualCluster {
     Set<String> nodesGone = Set.of();
     GroupController controller;
     boolean apiServer = true;
-    boolean agentsKnowReadinessAndRanks;
-    boolean agentsKnowRingSeeds;
     long nowNanos = 1_000_000_000L;
 
     public VirtualCluster() {
@@ -88,9 +86,7 @@ public final class VirtualCluster {
     void attach(int number, GroupReport... known) {
         AgentHello.Builder hello = AgentHello.newBuilder()
                 .setMember(uid(number))
-                .setNamespace("shop")
-                .setRingSeeds(agentsKnowRingSeeds)
-                .setReadinessAndRanks(agentsKnowReadinessAndRanks);
+                .setNamespace("shop");
         for (GroupReport report : known) {
             hello.addGroups(report);
         }

@@ -163,7 +163,6 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
 
     @Test
     void wrappedServerIsUnreadyAfterEveryBurn() {
-        cluster.agentsKnowReadinessAndRanks = true;
         labelledTraining();
         cluster.controller.spec(
                 new TestingSpec().minMembers(3).readinessByConnections().spec());

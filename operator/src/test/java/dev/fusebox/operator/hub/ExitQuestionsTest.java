@@ -6,7 +6,6 @@ import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.TestingPod;
-import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.ExitAnswerOffer;
 import dev.fusebox.proto.v1.OperatorMessage;
 import java.util.ArrayList;
@@ -26,8 +25,7 @@ class ExitQuestionsTest {
 
     @Test
     void offerWaitsForThePodAndSaysOnceThatItMayFinish() {
-        exits.attached(
-                AgentHello.newBuilder().setMember("a").setExitQuestions(true).build());
+        exits.attached("a");
         assertThat(effects).isEmpty();
         exits.podChanged(pod);
         exits.podChanged(pod);
@@ -35,13 +33,6 @@ class ExitQuestionsTest {
                 .setExitAnswerOffer(ExitAnswerOffer.newBuilder().setPodMayFinish(true))
                 .build();
         assertThat(effects).containsExactly(new HubEffect.Send(new AgentPush("a", offer)));
-    }
-
-    @Test
-    void agentOfAnEarlierReleaseGetsNoOffer() {
-        facts.pod(pod);
-        exits.attached(AgentHello.newBuilder().setMember("a").build());
-        assertThat(effects).isEmpty();
     }
 
     @Test

@@ -210,24 +210,13 @@ class LargeJobTest {
     }
 
     @Test
-    void leaveInAWaveReachesAllAtOnceIfAMemberHasAnOlderAgent() {
+    void leavesOfOneEvaluationShareOneMessage() {
         TestingJob job = running(SIZE);
-        job.attach(SURVIVOR + 1, false);
-        inWave(job).terminate(LEAVER);
-        assertThat(toldOf(job, SURVIVOR, Kind.POD_LEFT)).containsExactly(uid(LEAVER));
-    }
-
-    @Test
-    void olderAgentGetsOneMessageForEachLeave() {
-        TestingJob job = running(SIZE);
-        job.attach(SURVIVOR, false);
         job.terminate(0);
         job.terminate(1);
         job.turn();
         assertThat(toldOf(job, SURVIVOR, Kind.POD_LEFT)).containsExactly(uid(0), uid(1));
-        assertThat(job.received.get(uid(SURVIVOR))).allMatch(m -> m.getFact().getOtherMembersCount() == 0);
-        assertThat(job.received.get(uid(SURVIVOR + 1)))
-                .anyMatch(m -> m.getFact().getOtherMembersCount() == 1);
+        assertThat(job.received.get(uid(SURVIVOR))).anyMatch(m -> m.getFact().getOtherMembersCount() == 1);
     }
 
     @Test

@@ -108,7 +108,7 @@ final class TestingJob {
         for (int number = 0; number < size; number++) {
             int pod = number;
             after(pod * gapMillis, () -> changed(pod(pod, false, false)));
-            after(pod * gapMillis + 3_000, () -> attach(pod, true));
+            after(pod * gapMillis + 3_000, () -> attach(pod));
             after(pod * gapMillis + 4_000, () -> {
                 changed(pod(pod, true, false));
                 supervisor(uid(pod), SupervisorReport.State.WAITING);
@@ -173,13 +173,12 @@ final class TestingJob {
         detach(pod);
     }
 
-    void attach(int pod, boolean leaveLists) {
+    void attach(int pod) {
         attached.add(uid(pod));
         receive(new HubInput.AgentAttached(AgentHello.newBuilder()
                 .setMember(uid(pod))
                 .setNamespace(spec.namespace())
                 .setAgentVersion(version)
-                .setLeaveLists(leaveLists)
                 .setSupervisors(SupervisorReports.getDefaultInstance())
                 .build()));
     }

@@ -111,44 +111,30 @@ class AgentGatewayTest {
     }
 
     @Test
-    void gatewaySendsRosterDiffsOnlyToAgentsThatRequestThem() throws InterruptedException {
-        for (boolean asks : List.of(true, false)) {
-            try (FakeAgent agent = agent()) {
-                AgentMessage.Builder hello = FakeAgent.hello("a").toBuilder();
-                hello.getHelloBuilder().setRosterDiffs(asks);
-                agent.send(hello.build());
-                assertThat(listener.next()).isEqualTo("attached a");
-                gateway.push("a", AgentSendQueueTest.lettered(1, "abc"));
-                assertThat(agent.hears().hasRoster()).isTrue();
-                gateway.push("a", AgentSendQueueTest.lettered(2, "abcd"));
-                assertThat(agent.hears().hasRosterDiff()).isEqualTo(asks);
-            }
-            assertThat(listener.next()).isEqualTo("detached a");
+    void gatewaySendsALaterRosterAsADifference() throws InterruptedException {
+        try (FakeAgent agent = agent()) {
+            agent.send(FakeAgent.hello("a"));
+            assertThat(listener.next()).isEqualTo("attached a");
+            gateway.push("a", AgentSendQueueTest.lettered(1, "abc"));
+            assertThat(agent.hears().hasRoster()).isTrue();
+            gateway.push("a", AgentSendQueueTest.lettered(2, "abcd"));
+            assertThat(agent.hears().hasRosterDiff()).isTrue();
         }
     }
 
     @Test
-    void gatewayAcknowledgesHelloAndBurnOnlyToAgentsThatRequestAcks() throws InterruptedException {
-        for (boolean asks : List.of(true, false)) {
-            try (FakeAgent agent = agent()) {
-                AgentMessage.Builder hello = FakeAgent.hello("a").toBuilder();
-                hello.getHelloBuilder().setAcks(asks);
-                agent.send(hello.build());
-                assertThat(listener.next()).isEqualTo("attached a");
-                if (asks) {
-                    assertThat(agent.hears().hasAck()).isTrue();
-                }
-                for (FuseState fuse : List.of(FuseState.INTACT, FuseState.BURNT)) {
-                    agent.send(FakeAgent.report(GROUP, 1, fuse));
-                    listener.next();
-                }
-                gateway.push("a", AgentSendQueueTest.lettered(1, "abc"));
-                if (asks) {
-                    assertThat(agent.hears().hasAck()).isTrue();
-                }
-                assertThat(agent.hears().hasRoster()).isTrue();
+    void gatewayAcknowledgesTheHelloAndABurnButNoOtherReport() throws InterruptedException {
+        try (FakeAgent agent = agent()) {
+            agent.send(FakeAgent.hello("a"));
+            assertThat(listener.next()).isEqualTo("attached a");
+            assertThat(agent.next().hasAck()).isTrue();
+            for (FuseState fuse : List.of(FuseState.INTACT, FuseState.BURNT)) {
+                agent.send(FakeAgent.report(GROUP, 1, fuse));
+                listener.next();
             }
-            assertThat(listener.next()).isEqualTo("detached a");
+            gateway.push("a", AgentSendQueueTest.lettered(1, "abc"));
+            assertThat(agent.next().hasAck()).isTrue();
+            assertThat(agent.next().hasRoster()).isTrue();
         }
     }
 
@@ -290,6 +276,8 @@ class AgentGatewayTest {
             for (int revision = 1; revision <= revisions; revision++) {
                 gateway.push("a", roster(revision, 20));
             }
+            agent.reads(1);
+            assertThat(agent.next().hasAck()).isTrue();
             int read = 0;
             long last = 0;
             while (last < revisions) {
@@ -445,12 +433,13 @@ class AgentGatewayTest {
         }
     }
 
+    /** No two revisions share a member, so each roster is sent whole. */
     private static OperatorMessage roster(long revision, int members) {
         Roster.Builder roster = Roster.newBuilder()
                 .setGroupEpoch(GroupEpoch.newBuilder().setGroup(GROUP).setEpoch(1))
                 .setRevision(revision);
         for (int i = 0; i < members; i++) {
-            roster.addMembers(RosterMember.newBuilder().setId("uid-" + i).setName("a-rather-long-name-of-a-pod-" + i));
+            roster.addMembers(RosterMember.newBuilder().setId("uid-" + revision + "-" + i).setName("a-rather-long-name-of-a-pod-" + i));
         }
         return OperatorMessage.newBuilder().setRoster(roster).build();
     }

@@ -36,7 +36,6 @@ class AgentSendQueueTest {
 
     @BeforeEach
     void sendTheFirstRoster() {
-        queue.enableRosterDiffs();
         queue.offer(lettered(1, "bcdfg"));
     }
 

@@ -103,7 +103,13 @@ final class FakeAgent implements AutoCloseable {
         call.request(count);
     }
 
+    /** Returns the next message that is no acknowledgement. */
     OperatorMessage hears() throws InterruptedException {
+        OperatorMessage message = next();
+        return message.hasAck() ? hears() : message;
+    }
+
+    OperatorMessage next() throws InterruptedException {
         OperatorMessage message = received.poll(HANG_SECONDS, TimeUnit.SECONDS);
         if (message == null) {
             throw new AssertionError("nothing was heard");

@@ -41,7 +41,7 @@ class ReleasedAgentsTest {
                 FakeAgent agent = new FakeAgent(gateway.port(), true)) {
             agent.send(hello.build());
 
-            assertThat(agent.hears().getAck().getHardLeases()).isTrue();
+            assertThat(agent.next().getAck().getHardLeases()).isTrue();
         }
     }
 

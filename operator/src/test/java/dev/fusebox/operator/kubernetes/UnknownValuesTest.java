@@ -41,11 +41,15 @@ class UnknownValuesTest {
     private static final long TICK_NANOS = 200_000_000L;
     private static final int ROUNDS = 150;
 
+    /** The messages to agents, except those that every agent gets when it attaches. */
     private final List<OperatorMessage> sent = new ArrayList<>();
+
     private Moment now = new Moment(0, Instant.EPOCH, true, 0);
     private final Hub hub = new Hub(Grants.DEFAULT, now, effect -> {
         assertThat(effect).isNotInstanceOf(HubEffect.Defect.class);
-        if (effect instanceof HubEffect.Send(var push)) {
+        if (effect instanceof HubEffect.Send(var push)
+                && !push.message().hasExitAnswerOffer()
+                && !push.message().hasReadiness()) {
             sent.add(push.message());
         }
     });

@@ -41,7 +41,7 @@ public final class AgentNotifier {
         this.agentStates = agentStates;
         this.cases = cases;
         this.ended = epoch.ended();
-        this.earlyLeaves = new EarlyLeaves(epoch, agentStates);
+        this.earlyLeaves = new EarlyLeaves(epoch);
         this.dismissals = new Dismissals(agentStates);
         this.readiness = new ReadinessRules(agentStates);
     }
@@ -91,11 +91,7 @@ public final class AgentNotifier {
                 end.how().event().ifPresent(now.events()::add);
             }
         }
-        // When aheadOfEvaluation has already told all members of a deletion, it is not repeated.
-        now.pushes()
-                .addAll(broadcast.ofEnds(ends.stream()
-                        .filter(end -> !earlyLeaves.isBroadcast(end.uid()))
-                        .toList()));
+        now.pushes().addAll(broadcast.ofEnds(ends));
         earlyLeaves.clear();
         if (epoch.fuse() == Fuse.INTACT) {
             boolean late = epoch.persisted().isLate(now.nowNanos());
@@ -159,10 +155,7 @@ public final class AgentNotifier {
     public void sendRosters(Evaluation now, Predicate<String> isExcludedNode) {
         EpochMembers members = epoch.members();
         members.allow(epoch.spec(), now.pods().withoutRestart(isExcludedNode));
-        // A hard lease (a time without contact after which a pod's job process is killed) and a ring seed (which sets
-        // who watches whom) must apply to all members. So the roster omits each if an agent is too old for it.
         members.chooseHardLease();
-        members.dropRingSeedFor(agentStates::predatesRingSeeds);
         boolean needsRoster =
                 switch (epoch.fuse()) {
                     case FORMING, INTACT -> true;

@@ -72,7 +72,6 @@ public final class CurrentEpoch {
     /** Sets the members of an epoch that another leader began, once its agents have reported them. */
     void restore(EpochMembers restored) {
         members = restored;
-        members.chooseRanks(agentStates::knowsReadinessAndRanks);
     }
 
     /** Begins the next epoch, with these pods as its first members. */
@@ -81,7 +80,6 @@ public final class CurrentEpoch {
         inherited = false;
         fuse = Fuse.FORMING;
         members = EpochMembers.first(number, spec, first);
-        members.chooseRanks(agentStates::knowsReadinessAndRanks);
     }
 
     void becomeIntact() {

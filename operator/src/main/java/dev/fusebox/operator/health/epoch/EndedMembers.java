@@ -49,10 +49,9 @@ public final class EndedMembers {
     /**
      * The end of one pod.
      *
-     * @param ofMember false if this leader does not know whether the pod was a member
      * @param beforeBurn whether the epoch was still under way, so that members may learn of the end while they run
      */
-    record End(String uid, PodEnd how, boolean ofMember, boolean beforeBurn) {}
+    record End(String uid, PodEnd how, boolean beforeBurn) {}
 
     public EndedMembers(CurrentEpoch epoch, AgentStates agentStates) {
         this.epoch = epoch;
@@ -100,11 +99,7 @@ public final class EndedMembers {
                     .or(() -> last)
                     .map(known -> isNeeded(known) ? PodEnd.departure(known) : PodEnd.of(uid, known))
                     .orElseGet(() -> PodEnd.of(uid, null));
-            found.add(new End(
-                    uid,
-                    how,
-                    members.contains(uid) || epoch.reports().isIntact(uid),
-                    epoch.phase().hasEpoch()));
+            found.add(new End(uid, how, epoch.phase().hasEpoch()));
             ends.put(uid, found.getLast());
         }
         return found;

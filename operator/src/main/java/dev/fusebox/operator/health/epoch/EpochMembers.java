@@ -90,7 +90,6 @@ public final class EpochMembers {
      */
     private boolean spared;
 
-    private boolean controllerRanks;
     private long revision;
 
     /**
@@ -225,18 +224,6 @@ public final class EpochMembers {
         joining.forEach(this::put);
     }
 
-    /**
-     * Numbers the members as their workload's controller does, if the spec asks for that. When any member has an older
-     * agent that ignores those numbers, all keep the order of the pod names, because otherwise two members could take
-     * the same number (rank) in the job. Call before a roster is sent.
-     */
-    void chooseRanks(Predicate<String> knowsRanks) {
-        controllerRanks = spec.controllerRanks() && uids().stream().allMatch(knowsRanks);
-        if (controllerRanks) {
-            List.copyOf(pods.values()).forEach(this::put);
-        }
-    }
-
     /** Adds to the roster what ended the previous epoch. Call before a roster is sent. */
     public void announce(Optional<FirstError> error, Optional<Blame> cause) {
         previousCause = cause;
@@ -346,17 +333,6 @@ public final class EpochMembers {
     }
 
     /**
-     * Drops the ring seed for the rest of the epoch if a member's agent would ignore it. Call before rosters are sent,
-     * so that all members compute the same rings from a revision.
-     */
-    void dropRingSeedFor(Predicate<String> predatesRingSeeds) {
-        if (ringSeed != 0 && uids().stream().anyMatch(predatesRingSeeds)) {
-            ringSeed = 0;
-            revision += sentRevision.isEmpty() ? 0 : 1;
-        }
-    }
-
-    /**
      * Forbids the agents to restart their pods' containers, because the epoch ended only by a member completing its
      * work, which is no failure.
      */
@@ -449,7 +425,7 @@ public final class EpochMembers {
                 .setTls(pod.peerTls())
                 .setNode(pod.node())
                 .setZone(pod.zone())
-                .setRankOrder(controllerRanks ? RankOrder.of(pod) : 0)
+                .setRankOrder(spec.controllerRanks() ? RankOrder.of(pod) : 0)
                 .setJoinedRevision(before == null ? revision : before.getJoinedRevision())
                 .build();
         pods.put(pod.uid(), pod);

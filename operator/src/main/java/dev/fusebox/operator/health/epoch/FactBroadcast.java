@@ -5,7 +5,6 @@ import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.roster.GroupSpec;
-import dev.fusebox.proto.v1.BarrierStatus;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.ReportedFact;
@@ -20,8 +19,7 @@ import java.util.stream.IntStream;
 
 /**
  * Builds the messages that tell a group's members a fact that only Kubernetes knows, such as that a member's pod was
- * deleted or its container restarted. It chooses who gets each fact, and a form that the release of the receiver's
- * Fusebox agent understands.
+ * deleted or its container restarted. It chooses who gets each fact.
  *
  * @param groupEpoch the group and its current attempt to run (epoch)
  * @param fuse the state of that epoch: forming, intact, ended by a failure (burnt), or given up by the operator (none)
@@ -42,34 +40,14 @@ record FactBroadcast(GroupEpoch groupEpoch, Fuse fuse, Set<String> members, Agen
         return new FactBroadcast(groupEpoch, fuse, some, agentStates);
     }
 
-    /**
-     * Returns the messages about these ended members. When a pod that the job needs has left as planned (a departure),
-     * the epoch must end. An agent that is too old to know that rule is told directly that the epoch is over. That
-     * message concerns the supervisor {@code fusebox-run}, so it is left out if the agent is also too old to report on
-     * supervisors.
-     */
+    /** Returns the messages about these ended members. */
     List<AgentPush> ofEnds(List<EndedMembers.End> ends) {
-        List<AgentPush> pushes = new ArrayList<>();
-        if (fuse != Fuse.BURNT
-                && ends.stream().anyMatch(end -> end.ofMember() && end.how().isDeparture())) {
-            OperatorMessage over = OperatorMessage.newBuilder()
-                    .setBarrier(BarrierStatus.newBuilder()
-                            .setGroup(groupEpoch.getGroup())
-                            .setEndedEpoch(groupEpoch.getEpoch()))
-                    .build();
-            members.stream()
-                    .filter(to -> agentStates.predatesDepartures(to)
-                            && agentStates.supervisors(to).supported())
-                    .forEach(to -> pushes.add(new AgentPush(to, over)));
-        }
-        pushes.addAll(
-                of(ends.stream().flatMap(end -> end.how().facts().stream()).toList()));
-        return pushes;
+        return of(ends.stream().flatMap(end -> end.how().facts().stream()).toList());
     }
 
     /**
      * Returns the messages about these facts. When members or facts are many, facts that differ only in their pod share
-     * one message, for each agent that can read such a list.
+     * one message.
      */
     List<AgentPush> of(List<Fact> facts) {
         int listed = Math.max(members.size(), facts.size()) > SMALL_GROUP ? GroupSpec.MAX_MEMBERS : 1;
@@ -96,8 +74,6 @@ record FactBroadcast(GroupEpoch groupEpoch, Fuse fuse, Set<String> members, Agen
         for (String to : members) {
             if (!isFor(to, facts.getFirst())) {
                 Optional.ofNullable(singles.get(to)).ifPresent(own -> pushes.add(new AgentPush(to, own)));
-            } else if (agentStates.predatesLeaveLists(to)) {
-                singles.values().forEach(single -> pushes.add(new AgentPush(to, single)));
             } else {
                 pushes.add(new AgentPush(to, list));
             }

@@ -52,7 +52,7 @@ record PodEnd(List<Fact> facts, Optional<HealthEvent> event) {
     }
 
     /** Returns whether this is a planned leave that ends the epoch. */
-    boolean isDeparture() {
+    private boolean isDeparture() {
         return facts.getFirst().endsEpoch();
     }
 

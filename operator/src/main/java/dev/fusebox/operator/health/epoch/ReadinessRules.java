@@ -60,9 +60,7 @@ final class ReadinessRules {
         for (PodFact pod : pods.selected()) {
             String uid = pod.uid();
             Sent wanted = new Sent(fullSize, basis(spec, pod));
-            if (!wanted.equals(sent.get(uid))
-                    && agentStates.isAttached(uid)
-                    && agentStates.knowsReadinessAndRanks(uid)) {
+            if (!wanted.equals(sent.get(uid)) && agentStates.isAttached(uid)) {
                 sent.put(uid, wanted);
                 ReadinessRule.Builder rule = ReadinessRule.newBuilder()
                         .setGroup(spec.key())

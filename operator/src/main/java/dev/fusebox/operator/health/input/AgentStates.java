@@ -78,13 +78,6 @@ public final class AgentStates {
         String peerAddress = "";
         int peerPort;
         boolean peerTls;
-        /** This flag and the next four say which protocol features the agent's release has; see {@code AgentHello}. */
-        boolean readinessAndRanks;
-
-        boolean runAdvice;
-        boolean leaveLists;
-        boolean departures;
-        boolean ringSeeds;
         String version = "";
         boolean oldVersion;
         Set<String> refusedGroups = Set.of();
@@ -183,13 +176,8 @@ public final class AgentStates {
         agent.addressAtHello = Optional.empty();
         agent.peerPort = hello.getPeerPort();
         agent.peerTls = hello.getPeerTls();
-        agent.readinessAndRanks = hello.getReadinessAndRanks();
-        agent.ringSeeds = hello.getRingSeeds();
         agent.version = VERSION.matcher(hello.getAgentVersion()).matches() ? hello.getAgentVersion() : "unknown";
         agent.oldVersion = OldAgents.isOld(hello.getAgentVersion());
-        agent.runAdvice = hello.getRunAdvice();
-        agent.leaveLists = hello.getLeaveLists();
-        agent.departures = hello.getDepartures();
         forgetArrival(hello.getMember());
         agent.groups.clear();
         agent.members.clear();
@@ -218,37 +206,12 @@ public final class AgentStates {
         arrivals.values().removeIf(uids -> uids.remove(uid) && uids.isEmpty());
     }
 
-    /** Returns whether the agent can tie its pod's readiness to the group, and order members by pod index. */
-    public boolean knowsReadinessAndRanks(String uid) {
-        return agent(uid).filter(agent -> agent.readinessAndRanks).isPresent();
-    }
-
-    /** Returns whether the agent is known to be too old to pick the peers to watch by the operator's seed. */
-    public boolean predatesRingSeeds(String uid) {
-        return agent(uid).filter(agent -> !agent.ringSeeds).isPresent();
-    }
-
-    /** Returns whether the agent is known to be too old to accept one message for several pods that leave. */
-    public boolean predatesLeaveLists(String uid) {
-        return agent(uid).filter(agent -> !agent.leaveLists).isPresent();
-    }
-
-    /** Returns whether the agent is known to be too old to end its epoch when a pod that the job needs leaves. */
-    public boolean predatesDepartures(String uid) {
-        return agent(uid).filter(agent -> !agent.departures).isPresent();
-    }
-
     public Optional<String> version(String uid) {
         return agent(uid).map(agent -> agent.version).filter(version -> !version.isEmpty());
     }
 
     boolean hasOldVersion(String uid) {
         return agent(uid).filter(agent -> agent.oldVersion).isPresent();
-    }
-
-    /** Returns whether the agent is attached, and can pass the operator's advice on to its supervisors. */
-    public boolean acceptsRunAdvice(String uid) {
-        return agent(uid).filter(agent -> agent.attached && agent.runAdvice).isPresent();
     }
 
     /** Returns the pod with the address and port at which its agent listens for peers, if it has reported them. */

@@ -22,9 +22,6 @@ public interface Agents {
      */
     ReportedSupervisors supervisors(PodFact pod);
 
-    /** Returns whether the agent is new enough to pass orders such as "exit" on to its supervisor. */
-    boolean acceptsRunAdvice(PodFact pod);
-
     /** Returns whether some pod of the job has an agent older than 0.6.0. */
     boolean anyIsOld();
 

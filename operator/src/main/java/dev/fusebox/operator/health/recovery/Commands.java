@@ -19,16 +19,15 @@ public record Commands(Observation seen) {
 
     /**
      * Returns whether the job can be handed over, which means that all commands exit, so that the workload's controller
-     * acts. At least one supervisor must take orders now. If one supervisor is hand-written, or its agent is too old to
-     * pass the order on, the job cannot be handed over, because that supervisor would keep waiting for the pods that
-     * have exited. A wrapped command whose agent is not connected to the operator is no obstacle.
+     * acts. At least one supervisor must take orders now. If one supervisor is hand-written, the job cannot be handed
+     * over, because that supervisor would keep waiting for the pods that have exited. A wrapped command whose agent is
+     * not connected to the operator is no obstacle.
      */
     public boolean canBeHandedOver() {
         return seen.livePods().stream().anyMatch(this::acceptsRunAdvice)
                 && seen.livePods().stream()
                         .filter(pod -> pod.command().supervised())
-                        .allMatch(pod -> pod.command().wrapped().isPresent()
-                                && (acceptsRunAdvice(pod) || !seen.agents().isAttached(pod)));
+                        .allMatch(pod -> pod.command().wrapped().isPresent());
     }
 
     /**
@@ -88,9 +87,9 @@ public record Commands(Observation seen) {
 
     /**
      * Returns whether the pod's supervisor takes orders (run advice) now: its command is wrapped, and its agent is
-     * connected to the operator and new enough to pass them on.
+     * connected to the operator.
      */
     private boolean acceptsRunAdvice(PodFact pod) {
-        return pod.command().wrapped().isPresent() && seen.agents().acceptsRunAdvice(pod);
+        return pod.command().wrapped().isPresent() && seen.agents().isAttached(pod);
     }
 }

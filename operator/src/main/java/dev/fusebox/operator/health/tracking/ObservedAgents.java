@@ -31,11 +31,6 @@ record ObservedAgents(
     }
 
     @Override
-    public boolean acceptsRunAdvice(PodFact pod) {
-        return states().acceptsRunAdvice(pod.uid());
-    }
-
-    @Override
     public boolean hasConnected(PodFact pod) {
         return states().connection(pod.uid()).isPresent();
     }

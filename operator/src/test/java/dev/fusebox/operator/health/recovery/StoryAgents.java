@@ -19,11 +19,6 @@ record StoryAgents(StoryJob job) implements Agents, Fence {
     }
 
     @Override
-    public boolean acceptsRunAdvice(PodFact pod) {
-        return of(pod).connected;
-    }
-
-    @Override
     public boolean anyIsOld() {
         return job.pods.values().stream().anyMatch(pod -> pod.oldAgent);
     }
