@@ -19,7 +19,6 @@ final class AgentSession implements StreamObserver<AgentGrpcMethods.Incoming> {
     private final LongSupplier clock;
     private final CallerIdentity caller;
     private final MessageRateLimit rateLimit;
-    private final RedundantReports redundant = new RedundantReports();
     private volatile Optional<String> uid = Optional.empty();
     private volatile boolean over;
 
@@ -114,15 +113,11 @@ final class AgentSession implements StreamObserver<AgentGrpcMethods.Incoming> {
             handleHello(message);
         } else if (message.hasHello()) {
             drop(DropReason.MALFORMED);
-        } else if (isNeeded(message) && !sessions.listener().onMessage(sender.get(), message)) {
+        } else if (!sessions.listener().onMessage(sender.get(), message)) {
             // The agent would not repeat a dropped report. After a disconnect it sends its whole state again.
             drop(DropReason.NO_ROOM);
             dismissed(sessions.noRoom(), Status.RESOURCE_EXHAUSTED.withDescription("the operator is overloaded"));
         }
-    }
-
-    private boolean isNeeded(AgentMessage message) {
-        return !message.hasMember() || redundant.admit(message.getMember());
     }
 
     @Override

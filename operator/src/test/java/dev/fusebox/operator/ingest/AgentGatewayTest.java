@@ -86,27 +86,29 @@ class AgentGatewayTest {
     }
 
     @Test
-    void gatewayForwardsAHealthyMemberReportOnlyAfterAFailureReport() throws InterruptedException {
-        AgentMessage group = FakeAgent.report(GROUP, 1, FuseState.INTACT);
+    void floodOfMemberReportsReachesTheHubOnlyUpToTheBurstAndEndsInAQuarantine() throws Exception {
         MemberReport.Builder member = MemberReport.newBuilder()
-                .setGroupEpoch(group.getGroup().getGroupEpoch())
-                .setSubject("b");
-        AgentMessage healthy = AgentMessage.newBuilder()
-                .setMember(member.setState(MemberReport.State.HEALTHY))
-                .build();
-        AgentMessage failed = AgentMessage.newBuilder()
-                .setMember(member.setState(MemberReport.State.FAILED))
-                .build();
+                .setGroupEpoch(GroupEpoch.newBuilder().setGroup(GROUP).setEpoch(1))
+                .setState(MemberReport.State.HEALTHY);
         try (FakeAgent agent = agent()) {
-            agent.send(FakeAgent.hello("a"))
-                    .send(healthy)
-                    .send(group)
-                    .send(failed)
-                    .send(healthy)
-                    .send(group);
-            for (String line : List.of("attached a", "a GROUP", "a MEMBER", "a MEMBER", "a GROUP")) {
-                assertThat(listener.next()).isEqualTo(line);
+            agent.send(FakeAgent.hello("a"));
+            assertThat(listener.next()).isEqualTo("attached a");
+            // The clock stands, so the hello and these reports use up the burst. Each further one costs 0.01 points.
+            int forwarded = MessageRateLimit.BURST - 1;
+            int dropped = 100 * AgentQuarantine.LIMIT;
+            for (int sent = 0; sent < forwarded + dropped; sent += 1_000) {
+                int end = Math.min(sent + 1_000, forwarded + dropped);
+                for (int i = sent; i < end; i++) {
+                    agent.send(AgentMessage.newBuilder()
+                            .setMember(member.setSubject("peer-" + i % 1_000))
+                            .build());
+                }
+                for (int i = sent; i < end; i++) {
+                    assertThat(listener.next()).isEqualTo(i < forwarded ? "a MEMBER" : "dropped TOO_FAST");
+                }
             }
+            assertThat(listener.next()).isEqualTo("quarantined a");
+            assertThat(agent.isClosed().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
         }
     }
 

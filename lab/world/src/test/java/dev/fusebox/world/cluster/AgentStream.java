@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.agent.wire.OperatorCodec;
 import dev.fusebox.operator.ingest.MessageCheck;
-import dev.fusebox.operator.ingest.RedundantReports;
 import dev.fusebox.operator.ingest.RosterDiffEncoder;
 import dev.fusebox.operator.ingest.RosterDiffs;
 import dev.fusebox.proto.v1.AgentMessage;
@@ -29,7 +28,6 @@ final class AgentStream extends ClientCall<AgentMessage, OperatorMessage> {
     private final SimProcess agent;
     private final Replica replica;
     private final RosterDiffEncoder diffs = new RosterDiffEncoder(new RosterDiffs());
-    private final RedundantReports redundant = new RedundantReports();
     private final List<Runnable> inTransit = new ArrayList<>();
     private final int keepAliveSeconds;
     private Listener<OperatorMessage> listener = new Listener<>() {};
@@ -77,9 +75,7 @@ final class AgentStream extends ClientCall<AgentMessage, OperatorMessage> {
 
     void sendToOperator(AgentMessage message) {
         assertThat(MessageCheck.fault(message)).as(message::toString).isEmpty();
-        if (!message.hasMember() || redundant.admit(message.getMember())) {
-            transmit(replica.process, () -> replica.onMessage(this, message));
-        }
+        transmit(replica.process, () -> replica.onMessage(this, message));
     }
 
     void sendToAgent(OperatorMessage message) {

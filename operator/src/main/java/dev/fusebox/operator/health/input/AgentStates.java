@@ -264,7 +264,7 @@ public final class AgentStates {
                 report.getState() == MemberReport.State.HEALTHY || report.getState() == MemberReport.State.HAS_LEFT;
         if (well && report.getBlindObserversCount() == 0) {
             // When a member is healthy or has left, and no peer that watches it is blind (unable to reach it), the
-            // report is not stored. Older agents report every healthy member: a million reports in a group of 1000.
+            // report is not stored. It only takes an earlier one back.
             agent.ifPresent(a -> a.members.remove(about));
         } else {
             agent.ifPresent(a -> a.members.put(about, report));
