@@ -172,7 +172,19 @@ final class TestingJob {
                 AgentHello.newBuilder().setMember(uid).setAgentVersion(version).build(), 0);
     }
 
+    /** Where an agent has connected, a wrapped command's supervisor reports too, at first without its options. */
+    private void reportSupervisors() {
+        SupervisorReports bare = SupervisorReports.newBuilder()
+                .addReports(SupervisorReport.getDefaultInstance())
+                .build();
+        pods.stream()
+                .filter(pod -> pod.command().supervised() && agents.isAttached(pod.uid()))
+                .filter(pod -> agents.supervisors(pod.uid()).reports().isEmpty())
+                .forEach(pod -> agents.supervisors(pod.uid(), bare));
+    }
+
     Protection protection() {
+        reportSupervisors();
         GroupSpec stored =
                 spec.detection(detection.build()).policy(policy.policy()).spec();
         GroupSpec group = stored.forType(Optional.of(

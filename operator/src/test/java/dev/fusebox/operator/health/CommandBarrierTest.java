@@ -145,26 +145,12 @@ class CommandBarrierTest extends SupervisedGroupFixture {
     }
 
     @Test
-    void agentOfAnEarlierReleaseGetsNoBarrierMessageAndTheFixedDelayAfterABurn() {
-        training(3);
-        cluster.attach(1, VirtualCluster.groupReport(1, 1, FuseState.INTACT));
-        cluster.run(100);
-        agents(FuseState.BURNT, 0, 1, 2);
-        supervisors(WAITING, 0, 2);
-
-        assertThat(epochAfter(1_000)).isEqualTo(1);
-        assertThat(epochAfter(100)).isEqualTo(2);
-        assertThat(cluster.pushes)
-                .noneMatch(push -> push.uid().equals(uid(1)) && push.message().hasBarrier());
-    }
-
-    @Test
-    void supervisorsOfAnEarlierReleaseOrOfAnotherGroupAreNotAwaited() {
+    void supervisorsThatHaveSteppedAsideOrServeAnotherGroupAreNotAwaited() {
         attached(3);
         supervisors(WAITING, 0);
         supervisor(1, "another", RUNNING);
         cluster.agentStates.supervisors(
-                uid(2), SupervisorReports.newBuilder().setEarlierRelease(true).build());
+                uid(2), SupervisorReports.newBuilder().setSteppedAside(true).build());
 
         assertThat(epochAfter(100)).isEqualTo(1);
     }

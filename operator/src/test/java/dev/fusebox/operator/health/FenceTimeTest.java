@@ -282,14 +282,4 @@ class FenceTimeTest extends SupervisedGroupFixture {
         assertThat(epochAfter(6_500)).isEqualTo(1);
         assertThat(epochAfter(100)).isEqualTo(2);
     }
-
-    @Test
-    void fenceTimeIncludesTheSilenceThatAnAgentOfRelease030Hides() {
-        releasedAgents = true;
-        training(2);
-        losePod1();
-
-        assertThat(epochAfter(7_000)).isEqualTo(1);
-        assertThat(epochAfter(100)).isEqualTo(2);
-    }
 }

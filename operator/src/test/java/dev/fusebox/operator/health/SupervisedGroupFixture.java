@@ -31,7 +31,6 @@ abstract class SupervisedGroupFixture {
     /** The version that the agents state from now on. */
     String version = "0.7.0";
 
-    boolean releasedAgents;
     VirtualCluster cluster = new VirtualCluster();
 
     void attached(int minMembers) {
@@ -95,8 +94,7 @@ abstract class SupervisedGroupFixture {
                 .setState(state)
                 .setEpoch(cluster.controller.epoch())
                 .setGraceMilliseconds(5_000)
-                .setFenceMilliseconds(7_000)
-                .setWholeSilence(!releasedAgents);
+                .setFenceMilliseconds(7_000);
         cluster.agentStates.onContact(uid(number), cluster.nowNanos);
         cluster.agentStates.supervisors(uid(number), reports.build());
     }

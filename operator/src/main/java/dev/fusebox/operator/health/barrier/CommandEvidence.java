@@ -3,7 +3,6 @@ package dev.fusebox.operator.health.barrier;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.Supervisor;
 import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.proto.v1.SupervisorReport;
 
 /**
  * Judges whether a pod's command, the job's process, may have started and whether it has certainly ended. The operator
@@ -52,16 +51,10 @@ record CommandEvidence(String group, AgentStates agentStates) {
 
     /**
      * Returns whether the pod's supervisors wait, and will start no command without the epoch's hard lease: a fixed
-     * time after the pod's last contact at which they kill the command. Supervisors up to release 0.4.0 do not promise
-     * that. They are recognised by their reports, which lack the value of the option {@code --on-join}.
+     * time after the pod's last contact at which they kill the command.
      */
     boolean waitsForHardLease(PodFact pod) {
-        return supervisor(pod) == Supervisor.WAITING
-                && agentStates.isAttached(pod.uid())
-                && agentStates
-                        .supervisors(pod.uid())
-                        .of(group)
-                        .noneMatch(report -> report.getOnJoin() == SupervisorReport.OnJoin.UNSTATED);
+        return supervisor(pod) == Supervisor.WAITING && agentStates.isAttached(pod.uid());
     }
 
     /**

@@ -10,13 +10,12 @@ import dev.fusebox.proto.v1.SupervisorReport;
  * option {@code --grace}. The operator waits for this time, the fence time, before it restarts the job without the pod,
  * so that old and new processes never run together.
  *
- * @param reportedNanos the longest detection timeout plus the longest grace among the group's pods
+ * @param nanos the time from the last contact to SIGKILL: the longest detection timeout plus the longest grace
+ *     among the group's pods
  * @param graceNanos the longest grace alone
- * @param hidesSilence whether any pod's Fusebox agent is of release 0.3.0. That agent tells the supervisor that its
- *     peers are silent only after a quarter of the timeout, so the kill can come that much later
  */
-record FenceTime(long reportedNanos, long graceNanos, boolean hidesSilence) {
-    static final FenceTime NONE = new FenceTime(0, 0, false);
+record FenceTime(long nanos, long graceNanos) {
+    static final FenceTime NONE = new FenceTime(0, 0);
 
     /** Computes the time from the group's settings, for a pod whose supervisor may not have reported one. */
     static FenceTime of(Detection detection, long graceNanos) {
@@ -26,23 +25,18 @@ record FenceTime(long reportedNanos, long graceNanos, boolean hidesSilence) {
                 detection.getSuspicionTimeoutMilliseconds(),
                 detection.getUnresponsiveTimeoutMilliseconds(),
                 detection.getRefusedTimeoutMilliseconds());
-        return new FenceTime(timeoutNanos + graceNanos, graceNanos, false);
+        return new FenceTime(timeoutNanos + graceNanos, graceNanos);
     }
 
     /** Returns a time that also covers the command of this supervisor. */
     FenceTime with(SupervisorReport report) {
         long grace = Math.max(graceNanos, report.getGraceMilliseconds() * 1_000_000L);
-        long reported = Math.max(reportedNanos, report.getFenceMilliseconds() * 1_000_000L);
-        return new FenceTime(Math.max(reported, grace), grace, hidesSilence || !report.getWholeSilence());
+        long reported = Math.max(nanos, report.getFenceMilliseconds() * 1_000_000L);
+        return new FenceTime(Math.max(reported, grace), grace);
     }
 
     /** Returns the part of the time in which the pod has not yet noticed that it is cut off. */
     long timeoutNanos() {
-        return reportedNanos - graceNanos;
-    }
-
-    /** Returns the whole fence time, from the pod's last contact to SIGKILL. */
-    long nanos() {
-        return reportedNanos + (hidesSilence ? timeoutNanos() / 4 : 0);
+        return nanos - graceNanos;
     }
 }

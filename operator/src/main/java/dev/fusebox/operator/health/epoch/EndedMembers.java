@@ -170,17 +170,12 @@ public final class EndedMembers {
     /**
      * Returns whether the pod has unfinished work in a job that restarts when its members change, which its supervisor
      * {@code fusebox-run} states by the option {@code --on-join burn}. When the pod's {@code fusebox-run} has not
-     * reported that option, because it is of an older release or has never reached this leader, the command line in the
-     * pod's spec decides.
+     * reported that option, because it has never reached this leader, the command line in the pod's spec decides.
      */
     private boolean isRank(PodFact pod) {
         String group = epoch.spec().key();
         ReportedSupervisors supervisors = agentStates.supervisors(pod.uid());
-        List<OnJoin> stated = supervisors
-                .of(group)
-                .map(SupervisorReport::getOnJoin)
-                .filter(one -> one != OnJoin.UNSTATED)
-                .toList();
+        List<OnJoin> stated = supervisors.of(group).map(SupervisorReport::getOnJoin).toList();
         // When the pod's agent is connected and knows of no supervisor, the pod is no rank, whatever its spec says.
         boolean hasNone =
                 agentStates.connection(pod.uid()).isPresent() && supervisors.state(pod, group) == Supervisor.NONE;

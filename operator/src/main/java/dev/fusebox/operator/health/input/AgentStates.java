@@ -74,7 +74,7 @@ public final class AgentStates {
         long changedAtNanos;
         long lastMessageNanos;
         ApplicationState application = ApplicationState.APPLICATION_UNKNOWN;
-        ReportedSupervisors supervisors = ReportedSupervisors.UNSUPPORTED;
+        ReportedSupervisors supervisors = ReportedSupervisors.UNHEARD;
         String peerAddress = "";
         int peerPort;
         boolean peerTls;
@@ -169,9 +169,7 @@ public final class AgentStates {
         agent.changedAtNanos = nowNanos;
         agent.lastMessageNanos = nowNanos;
         agent.application = hello.getApplication();
-        agent.supervisors = hello.hasSupervisors()
-                ? agent.supervisors.with(hello.getSupervisors())
-                : ReportedSupervisors.UNSUPPORTED;
+        agent.supervisors = agent.supervisors.with(hello.getSupervisors());
         agent.peerAddress = hello.getPeerAddress();
         agent.addressAtHello = Optional.empty();
         agent.peerPort = hello.getPeerPort();
@@ -328,7 +326,7 @@ public final class AgentStates {
 
     public ReportedSupervisors supervisors(String uid) {
         AgentState agent = agents.get(uid);
-        return agent == null ? ofDeletedPods.getOrDefault(uid, ReportedSupervisors.UNSUPPORTED) : agent.supervisors;
+        return agent == null ? ofDeletedPods.getOrDefault(uid, ReportedSupervisors.UNHEARD) : agent.supervisors;
     }
 
     /** Removes the state of a deleted pod, except that of its supervisors. */

@@ -14,41 +14,39 @@ import java.util.stream.Stream;
  * {@code fusebox-run} process, which starts and ends the job's command; the operator needs its state to know when a job
  * may restart. An application check is a health check that the agent runs against the application.
  *
- * @param supported false if the agent or the supervisors are too old to report a supervisor's state
+ * @param reporting false if the agent has never connected, or the command has stepped aside and has no supervisor
  * @param current whether the reports come from the agent's current process; a restarted agent knows of no supervisor
  *     until that reports again
  * @param reports one for each supervisor in the pod
  * @param checksPassed whether the pod has application checks, and each has passed
- * @param checksPending whether one of the checks has yet to pass; agents before 0.6.0 do not say
- * @param answersLate whether the application has missed a check, but passed it when given more time; agents before
- *     0.6.0 do not say
- * @param lastPass when a check that fails or is pending is last known to have passed, by the node's clock; agents
- *     before 0.6.0 do not say
+ * @param checksPending whether one of the checks has yet to pass
+ * @param answersLate whether the application has missed a check, but passed it when given more time
+ * @param lastPass when a check that fails or is pending is last known to have passed, by the node's clock
  */
 public record ReportedSupervisors(
-        boolean supported,
+        boolean reporting,
         boolean current,
         List<SupervisorReport> reports,
         boolean checksPassed,
         boolean checksPending,
         boolean answersLate,
         Optional<Instant> lastPass) {
-    static final ReportedSupervisors UNSUPPORTED =
+    static final ReportedSupervisors UNHEARD =
             new ReportedSupervisors(false, false, List.of(), false, false, false, Optional.empty());
 
     /**
      * Returns the state after a further message of the agent. When the message names no supervisor, as after a restart
      * of the agent, the old reports are kept as not current, so that the operator waits for those supervisors to report
-     * again instead of assuming that the pod has none. When the message also says that the supervisor is of an earlier
-     * release, which never reports, the old reports are dropped instead.
+     * again instead of assuming that the pod has none. When the message also says that the command has stepped aside,
+     * the old reports are dropped instead.
      */
     ReportedSupervisors with(SupervisorReports latest) {
         boolean reported = latest.getReportsCount() > 0;
-        boolean earlier = !reported && latest.getEarlierRelease();
+        boolean aside = !reported && latest.getSteppedAside();
         return new ReportedSupervisors(
-                !earlier,
+                !aside,
                 reported,
-                reported || earlier ? latest.getReportsList() : reports,
+                reported || aside ? latest.getReportsList() : reports,
                 latest.getChecksPassed(),
                 latest.getChecksPending(),
                 latest.getAnswersLate(),
@@ -59,11 +57,11 @@ public record ReportedSupervisors(
 
     /**
      * Returns what the pod's supervisors do for the group. When the pod has a supervisor but no current report of it,
-     * the state is {@link Supervisor#EXPECTED}, unless its release is too old to report. Of several supervisors, the
+     * the state is {@link Supervisor#EXPECTED}, provided that the agent is {@link #reporting}. Of several supervisors, the
      * state that comes first in {@link Supervisor} counts, so that a running command is never overlooked.
      */
     public Supervisor state(PodFact pod, String group) {
-        if (!supported) {
+        if (!reporting) {
             return Supervisor.NONE;
         }
         if (reports.isEmpty()) {

@@ -19,6 +19,6 @@ public enum Supervisor {
     ENDED,
     /** The pod has a supervisor, which has not reported since the pod's Fusebox agent last started. */
     EXPECTED,
-    /** The pod has no supervisor, or its agent or {@code fusebox-run} is of a release that reports nothing. */
+    /** The pod has no supervisor, or its agent has never connected to this leader. */
     NONE
 }

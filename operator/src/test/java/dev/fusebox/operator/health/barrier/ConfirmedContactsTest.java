@@ -19,7 +19,6 @@ import dev.fusebox.operator.health.model.StoredFence;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
 import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.FuseState;
-import dev.fusebox.proto.v1.SupervisorReport.OnJoin;
 import dev.fusebox.proto.v1.SupervisorReport.State;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -165,12 +164,11 @@ class ConfirmedContactsTest {
         assertThat(job.mayRunUntil(A)).isEqualTo(312_000);
     }
 
-    @ParameterizedTest
-    @CsvSource({"BURN, 71000", "UNSTATED, 312000"})
-    void waitingSupervisorHoldsTheLeaseUnlessItIsOfAnOlderRelease(OnJoin onJoin, long until) {
-        TestingFence job = leasedAfterStart().says(A, supervisor(State.WAITING).setOnJoin(onJoin));
+    @Test
+    void supervisorThatStillWaitsHoldsALeaseThatItsEpochGotLater() {
+        TestingFence job = leasedAfterStart().says(A, supervisor(State.WAITING));
         saving(job.evaluate());
-        assertThat(job.mayRunUntil(A)).isEqualTo(until);
+        assertThat(job.mayRunUntil(A)).isEqualTo(71_000);
     }
 
     @Test

@@ -55,12 +55,6 @@ class LeaseEndTest {
     }
 
     @Test
-    void agentThatHidesShortSilencesAddsAQuarterOfTheTimeout() {
-        job.says(C, supervisor(State.RUNNING).setWholeSilence(false)).at(10_000).lose(A);
-        assertThat(job.mayRunUntil(A)).isEqualTo(25_000);
-    }
-
-    @Test
     void newEpochForgetsTheFenceTimeOfTheLast() {
         job.says(C, supervisor(State.RUNNING).setFenceMilliseconds(90_000)).evaluate();
         job.says(C, supervisor(State.RUNNING)).beginEpoch(2).evaluate();

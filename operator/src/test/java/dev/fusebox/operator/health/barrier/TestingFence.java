@@ -350,7 +350,6 @@ final class TestingFence {
                 .setState(state)
                 .setGraceMilliseconds(10_000)
                 .setFenceMilliseconds(14_000)
-                .setWholeSilence(true)
                 .setOnJoin(OnJoin.BURN);
     }
 
