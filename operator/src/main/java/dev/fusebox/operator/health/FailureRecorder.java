@@ -42,8 +42,8 @@ record FailureRecorder(CurrentEpoch epoch, OpenFailureCases cases, IncidentTrack
         if (burnsNow) {
             epoch.burn(now.nowNanos());
         }
-        // Agents of release 0.1.0 also burn an epoch that does not form. No pod is replaced then, because the group
-        // never ran with all its members connected.
+        // When an agent is told that an epoch is over which has not formed, it burns its fuse too. No pod is replaced
+        // then, because the group never ran with all its members connected.
         if (burns.stream().anyMatch(b -> b.getCause().getKind() == Cause.Kind.NOT_FORMED)) {
             epoch.replacements().end();
         }

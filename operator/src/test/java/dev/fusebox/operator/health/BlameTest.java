@@ -13,7 +13,6 @@ import static dev.fusebox.proto.v1.CommandFailure.Symptom.KILLED;
 import static dev.fusebox.proto.v1.CommandFailure.Symptom.LOST_PEER;
 import static dev.fusebox.proto.v1.CommandFailure.Symptom.PRINTED;
 import static dev.fusebox.proto.v1.CommandFailure.Symptom.RAISED;
-import static dev.fusebox.proto.v1.CommandFailure.Symptom.SYMPTOM_UNSPECIFIED;
 import static dev.fusebox.proto.v1.VerdictKind.APPLICATION_FAILED;
 import static dev.fusebox.proto.v1.VerdictKind.UNREACHABLE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -140,12 +139,6 @@ class BlameTest {
                         Shown.WITH_ITS_ERROR,
                         burnsByVerdict(0, APPLICATION_FAILED),
                         reports(0, victim(300)),
-                        reports(2, failure(RAISED, 1, 100, OUT_OF_MEMORY))),
-                row(
-                        "a victim of release 0.2.0",
-                        "CommandFailed",
-                        Shown.WITH_ITS_ERROR,
-                        burnsAndReports(0, victim(300).setSymptom(SYMPTOM_UNSPECIFIED)),
                         reports(2, failure(RAISED, 1, 100, OUT_OF_MEMORY))),
                 row(
                         "a victim's pod is deleted after the failure",

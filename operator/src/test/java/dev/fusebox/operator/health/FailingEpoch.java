@@ -4,6 +4,8 @@ import static dev.fusebox.operator.health.VirtualCluster.uid;
 
 import dev.fusebox.api.v1alpha1.IncidentStatus;
 import dev.fusebox.operator.status.StatusComposer;
+import dev.fusebox.proto.ErrorLines;
+import dev.fusebox.proto.ReleasedPhrases;
 import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.CommandError;
 import dev.fusebox.proto.v1.CommandFailure;
@@ -40,6 +42,7 @@ final class FailingEpoch {
     static CommandFailure.Builder failure(Symptom symptom, int exitCode, int agoMilliseconds, String line) {
         return CommandFailure.newBuilder()
                 .setSymptom(symptom)
+                .setTraits(ErrorLines.traits(List.of(line)))
                 .setAgeMilliseconds(agoMilliseconds)
                 .setError(CommandError.newBuilder().setExitCode(exitCode).addLines(line));
     }
@@ -94,9 +97,10 @@ final class FailingEpoch {
         return this;
     }
 
+    /** The cause gets the trigger that agents send with its detail. */
     private void burn(Cause.Builder cause) {
         GroupReport report = VirtualCluster.groupReport(epoch, 1, FuseState.BURNT).toBuilder()
-                .setCause(cause)
+                .setCause(ReleasedPhrases.withTrigger(cause.build()))
                 .build();
         if (!burnt) {
             notified.forEach(member -> cluster.agentStates.report(uid(member), report));

@@ -89,14 +89,6 @@ class TimeWithoutProgressTest {
     }
 
     @Test
-    void olderCoordinatorEndsTheInterruptionWhenItSeesProgress() {
-        restartIn(3);
-        after(20, report(State.PROGRESSING).clearRanksWatched());
-
-        assertInterruptedOnceFor(23, true);
-    }
-
-    @Test
     void trafficThatEndedLongAgoGivesALowerLimit() {
         after(10, workedFor(HOUR).clearRanksWatched().setIdleMilliseconds(3_000_000));
         restartIn(3);

@@ -82,7 +82,7 @@ class TimelineTest extends SupervisedGroupFixture {
     }
 
     @Test
-    void releasedAgentsGiveFewerPointsAndNoGuessAtHow() {
+    void reportWithoutLostContactGivesFewerPointsAndNoGuessAtHow() {
         report(0, burnt());
 
         assertThat(details().how()).isEqualTo("Unreachable");
@@ -131,7 +131,7 @@ class TimelineTest extends SupervisedGroupFixture {
         progress(ProgressReport.State.PROGRESSING, 0);
         progress(ProgressReport.State.MEMBER_HANGS, 3_000);
         progress(ProgressReport.State.MEMBER_HANGS, 13_000);
-        report(0, signal("MemberHangs: No progress for 23 s."));
+        report(0, signal(Cause.Trigger.HANG, "MemberHangs: No progress for 23 s."));
 
         assertThat(details().how()).isEqualTo("Hung");
         assertThat(points()).startsWith("LastProgress 0", "HangReported 3000", "FirstNotified 23000");
@@ -163,7 +163,7 @@ class TimelineTest extends SupervisedGroupFixture {
 
     @Test
     void killedCommandIsDatedByItsSupervisor() {
-        report(1, signal("rank 1 ended with exit code 137"));
+        report(1, signal(Cause.Trigger.COMMAND_FAILED, "rank 1 ended with exit code 137"));
         CommandFailure failure = CommandFailure.newBuilder()
                 .setGroupEpoch(epoch(1))
                 .setBurntFuse(true)
@@ -178,7 +178,7 @@ class TimelineTest extends SupervisedGroupFixture {
 
     @Test
     void commandWhoseReportWasDelayedFailedNoLaterThanTheBurn() {
-        report(1, signal("rank 1 ended with exit code 137"));
+        report(1, signal(Cause.Trigger.COMMAND_FAILED, "rank 1 ended with exit code 137"));
         cluster.run(80);
         CommandFailure.Builder killed = FailingEpoch.failure(CommandFailure.Symptom.KILLED, 137, 0, "");
         new FailingEpoch(cluster).after(List.of(FailingEpoch.reports(1, killed.setBurntFuse(true))));
@@ -253,11 +253,12 @@ class TimelineTest extends SupervisedGroupFixture {
                 .setLastStep(TimedStep.newBuilder().setNumber(100).setAgeMilliseconds(2_400));
     }
 
-    private static GroupReport.Builder signal(String detail) {
+    private static GroupReport.Builder signal(Cause.Trigger trigger, String detail) {
         return burnt().clearDetectionMilliseconds()
                 .setCause(Cause.newBuilder()
                         .setKind(Cause.Kind.SIGNAL)
                         .addSubjects(uid(1))
+                        .setTrigger(trigger)
                         .setDetail(detail));
     }
 

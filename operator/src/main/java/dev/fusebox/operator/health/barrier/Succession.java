@@ -55,7 +55,7 @@ final class Succession {
     void update(FenceInput input) {
         FenceInput.Epoch current = input.epoch();
         // When the record is of another epoch, it is dropped, because it may lack pods: an epoch can begin without a
-        // status write, and an operator of an earlier release keeps the field without updating it.
+        // status write.
         stored = stored.filter(fence -> fence.epoch() == current.number());
         takesOver = current.inherited() && (epoch != current.number() || lackedRoster);
         // The wait begins again whenever this leader takes over another leader's epoch. At the first update, the time

@@ -88,7 +88,7 @@ final class WorkingWitnesses {
 
     /**
      * Returns whether the member had never left the epoch when it reported the burn. When the report does not say, as
-     * from an older Fusebox agent, one of three signs is enough. The agent was connected to this leader of the operator
+     * after a restart of its agent, one of three signs is enough. The agent was connected to this leader of the operator
      * at the burn, which has therefore seen it take part. Or the burn's cause is the member's own isolation, or a peer
      * that several members found unreachable; a member that has left reports neither. Or the member's command of this
      * epoch still runs.

@@ -42,7 +42,7 @@ record PodEnd(List<Fact> facts, Optional<HealthEvent> event) {
             Fact fact = pod.ending() ? leave(uid) : new Fact(uid, ReportedFact.Kind.POD_LEFT, "pod has finished");
             return new PodEnd(List.of(fact), Optional.of(new HealthEvent.Left(pod.name())));
         }
-        // A failed pod is reported twice, because agents of older releases know only POD_GONE.
+        // The second fact also takes back a leave that the pod's agent has announced.
         String how = "its pod failed: " + pod.failure();
         return new PodEnd(
                 List.of(

@@ -236,9 +236,8 @@ final class CauseRule {
         List<String> uid = List.of(peer.uid());
         Optional<CommandReport> own = first(report -> report.uid().equals(peer.uid()));
         Optional<CommandReport> error = Optional.of(own.orElse(earliest));
-        boolean settled = own.filter(CommandReport::canUseUpRestart).isPresent();
         return loss.map(CauseRule::ofLoss)
-                .orElse(new Finding(Kind.CONNECTIONS_CLOSED, uid, loss, error, own.isPresent(), uid, settled));
+                .orElse(new Finding(Kind.CONNECTIONS_CLOSED, uid, loss, error, own.isPresent(), uid, own.isPresent()));
     }
 
     /**
@@ -260,8 +259,7 @@ final class CauseRule {
                 .limit(MAX_PODS_AT_FAULT)
                 .toList();
         List<String> uid = List.of(failed.uid());
-        boolean settled = failed.canUseUpRestart();
-        return new Finding(Kind.COMMAND_FAILED, uid, Optional.empty(), Optional.of(failed), true, atFault, settled);
+        return new Finding(Kind.COMMAND_FAILED, uid, Optional.empty(), Optional.of(failed), true, atFault, true);
     }
 
     private static Finding ofLoss(PodLoss loss) {

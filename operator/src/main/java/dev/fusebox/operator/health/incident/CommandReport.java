@@ -5,7 +5,6 @@ import dev.fusebox.proto.ErrorLines;
 import dev.fusebox.proto.v1.CommandFailure;
 import dev.fusebox.proto.v1.CommandFailure.Symptom;
 import dev.fusebox.proto.v1.ErrorTraits;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -29,35 +28,22 @@ record CommandReport(
         String headline,
         ErrorTraits traits) {
     static CommandReport of(PodFact pod, CommandFailure failure, long nowNanos) {
-        List<String> lines = failure.getError().getLinesList();
-        String headline = ErrorLines.headline(failure.getDecisiveLine(), lines);
+        String headline = ErrorLines.headline(failure.getDecisiveLine(), failure.getError().getLinesList());
         long beganNanos = nowNanos - failure.getAgeMilliseconds() * 1_000_000L;
         return new CommandReport(
                 pod.uid(),
                 pod.name(),
                 failure,
-                symptom(failure, headline),
+                symptom(failure),
                 beganNanos,
                 headline,
-                failure.hasTraits() ? failure.getTraits() : ErrorLines.traits(lines));
+                failure.getTraits());
     }
 
-    /**
-     * When the report has no symptom that this release knows, as from an older Fusebox in the pod, guesses one from the
-     * error.
-     */
-    private static Symptom symptom(CommandFailure failure, String headline) {
-        if (isKnown(failure.getSymptom())) {
-            return failure.getSymptom();
-        }
-        if (headline.contains(" by peer")) {
-            return Symptom.LOST_PEER;
-        }
-        return failure.getError().getExitCode() == 0 ? Symptom.PRINTED : Symptom.EXITED;
-    }
-
-    private static boolean isKnown(Symptom symptom) {
-        return symptom != Symptom.SYMPTOM_UNSPECIFIED && symptom != Symptom.UNRECOGNIZED;
+    /** A symptom that only a later release knows counts as an exit, which claims least about the error. */
+    private static Symptom symptom(CommandFailure failure) {
+        Symptom stated = failure.getSymptom();
+        return stated == Symptom.SYMPTOM_UNSPECIFIED || stated == Symptom.UNRECOGNIZED ? Symptom.EXITED : stated;
     }
 
     /** Returns whether a process has ended for a reason of its own, as opposed to having lost a peer. */
@@ -73,15 +59,6 @@ record CommandReport(
     /** Returns whether the command printed an exception but kept running, so that the exception may be harmless. */
     boolean isOnlyPrinted() {
         return symptom == Symptom.PRINTED;
-    }
-
-    /**
-     * Returns whether the supervisor will count this failure against its limit of restarts ({@code --restarts}) if the
-     * operator names its pod as the cause. A supervisor of release 0.2.0, which sends no symptom, does so only if this
-     * failure was the one that stopped the other pods' commands.
-     */
-    boolean canUseUpRestart() {
-        return isKnown(failure.getSymptom()) || failure.getBurntFuse();
     }
 
     /** Returns whether both have raised the same exception, apart from numbers such as process ranks and sizes. */

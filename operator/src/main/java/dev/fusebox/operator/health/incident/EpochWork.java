@@ -51,15 +51,13 @@ final class EpochWork {
 
     /** Records the report if it says anything about the job's work, and returns whether it does. */
     boolean record(ProgressReport report, long nowNanos) {
-        boolean progresses = report.getState() == ProgressReport.State.PROGRESSING;
         if (report.hasSinceFirstProgressMilliseconds()) {
             long ageMillis = report.getSinceFirstProgressMilliseconds();
             firstProgressNanos = firstProgressNanos.or(() -> ReportedValues.before(nowNanos, ageMillis));
-        } else if (progresses && !report.getRanksWatched()) {
-            // Agents up to 0.3.0 do not say when the work began.
-            firstProgressNanos = firstProgressNanos.or(() -> Optional.of(nowNanos));
         }
-        boolean works = progresses || report.getState() == ProgressReport.State.LEARNING || report.hasStep();
+        boolean works = report.getState() == ProgressReport.State.PROGRESSING
+                || report.getState() == ProgressReport.State.LEARNING
+                || report.hasStep();
         // When the waiting ranks of a hung job time out, the reports stop showing a hang, although the job has not
         // moved. So a report that shows no progress since the hang began is ignored, and the hang goes on.
         boolean sameHang = report.getIdleMilliseconds() > 0

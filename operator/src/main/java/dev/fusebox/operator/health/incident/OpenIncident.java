@@ -5,7 +5,6 @@ import dev.fusebox.operator.health.input.ReceivedBurn;
 import dev.fusebox.operator.health.recovery.Attempts;
 import dev.fusebox.operator.health.recovery.Remedy;
 import dev.fusebox.operator.roster.WorkloadState;
-import dev.fusebox.proto.ReleasedPhrases;
 import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.FirstError;
 import dev.fusebox.proto.v1.GroupReport;
@@ -93,13 +92,11 @@ final class OpenIncident {
 
     /**
      * Opens an incident from the agents' reports of a burn. When they name different causes, the most specific wins.
-     * Releases up to 0.3.0 send a phrase in place of the cause's trigger, so the trigger is derived from that phrase.
      */
     static OpenIncident of(long epoch, List<GroupReport> burns, EpochEvidence evidence, Evaluation now) {
         Cause burn = burns.stream()
                 .map(GroupReport::getCause)
                 .min(Comparator.comparingInt(OpenIncident::vagueness))
-                .map(ReleasedPhrases::withTrigger)
                 .orElseThrow();
         OpenIncident incident = new OpenIncident(epoch, burn, now.wall(), evidence, Optional.empty());
         incident.timeline.begin(now.nowNanos());

@@ -155,9 +155,9 @@ public final class RecoveryTracker {
     }
 
     /**
-     * Returns whether the new epoch's supervisors are told that no pod was at fault. A supervisor older than 0.6.0
-     * counts each failure of its pod against its limit on restarts, and cannot tell that the job got further. So the
-     * operator alone counts the failures when the job has worked or its last epoch has reported training steps, the
+     * Returns whether the new epoch's supervisors are told that no pod was at fault. A supervisor pauses before its
+     * next start when its pod is at fault again, and cannot tell that the job got further. So the operator alone counts
+     * the failures, and chooses the pauses, when the job has worked or its last epoch has reported training steps, the
      * user has set no limit, and the operator can end the job itself by telling all supervisors to exit.
      */
     private boolean operatorAloneCounts(Commands commands) {

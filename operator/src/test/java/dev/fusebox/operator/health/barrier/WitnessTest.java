@@ -122,7 +122,7 @@ class WitnessTest {
     }
 
     @Test
-    void olderAgentThatBurnsWhileAttachedIsAWitness() {
+    void restartedAgentThatBurnsWhileAttachedIsAWitness() {
         job.says(B, supervisor(State.WAITING)).says(B, report(FuseState.BURNT));
         job.endEpoch().evaluate();
         assertThat(job.mayRunUntil(A)).isEqualTo(24_000);
@@ -137,7 +137,7 @@ class WitnessTest {
         "REPORTED, a, false, RUNNING, 1, true",
         "REPORTED, a, false, RUNNING, 0, false"
     })
-    void olderAgentThatAttachesBurntIsAWitnessIfItsCauseOrCommandShowsThatItTookPart(
+    void restartedAgentThatAttachesBurntIsAWitnessIfItsCauseOrCommandShowsThatItTookPart(
             VerdictKind verdict,
             String subject,
             boolean uncorroborated,

@@ -19,11 +19,8 @@ class CommandReportTest {
     }
 
     @Test
-    void abortsThatAnOldAgentReportsAreComparedByTheirMessages() {
-        CommandReport ecc = report(abort("uncorrectable ECC error encountered"));
-
-        assertThat(ecc.traits())
-                .isNotEqualTo(report(abort("device-side assert triggered")).traits());
+    void symptomOfALaterReleaseCountsAsAnExit() {
+        assertThat(report(abort("unknown error").setSymptomValue(99)).symptom()).isEqualTo(CommandFailure.Symptom.EXITED);
     }
 
     private static CommandFailure.Builder abort(String error) {

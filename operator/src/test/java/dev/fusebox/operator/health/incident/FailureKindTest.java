@@ -57,18 +57,17 @@ class FailureKindTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            Unreachable | UNREACHABLE         | 4 of 5 votes
-            CutOff      | ISOLATED            | too few other members answer it
-            LinkBroken  | LINK_DEGRADED       | some observers cannot reach it, and onLinkFailure is Burn
-            Crashed     | APPLICATION_FAILED  | lifeline closed
-            Unhealthy   | APPLICATION_FAILED  | the check missed 3 times
-            Crashed     | REPORTED            | its pod failed: OOMKilled
-            Left        | REPORTED            | its pod is gone
-            Left        | REPORTED            | its node n1 was deleted
-            Unclear     | VERDICT_UNSPECIFIED | a verdict of a later release
+            Unreachable | UNREACHABLE         | NONE
+            CutOff      | ISOLATED            | NONE
+            LinkBroken  | LINK_DEGRADED       | NONE
+            Crashed     | APPLICATION_FAILED  | PROCESS_ENDED
+            Unhealthy   | APPLICATION_FAILED  | UNHEALTHY
+            Crashed     | REPORTED            | PROCESS_ENDED
+            Left        | REPORTED            | POD_REMOVED
+            Unclear     | VERDICT_UNSPECIFIED | NONE
             """)
-    void verdictOfAReleasedAgentGivesTheWord(String how, VerdictKind verdict, String detail) {
-        assertThat(how(signal(detail).setKind(Cause.Kind.VERDICT).setVerdict(verdict)))
+    void verdictAndTriggerGiveTheWord(String how, VerdictKind verdict, Cause.Trigger trigger) {
+        assertThat(how(signal("").setKind(Cause.Kind.VERDICT).setVerdict(verdict).setTrigger(trigger)))
                 .isEqualTo(how);
     }
 
@@ -85,19 +84,17 @@ class FailureKindTest {
             Unclear   | 0 | MEMBERS_CHANGED   | the members changed, or the agent restarted, before a command had started
             Requested | 1 | REQUESTED         | rank 3 has a NaN loss
             """)
-    void triggerReleasedPhraseAndStoredTextAgree(String how, int blamed, Cause.Trigger trigger, String phrase) {
-        for (Cause.Builder cause :
-                List.of(signal(phrase), signal("a member joined").setTrigger(trigger))) {
-            assertThat(how(cause)).isEqualTo(how);
-            assertThat(incident(cause, new EpochEvidence()).failedPods()).hasSize(blamed);
-        }
-        String stored = incident(signal(phrase), new EpochEvidence()).cause();
+    void triggerGivesTheWordAndIsFoundAgainInTheStoredText(String how, int blamed, Cause.Trigger trigger, String phrase) {
+        Cause.Builder cause = signal("a member joined").setTrigger(trigger);
+        assertThat(how(cause)).isEqualTo(how);
+        assertThat(incident(cause, new EpochEvidence()).failedPods()).hasSize(blamed);
+        String stored = incident(cause.setDetail(phrase), new EpochEvidence()).cause();
         assertThat(ReleasedPhrases.ofStatus(stored, List.of("a")).getTrigger()).isEqualTo(trigger);
     }
 
     @Test
     void hangOfEightPodsWithLongNamesIsAHangAlthoughTheTextIsCut() {
-        Cause.Builder hang = signal("MemberHangs: No progress for 300 s.").clearSubjects();
+        Cause.Builder hang = signal("MemberHangs: No progress for 300 s.").setTrigger(Cause.Trigger.HANG).clearSubjects();
         IntStream.range(10, 18).forEach(i -> hang.addSubjects("llama-70b-pretrain-workers-0-" + i + "-x7k4q"));
 
         assertThat(incident(hang, new EpochEvidence()).cause()).doesNotContain("MemberHangs");
