@@ -79,7 +79,10 @@ class ControllerManagerTest {
                 new HubLoop.Outputs(
                         push -> {
                             if (push.message().hasRoster()) {
-                                long epoch = push.message().getRoster().getGroupEpoch().getEpoch();
+                                long epoch = push.message()
+                                        .getRoster()
+                                        .getGroupEpoch()
+                                        .getEpoch();
                                 rosters.add(new long[] {epoch, storedEpoch()});
                             }
                         },

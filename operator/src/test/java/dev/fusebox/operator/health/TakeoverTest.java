@@ -209,7 +209,8 @@ class TakeoverTest {
                 .build();
         for (String member : List.of(uid(0), uid(1))) {
             assertThat(cluster.pushes)
-                    .filteredOn(push -> push.uid().equals(member) && !push.message().hasReadiness())
+                    .filteredOn(
+                            push -> push.uid().equals(member) && !push.message().hasReadiness())
                     .satisfiesExactly(
                             first -> assertThat(first.message().getFact()).isEqualTo(leave),
                             second -> assertThat(second.message().getRoster().getMembersList())

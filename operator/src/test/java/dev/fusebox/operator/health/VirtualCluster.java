@@ -84,9 +84,8 @@ public final class VirtualCluster {
     }
 
     void attach(int number, GroupReport... known) {
-        AgentHello.Builder hello = AgentHello.newBuilder()
-                .setMember(uid(number))
-                .setNamespace("shop");
+        AgentHello.Builder hello =
+                AgentHello.newBuilder().setMember(uid(number)).setNamespace("shop");
         for (GroupReport report : known) {
             hello.addGroups(report);
         }

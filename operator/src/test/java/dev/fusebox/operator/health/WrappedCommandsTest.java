@@ -261,7 +261,9 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
     void withheldErrorLinesGiveTheSameHistory(String line, boolean accuses) {
         List<Attempts> histories = new ArrayList<>();
         for (CommandFailure.Builder failure : List.of(
-                CommandFailure.newBuilder().setError(CommandError.newBuilder().addLines(line)).setTraits(ErrorLines.traits(List.of(line))),
+                CommandFailure.newBuilder()
+                        .setError(CommandError.newBuilder().addLines(line))
+                        .setTraits(ErrorLines.traits(List.of(line))),
                 CommandFailure.newBuilder().setTraits(ErrorLines.traits(List.of(line))))) {
             cluster = new VirtualCluster();
             labelledTraining();

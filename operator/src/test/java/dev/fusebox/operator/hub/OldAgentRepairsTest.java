@@ -72,8 +72,10 @@ class OldAgentRepairsTest {
 
     @Test
     void forecastOfAGroupWithOldAgentsPromisesNothing() {
-        List<Protection.Forecast> forecasts =
-                running(new TestingPolicy(Mode.OBSERVE), "0.5.0").state().protection().forecasts();
+        List<Protection.Forecast> forecasts = running(new TestingPolicy(Mode.OBSERVE), "0.5.0")
+                .state()
+                .protection()
+                .forecasts();
 
         assertThat(forecasts).hasSize(Protection.Fault.values().length).allSatisfy(forecast -> {
             assertThat(forecast.outcome()).isEqualTo(Protection.Outcome.UNKNOWN);

@@ -441,7 +441,9 @@ class AgentGatewayTest {
                 .setGroupEpoch(GroupEpoch.newBuilder().setGroup(GROUP).setEpoch(1))
                 .setRevision(revision);
         for (int i = 0; i < members; i++) {
-            roster.addMembers(RosterMember.newBuilder().setId("uid-" + revision + "-" + i).setName("a-rather-long-name-of-a-pod-" + i));
+            roster.addMembers(RosterMember.newBuilder()
+                    .setId("uid-" + revision + "-" + i)
+                    .setName("a-rather-long-name-of-a-pod-" + i));
         }
         return OperatorMessage.newBuilder().setRoster(roster).build();
     }

@@ -175,7 +175,8 @@ public final class EndedMembers {
     private boolean isRank(PodFact pod) {
         String group = epoch.spec().key();
         ReportedSupervisors supervisors = agentStates.supervisors(pod.uid());
-        List<OnJoin> stated = supervisors.of(group).map(SupervisorReport::getOnJoin).toList();
+        List<OnJoin> stated =
+                supervisors.of(group).map(SupervisorReport::getOnJoin).toList();
         // When the pod's agent is connected and knows of no supervisor, the pod is no rank, whatever its spec says.
         boolean hasNone =
                 agentStates.connection(pod.uid()).isPresent() && supervisors.state(pod, group) == Supervisor.NONE;

@@ -44,8 +44,9 @@ final class OldAgentCommands {
                         .anyMatch(pod -> pod.command().wrapped().isEmpty()
                                 && agentStates.supervisors(pod.uid()).supervise(pod, group));
         mustExit = applies
-                ? PodUids.uids(
-                        pods.selected().stream().filter(pod -> hasRun(pod, group)).toList())
+                ? PodUids.uids(pods.selected().stream()
+                        .filter(pod -> hasRun(pod, group))
+                        .toList())
                 : Set.of();
     }
 

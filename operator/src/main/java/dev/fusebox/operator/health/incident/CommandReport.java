@@ -28,16 +28,11 @@ record CommandReport(
         String headline,
         ErrorTraits traits) {
     static CommandReport of(PodFact pod, CommandFailure failure, long nowNanos) {
-        String headline = ErrorLines.headline(failure.getDecisiveLine(), failure.getError().getLinesList());
+        String headline = ErrorLines.headline(
+                failure.getDecisiveLine(), failure.getError().getLinesList());
         long beganNanos = nowNanos - failure.getAgeMilliseconds() * 1_000_000L;
         return new CommandReport(
-                pod.uid(),
-                pod.name(),
-                failure,
-                symptom(failure),
-                beganNanos,
-                headline,
-                failure.getTraits());
+                pod.uid(), pod.name(), failure, symptom(failure), beganNanos, headline, failure.getTraits());
     }
 
     /** A symptom that only a later release knows counts as an exit, which claims least about the error. */

@@ -79,7 +79,9 @@ public final class OldAgents {
 
     private String message() {
         return naming("These pods have an agent older than 0.6.0: ", true)
-                + naming("These pods have not reached the operator's leader, and may have an agent older than 0.6.0: ", false)
+                + naming(
+                        "These pods have not reached the operator's leader, and may have an agent older than 0.6.0: ",
+                        false)
                 + "Fusebox repairs nothing in this group, and leaves a failed job to its controller."
                 + " Replace these pods, so that they get the current agent.";
     }

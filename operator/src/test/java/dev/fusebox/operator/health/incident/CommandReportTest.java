@@ -20,7 +20,8 @@ class CommandReportTest {
 
     @Test
     void symptomOfALaterReleaseCountsAsAnExit() {
-        assertThat(report(abort("unknown error").setSymptomValue(99)).symptom()).isEqualTo(CommandFailure.Symptom.EXITED);
+        assertThat(report(abort("unknown error").setSymptomValue(99)).symptom())
+                .isEqualTo(CommandFailure.Symptom.EXITED);
     }
 
     private static CommandFailure.Builder abort(String error) {

@@ -67,7 +67,10 @@ class FailureKindTest {
             Unclear     | VERDICT_UNSPECIFIED | NONE
             """)
     void verdictAndTriggerGiveTheWord(String how, VerdictKind verdict, Cause.Trigger trigger) {
-        assertThat(how(signal("").setKind(Cause.Kind.VERDICT).setVerdict(verdict).setTrigger(trigger)))
+        assertThat(how(signal("")
+                        .setKind(Cause.Kind.VERDICT)
+                        .setVerdict(verdict)
+                        .setTrigger(trigger)))
                 .isEqualTo(how);
     }
 
@@ -84,7 +87,8 @@ class FailureKindTest {
             Unclear   | 0 | MEMBERS_CHANGED   | the members changed, or the agent restarted, before a command had started
             Requested | 1 | REQUESTED         | rank 3 has a NaN loss
             """)
-    void triggerGivesTheWordAndIsFoundAgainInTheStoredText(String how, int blamed, Cause.Trigger trigger, String phrase) {
+    void triggerGivesTheWordAndIsFoundAgainInTheStoredText(
+            String how, int blamed, Cause.Trigger trigger, String phrase) {
         Cause.Builder cause = signal("a member joined").setTrigger(trigger);
         assertThat(how(cause)).isEqualTo(how);
         assertThat(incident(cause, new EpochEvidence()).failedPods()).hasSize(blamed);
@@ -94,7 +98,9 @@ class FailureKindTest {
 
     @Test
     void hangOfEightPodsWithLongNamesIsAHangAlthoughTheTextIsCut() {
-        Cause.Builder hang = signal("MemberHangs: No progress for 300 s.").setTrigger(Cause.Trigger.HANG).clearSubjects();
+        Cause.Builder hang = signal("MemberHangs: No progress for 300 s.")
+                .setTrigger(Cause.Trigger.HANG)
+                .clearSubjects();
         IntStream.range(10, 18).forEach(i -> hang.addSubjects("llama-70b-pretrain-workers-0-" + i + "-x7k4q"));
 
         assertThat(incident(hang, new EpochEvidence()).cause()).doesNotContain("MemberHangs");
