@@ -16,7 +16,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ProbeJudge;
 import dev.fusebox.operator.health.recovery.Remedy;
-import dev.fusebox.operator.roster.GroupType;
+import dev.fusebox.operator.facts.GroupType;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -88,7 +88,7 @@ class ArchitectureTest {
     static final ArchRule WHAT_OBSERVES_AND_JUDGES_KNOWS_NO_CLIENT = noClasses()
             .that()
             .resideInAnyPackage(
-                    "dev.fusebox.operator.roster..", "dev.fusebox.operator.health..", "dev.fusebox.operator.status..")
+                    "dev.fusebox.operator.facts..", "dev.fusebox.operator.health..", "dev.fusebox.operator.status..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.fabric8.kubernetes.client..", "io.javaoperatorsdk..", "io.grpc..");
@@ -97,7 +97,7 @@ class ArchitectureTest {
     static final ArchRule WHAT_JUDGES_HAS_NO_CLOCK_AND_NO_THREADS = noClasses()
             .that()
             .resideInAnyPackage(
-                    "dev.fusebox.operator.roster..", "dev.fusebox.operator.health..", "dev.fusebox.operator.status..")
+                    "dev.fusebox.operator.facts..", "dev.fusebox.operator.health..", "dev.fusebox.operator.status..")
             .should()
             .callMethod(System.class, "nanoTime")
             .orShould()
@@ -124,7 +124,7 @@ class ArchitectureTest {
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "dev.fusebox.operator.rules..",
-                    "dev.fusebox.operator.roster..",
+                    "dev.fusebox.operator.facts..",
                     "java.lang..",
                     "java.util",
                     "java.time",

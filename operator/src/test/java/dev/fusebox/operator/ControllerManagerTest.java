@@ -12,7 +12,7 @@ import dev.fusebox.operator.kubernetes.events.EventQueue;
 import dev.fusebox.operator.kubernetes.watches.DeniedPermissions;
 import dev.fusebox.operator.loop.HubLoop;
 import dev.fusebox.operator.repair.Result;
-import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.workload.sync.PodIndex;
 import dev.fusebox.proto.v1.AgentHello;

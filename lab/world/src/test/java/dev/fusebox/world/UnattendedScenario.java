@@ -2,7 +2,7 @@ package dev.fusebox.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.Limits;
 import dev.fusebox.world.cluster.Replica;

@@ -2,7 +2,7 @@ package dev.fusebox.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.roster.NodeRecord;
+import dev.fusebox.operator.facts.NodeRecord;
 import dev.fusebox.operator.rules.Limits;
 import dev.fusebox.world.cluster.Crash;
 import dev.fusebox.world.cluster.IdleTime;

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.forecast;
 
-import dev.fusebox.operator.roster.DisruptionBudget;
-import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.operator.roster.WorkloadGap;
+import dev.fusebox.operator.facts.DisruptionBudget;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.WorkloadGap;
 import dev.fusebox.operator.rules.Reason;
 import java.util.List;
 import java.util.Optional;

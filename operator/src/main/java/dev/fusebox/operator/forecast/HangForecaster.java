@@ -4,7 +4,7 @@ import dev.fusebox.api.v1alpha1.HangSpec;
 import dev.fusebox.operator.health.model.Protection.Fault;
 import dev.fusebox.operator.health.model.Protection.Forecast;
 import dev.fusebox.operator.health.model.Protection.Outcome;
-import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.proto.v1.Detection;
 import java.util.Comparator;
 import java.util.List;

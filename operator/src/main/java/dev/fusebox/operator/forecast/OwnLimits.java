@@ -1,8 +1,8 @@
 package dev.fusebox.operator.forecast;
 
 import dev.fusebox.operator.health.model.Protection.Outcome;
-import dev.fusebox.operator.roster.NewPodRules;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.NewPodRules;
+import dev.fusebox.operator.facts.PodFact;
 import java.util.List;
 
 /**

@@ -2,7 +2,7 @@ package dev.fusebox.operator.forecast;
 
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.Supervisor;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.SupervisorOptions;
 import dev.fusebox.proto.v1.SupervisorReport;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.fusebox.operator.forecast;
 import dev.fusebox.operator.health.model.Protection.Fault;
 import dev.fusebox.operator.health.model.Protection.Forecast;
 import dev.fusebox.operator.health.model.Protection.Outcome;
-import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Rehearsal.Scene;
 import java.util.Optional;

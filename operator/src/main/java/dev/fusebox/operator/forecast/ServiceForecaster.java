@@ -4,7 +4,7 @@ import dev.fusebox.operator.forecast.GroupSetUp.Wrapping;
 import dev.fusebox.operator.health.model.Protection.Fault;
 import dev.fusebox.operator.health.model.Protection.Forecast;
 import dev.fusebox.operator.health.model.Protection.Outcome;
-import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.proto.v1.Fate;
 
 /**

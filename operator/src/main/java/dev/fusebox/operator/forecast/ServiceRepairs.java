@@ -2,11 +2,11 @@ package dev.fusebox.operator.forecast;
 
 import dev.fusebox.operator.health.model.Protection.BlockedRepair;
 import dev.fusebox.operator.health.model.Protection.Outcome;
-import dev.fusebox.operator.roster.GroupSpec;
-import dev.fusebox.operator.roster.RemediationPolicy;
-import dev.fusebox.operator.roster.RemediationPolicy.Mode;
-import dev.fusebox.operator.roster.RemediationPolicy.NodeAction;
-import dev.fusebox.operator.roster.RemediationPolicy.PodAction;
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.RemediationPolicy;
+import dev.fusebox.operator.facts.RemediationPolicy.Mode;
+import dev.fusebox.operator.facts.RemediationPolicy.NodeAction;
+import dev.fusebox.operator.facts.RemediationPolicy.PodAction;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Rehearsal;

@@ -1,10 +1,10 @@
 package dev.fusebox.operator.forecast;
 
-import dev.fusebox.operator.roster.CommandFact;
-import dev.fusebox.operator.roster.GroupSpec;
-import dev.fusebox.operator.roster.NodeFact;
-import dev.fusebox.operator.roster.PodDiagnosis;
-import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.facts.CommandFact;
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.facts.PodDiagnosis;
+import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.rules.Reason;
 import java.util.Optional;
 

@@ -2,8 +2,8 @@ package dev.fusebox.operator.health;
 
 import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.health.model.Since;
-import dev.fusebox.operator.roster.PodDiagnosis.Kind;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodDiagnosis.Kind;
+import dev.fusebox.operator.facts.PodFact;
 import java.util.List;
 import java.util.Optional;
 

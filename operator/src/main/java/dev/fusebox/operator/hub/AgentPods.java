@@ -1,6 +1,6 @@
 package dev.fusebox.operator.hub;
 
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodFact;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

@@ -4,9 +4,9 @@ import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.ingest.DropReason;
 import dev.fusebox.operator.repair.Job;
-import dev.fusebox.operator.roster.GroupSpec;
-import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.operator.roster.RankReport;
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RankReport;
 import dev.fusebox.proto.v1.OrderResult;
 import java.util.Optional;
 

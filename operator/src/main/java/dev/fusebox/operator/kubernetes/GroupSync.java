@@ -10,7 +10,7 @@ import dev.fusebox.operator.kubernetes.readers.LabelsAndAnnotations;
 import dev.fusebox.operator.kubernetes.readers.SpecReader;
 import dev.fusebox.operator.kubernetes.readers.StatusReader;
 import dev.fusebox.operator.kubernetes.requests.StoredHistory;
-import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.status.EndedGroup;
 import dev.fusebox.operator.status.InvalidSpec;
 import dev.fusebox.operator.status.StatusComposer;

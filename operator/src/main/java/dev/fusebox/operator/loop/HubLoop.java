@@ -11,7 +11,7 @@ import dev.fusebox.operator.ingest.DropListener;
 import dev.fusebox.operator.repair.Job;
 import dev.fusebox.operator.repair.Orders;
 import dev.fusebox.operator.repair.Result;
-import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.proto.v1.AgentHello;

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.rules.BadNodeMark;
 import java.util.Collection;
 import java.util.Map;

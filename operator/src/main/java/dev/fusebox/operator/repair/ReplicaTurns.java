@@ -1,9 +1,9 @@
 package dev.fusebox.operator.repair;
 
 import dev.fusebox.operator.health.model.Moment;
-import dev.fusebox.operator.roster.ContainerStart;
-import dev.fusebox.operator.roster.GroupSpec;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.ContainerStart;
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.operator.rules.ReplacementSituation;
 import dev.fusebox.operator.rules.Situation;

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.repair;
 
 import dev.fusebox.operator.health.barrier.Fence.Silence;
-import dev.fusebox.operator.roster.GroupSpec;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.rules.Evidence;
 import dev.fusebox.operator.rules.Lease;
 import dev.fusebox.operator.rules.RepairHistory;

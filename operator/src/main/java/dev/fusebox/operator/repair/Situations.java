@@ -1,10 +1,10 @@
 package dev.fusebox.operator.repair;
 
 import dev.fusebox.operator.health.recovery.Replacement;
-import dev.fusebox.operator.roster.GroupSpec;
-import dev.fusebox.operator.roster.NodeFact;
-import dev.fusebox.operator.roster.NodeMark;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.facts.NodeMark;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.Evidence;

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.rules;
 
-import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.facts.GroupSpec;
 
 /**
  * What the operator does to exactly one object.

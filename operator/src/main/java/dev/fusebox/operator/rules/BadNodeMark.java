@@ -1,7 +1,7 @@
 package dev.fusebox.operator.rules;
 
-import dev.fusebox.operator.roster.NodeFact;
-import dev.fusebox.operator.roster.NodeMark;
+import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.facts.NodeMark;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

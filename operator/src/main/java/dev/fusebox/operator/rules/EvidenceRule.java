@@ -1,7 +1,7 @@
 package dev.fusebox.operator.rules;
 
-import dev.fusebox.operator.roster.ConditionStatus;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.ConditionStatus;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.rules.Evidence.Probes;
 import dev.fusebox.operator.rules.Evidence.SelfReport;
 import dev.fusebox.proto.v1.Fate;

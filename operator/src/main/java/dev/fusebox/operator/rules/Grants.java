@@ -1,8 +1,8 @@
 package dev.fusebox.operator.rules;
 
-import dev.fusebox.operator.roster.GroupSpec;
-import dev.fusebox.operator.roster.RemediationPolicy;
-import dev.fusebox.operator.roster.RemediationPolicy.PodAction;
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.RemediationPolicy;
+import dev.fusebox.operator.facts.RemediationPolicy.PodAction;
 import dev.fusebox.proto.v1.Fate;
 import java.util.Set;
 

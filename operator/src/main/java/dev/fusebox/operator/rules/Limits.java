@@ -1,6 +1,6 @@
 package dev.fusebox.operator.rules;
 
-import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.facts.RemediationPolicy;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.rules;
 
-import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.facts.NodeFact;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;

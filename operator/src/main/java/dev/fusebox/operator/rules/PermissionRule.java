@@ -1,7 +1,7 @@
 package dev.fusebox.operator.rules;
 
-import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RemediationPolicy;
 import java.util.List;
 
 /** The owners of the group, the pod and the node allow the action, and no other tool or person works there. */

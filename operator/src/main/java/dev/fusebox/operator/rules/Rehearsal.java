@@ -2,10 +2,10 @@ package dev.fusebox.operator.rules;
 
 import static java.time.Instant.EPOCH;
 
-import dev.fusebox.operator.roster.ConditionStatus;
-import dev.fusebox.operator.roster.GroupSpec;
-import dev.fusebox.operator.roster.NodeFact;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.ConditionStatus;
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.facts.PodFact;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.rules;
 
-import dev.fusebox.operator.roster.ConditionStatus;
-import dev.fusebox.operator.roster.NodeFact;
-import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.facts.ConditionStatus;
+import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.facts.RemediationPolicy;
 
 /** A node is given back when it has been well for healthyDelaySeconds, doubled for each relapse. */
 public record ReleaseRule(long wellSeconds, int relapses) {

@@ -1,7 +1,7 @@
 package dev.fusebox.operator.rules;
 
-import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.operator.roster.RankOrder;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RankOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;

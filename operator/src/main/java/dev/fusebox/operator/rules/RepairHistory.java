@@ -1,7 +1,7 @@
 package dev.fusebox.operator.rules;
 
-import dev.fusebox.operator.roster.GroupSpec;
-import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.RemediationPolicy;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,9 +1,9 @@
 package dev.fusebox.operator.rules;
 
-import dev.fusebox.operator.roster.ConditionStatus;
-import dev.fusebox.operator.roster.GroupSpec;
-import dev.fusebox.operator.roster.NodeFact;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.ConditionStatus;
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.rules.Evidence.SelfReport;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

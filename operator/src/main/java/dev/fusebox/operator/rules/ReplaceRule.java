@@ -1,8 +1,8 @@
 package dev.fusebox.operator.rules;
 
-import dev.fusebox.operator.roster.NodeFact;
-import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RemediationPolicy;
 import java.util.List;
 
 /**

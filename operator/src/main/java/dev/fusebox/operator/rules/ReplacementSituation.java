@@ -1,8 +1,8 @@
 package dev.fusebox.operator.rules;
 
-import dev.fusebox.operator.roster.GroupSpec;
-import dev.fusebox.operator.roster.NodeFact;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.facts.PodFact;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.OldAgents;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.StoredFence;
-import dev.fusebox.operator.roster.GroupType;
+import dev.fusebox.operator.facts.GroupType;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

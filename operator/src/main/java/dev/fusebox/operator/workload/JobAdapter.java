@@ -5,7 +5,7 @@ import static dev.fusebox.operator.workload.WorkloadAdapter.lists;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.fusebox.operator.roster.WorkloadState;
+import dev.fusebox.operator.facts.WorkloadState;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -5,7 +5,7 @@ import static dev.fusebox.operator.workload.WorkloadAdapter.lists;
 import static dev.fusebox.operator.workload.WorkloadAdapter.named;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.fusebox.operator.roster.WorkloadState;
+import dev.fusebox.operator.facts.WorkloadState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;

@@ -4,8 +4,8 @@ import static dev.fusebox.operator.workload.WorkloadAdapter.has;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.fusebox.operator.roster.LabelRequirement.Operator;
-import dev.fusebox.operator.roster.WorkloadState;
+import dev.fusebox.operator.facts.LabelRequirement.Operator;
+import dev.fusebox.operator.facts.WorkloadState;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;

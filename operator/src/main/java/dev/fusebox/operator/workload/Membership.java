@@ -1,8 +1,8 @@
 package dev.fusebox.operator.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.fusebox.operator.roster.GroupSpec;
-import dev.fusebox.operator.roster.LabelRequirement.Operator;
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.LabelRequirement.Operator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,14 +1,14 @@
 package dev.fusebox.operator.workload;
 
-import static dev.fusebox.operator.roster.BuiltInProfile.SERVING;
-import static dev.fusebox.operator.roster.BuiltInProfile.TRAINING;
-import static dev.fusebox.operator.roster.BuiltInProfile.UNATTENDED;
+import static dev.fusebox.operator.facts.BuiltInProfile.SERVING;
+import static dev.fusebox.operator.facts.BuiltInProfile.TRAINING;
+import static dev.fusebox.operator.facts.BuiltInProfile.UNATTENDED;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.fusebox.operator.roster.BuiltInProfile;
-import dev.fusebox.operator.roster.Unattended;
+import dev.fusebox.operator.facts.BuiltInProfile;
+import dev.fusebox.operator.facts.Unattended;
 import java.util.List;
 
 /**

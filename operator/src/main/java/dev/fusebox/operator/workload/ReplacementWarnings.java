@@ -1,9 +1,9 @@
 package dev.fusebox.operator.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.fusebox.operator.roster.GroupType;
-import dev.fusebox.operator.roster.WorkloadGap;
-import dev.fusebox.operator.roster.WrappedCommand;
+import dev.fusebox.operator.facts.GroupType;
+import dev.fusebox.operator.facts.WorkloadGap;
+import dev.fusebox.operator.facts.WrappedCommand;
 import dev.fusebox.operator.status.GroupEvent;
 import java.util.ArrayList;
 import java.util.Comparator;

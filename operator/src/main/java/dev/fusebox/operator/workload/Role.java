@@ -1,7 +1,7 @@
 package dev.fusebox.operator.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.fusebox.operator.roster.LabelRequirement.Operator;
+import dev.fusebox.operator.facts.LabelRequirement.Operator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Predicate;

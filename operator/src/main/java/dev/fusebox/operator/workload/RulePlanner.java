@@ -1,10 +1,10 @@
 package dev.fusebox.operator.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.fusebox.operator.roster.NewPodRules;
-import dev.fusebox.operator.roster.Owner;
-import dev.fusebox.operator.roster.RunRules;
-import dev.fusebox.operator.roster.RunRules.NoGroup;
+import dev.fusebox.operator.facts.NewPodRules;
+import dev.fusebox.operator.facts.Owner;
+import dev.fusebox.operator.facts.RunRules;
+import dev.fusebox.operator.facts.RunRules.NoGroup;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import static dev.fusebox.operator.workload.WorkloadAdapter.lists;
 import static dev.fusebox.operator.workload.WorkloadAdapter.named;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.fusebox.operator.roster.WorkloadState;
+import dev.fusebox.operator.facts.WorkloadState;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;

@@ -1,7 +1,7 @@
 package dev.fusebox.operator.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.fusebox.operator.roster.Owner;
+import dev.fusebox.operator.facts.Owner;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;

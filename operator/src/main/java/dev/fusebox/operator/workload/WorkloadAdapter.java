@@ -2,7 +2,7 @@ package dev.fusebox.operator.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.fusebox.operator.roster.WorkloadState;
+import dev.fusebox.operator.facts.WorkloadState;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * What the object of one kind of workload says about its pods, after Kueue's {@code GenericJob}. The defaults promise
  * nothing. A role is the name of a pod template, and empty for a kind with one. Ranks need no object, because each
- * controller writes them into its pods' labels and names: see {@link dev.fusebox.operator.roster.RankOrder}.
+ * controller writes them into its pods' labels and names: see {@link dev.fusebox.operator.facts.RankOrder}.
  */
 interface WorkloadAdapter {
     /** Returns the pods that run together. */

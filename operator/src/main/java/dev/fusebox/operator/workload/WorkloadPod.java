@@ -1,9 +1,9 @@
 package dev.fusebox.operator.workload;
 
-import dev.fusebox.operator.roster.Owner;
-import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.operator.roster.RankReport;
-import dev.fusebox.operator.roster.WrappedCommand;
+import dev.fusebox.operator.facts.Owner;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RankReport;
+import dev.fusebox.operator.facts.WrappedCommand;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import java.util.List;

@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.api.v1alpha1.IncidentStatus;
-import dev.fusebox.operator.roster.PodDiagnosis;
+import dev.fusebox.operator.facts.PodDiagnosis;
 import dev.fusebox.operator.status.EventComposer;
 import dev.fusebox.operator.status.GroupEvent;
 import dev.fusebox.operator.status.StatusComposer;

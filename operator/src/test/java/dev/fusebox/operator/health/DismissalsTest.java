@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.HealthEvent;
-import dev.fusebox.operator.roster.TestingPod;
+import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupRemoved;
 import dev.fusebox.proto.v1.GroupReport;

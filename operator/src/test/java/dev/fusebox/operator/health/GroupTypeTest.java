@@ -1,23 +1,23 @@
 package dev.fusebox.operator.health;
 
-import static dev.fusebox.operator.roster.GroupType.CLUSTERED_SERVICE;
-import static dev.fusebox.operator.roster.GroupType.DISTRIBUTED_JOB;
-import static dev.fusebox.operator.roster.GroupType.MODEL_REPLICA;
+import static dev.fusebox.operator.facts.GroupType.CLUSTERED_SERVICE;
+import static dev.fusebox.operator.facts.GroupType.DISTRIBUTED_JOB;
+import static dev.fusebox.operator.facts.GroupType.MODEL_REPLICA;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.kubernetes.readers.StatusReader;
-import dev.fusebox.operator.roster.CommandFact;
-import dev.fusebox.operator.roster.GroupType;
-import dev.fusebox.operator.roster.Owner;
-import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.operator.roster.RemediationPolicy;
-import dev.fusebox.operator.roster.RemediationPolicy.Mode;
-import dev.fusebox.operator.roster.RemediationPolicy.PodAction;
-import dev.fusebox.operator.roster.TestingPod;
-import dev.fusebox.operator.roster.TestingPolicy;
-import dev.fusebox.operator.roster.TestingSpec;
+import dev.fusebox.operator.facts.CommandFact;
+import dev.fusebox.operator.facts.GroupType;
+import dev.fusebox.operator.facts.Owner;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RemediationPolicy;
+import dev.fusebox.operator.facts.RemediationPolicy.Mode;
+import dev.fusebox.operator.facts.RemediationPolicy.PodAction;
+import dev.fusebox.operator.facts.TestingPod;
+import dev.fusebox.operator.facts.TestingPolicy;
+import dev.fusebox.operator.facts.TestingSpec;
 import dev.fusebox.operator.status.EndedGroup;
 import dev.fusebox.operator.status.StatusComposer;
 import dev.fusebox.proto.v1.Fate;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.recovery.Attempts;
-import dev.fusebox.operator.roster.Owner;
-import dev.fusebox.operator.roster.TestingPod;
+import dev.fusebox.operator.facts.Owner;
+import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.CommandFailure;
 import dev.fusebox.proto.v1.CommandFailure.Symptom;

@@ -4,9 +4,9 @@ import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.model.Fuse;
-import dev.fusebox.operator.roster.ConditionStatus;
-import dev.fusebox.operator.roster.TestingPod;
-import dev.fusebox.operator.roster.TestingSpec;
+import dev.fusebox.operator.facts.ConditionStatus;
+import dev.fusebox.operator.facts.TestingPod;
+import dev.fusebox.operator.facts.TestingSpec;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.ReadinessRule.Basis;
 import java.util.List;

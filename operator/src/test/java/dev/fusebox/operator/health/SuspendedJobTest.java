@@ -11,10 +11,10 @@ import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
-import dev.fusebox.operator.roster.PodDiagnosis.Kind;
-import dev.fusebox.operator.roster.TestingPod;
-import dev.fusebox.operator.roster.TestingSpec;
-import dev.fusebox.operator.roster.WorkloadState;
+import dev.fusebox.operator.facts.PodDiagnosis.Kind;
+import dev.fusebox.operator.facts.TestingPod;
+import dev.fusebox.operator.facts.TestingSpec;
+import dev.fusebox.operator.facts.WorkloadState;
 import dev.fusebox.operator.status.EventComposer;
 import dev.fusebox.operator.status.GroupEvent;
 import dev.fusebox.operator.status.StatusComposer;

@@ -6,7 +6,7 @@ import dev.fusebox.operator.health.incident.Hangs;
 import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.recovery.Attempts;
-import dev.fusebox.operator.roster.TestingPod;
+import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.ProgressReport;

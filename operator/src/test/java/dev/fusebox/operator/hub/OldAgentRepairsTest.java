@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.repair.Job;
-import dev.fusebox.operator.roster.NodeFact;
-import dev.fusebox.operator.roster.NodeStanding;
-import dev.fusebox.operator.roster.RemediationPolicy.Mode;
-import dev.fusebox.operator.roster.RemediationPolicy.PodAction;
-import dev.fusebox.operator.roster.TestingPolicy;
+import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.facts.NodeStanding;
+import dev.fusebox.operator.facts.RemediationPolicy.Mode;
+import dev.fusebox.operator.facts.RemediationPolicy.PodAction;
+import dev.fusebox.operator.facts.TestingPolicy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

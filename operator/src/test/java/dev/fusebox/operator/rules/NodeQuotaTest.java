@@ -2,7 +2,7 @@ package dev.fusebox.operator.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.facts.NodeFact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -2,7 +2,7 @@ package dev.fusebox.operator.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.roster.ConditionStatus;
+import dev.fusebox.operator.facts.ConditionStatus;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;

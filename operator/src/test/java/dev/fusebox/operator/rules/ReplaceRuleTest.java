@@ -2,15 +2,15 @@ package dev.fusebox.operator.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.roster.CommandFact;
-import dev.fusebox.operator.roster.ConditionStatus;
-import dev.fusebox.operator.roster.GroupSpec;
-import dev.fusebox.operator.roster.GroupType;
-import dev.fusebox.operator.roster.NodeFact;
-import dev.fusebox.operator.roster.Owner;
-import dev.fusebox.operator.roster.RemediationPolicy.Mode;
-import dev.fusebox.operator.roster.RemediationPolicy.NodeAction;
-import dev.fusebox.operator.roster.RemediationPolicy.PodAction;
+import dev.fusebox.operator.facts.CommandFact;
+import dev.fusebox.operator.facts.ConditionStatus;
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.GroupType;
+import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.facts.Owner;
+import dev.fusebox.operator.facts.RemediationPolicy.Mode;
+import dev.fusebox.operator.facts.RemediationPolicy.NodeAction;
+import dev.fusebox.operator.facts.RemediationPolicy.PodAction;
 import dev.fusebox.operator.rules.Removal.Ground;
 import java.util.List;
 import java.util.Map;

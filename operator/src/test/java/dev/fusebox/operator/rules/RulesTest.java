@@ -2,11 +2,11 @@ package dev.fusebox.operator.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.roster.ConditionStatus;
-import dev.fusebox.operator.roster.Owner;
-import dev.fusebox.operator.roster.RemediationPolicy.Mode;
-import dev.fusebox.operator.roster.RemediationPolicy.NodeAction;
-import dev.fusebox.operator.roster.RemediationPolicy.PodAction;
+import dev.fusebox.operator.facts.ConditionStatus;
+import dev.fusebox.operator.facts.Owner;
+import dev.fusebox.operator.facts.RemediationPolicy.Mode;
+import dev.fusebox.operator.facts.RemediationPolicy.NodeAction;
+import dev.fusebox.operator.facts.RemediationPolicy.PodAction;
 import dev.fusebox.operator.rules.Evidence.Probes;
 import dev.fusebox.operator.rules.Evidence.SelfReport;
 import dev.fusebox.proto.v1.Fate;

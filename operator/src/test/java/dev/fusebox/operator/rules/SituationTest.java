@@ -2,7 +2,7 @@ package dev.fusebox.operator.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.roster.RemediationPolicy.PodAction;
+import dev.fusebox.operator.facts.RemediationPolicy.PodAction;
 import dev.fusebox.operator.rules.Evidence.SelfReport;
 import java.util.List;
 import org.junit.jupiter.api.Test;

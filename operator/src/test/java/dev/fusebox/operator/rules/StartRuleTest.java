@@ -2,10 +2,10 @@ package dev.fusebox.operator.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.roster.ConditionStatus;
-import dev.fusebox.operator.roster.ContainerStart.Stage;
-import dev.fusebox.operator.roster.RemediationPolicy.Mode;
-import dev.fusebox.operator.roster.RemediationPolicy.PodAction;
+import dev.fusebox.operator.facts.ConditionStatus;
+import dev.fusebox.operator.facts.ContainerStart.Stage;
+import dev.fusebox.operator.facts.RemediationPolicy.Mode;
+import dev.fusebox.operator.facts.RemediationPolicy.PodAction;
 import dev.fusebox.operator.rules.Evidence.SelfReport;
 import dev.fusebox.operator.rules.Startup.Phase;
 import java.util.OptionalLong;

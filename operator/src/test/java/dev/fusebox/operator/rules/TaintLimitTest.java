@@ -2,9 +2,9 @@ package dev.fusebox.operator.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.roster.ConditionStatus;
-import dev.fusebox.operator.roster.NodeFact;
-import dev.fusebox.operator.roster.NodeStanding;
+import dev.fusebox.operator.facts.ConditionStatus;
+import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.facts.NodeStanding;
 import java.time.Instant;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -19,7 +19,7 @@ import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.RemediationView.Stall.Kind;
 import dev.fusebox.operator.health.model.Stalls;
-import dev.fusebox.operator.roster.RemediationPolicy.Mode;
+import dev.fusebox.operator.facts.RemediationPolicy.Mode;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Reason;
 import java.util.ArrayList;

@@ -14,7 +14,7 @@ import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.RemediationView.Done;
 import dev.fusebox.operator.health.model.Stalls;
-import dev.fusebox.operator.roster.RemediationPolicy.Mode;
+import dev.fusebox.operator.facts.RemediationPolicy.Mode;
 import dev.fusebox.operator.rules.Decision;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.ArrayList;

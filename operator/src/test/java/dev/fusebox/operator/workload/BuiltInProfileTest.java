@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.fusebox.api.v1alpha1.DetectionSpec;
 import dev.fusebox.api.v1alpha1.FailureGroupSpec;
 import dev.fusebox.core.cut.LongestTimeout;
-import dev.fusebox.operator.roster.BuiltInProfile;
+import dev.fusebox.operator.facts.BuiltInProfile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.fusebox.operator.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.fusebox.operator.roster.WorkloadState;
+import dev.fusebox.operator.facts.WorkloadState;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -3,7 +3,7 @@ package dev.fusebox.world.cluster;
 import dev.fusebox.operator.hub.Hub;
 import dev.fusebox.operator.repair.Job;
 import dev.fusebox.operator.repair.Result;
-import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.rules.Situation;
 import dev.fusebox.operator.status.StatusComposer;
 import java.util.ArrayList;

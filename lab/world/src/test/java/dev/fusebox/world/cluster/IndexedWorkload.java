@@ -1,6 +1,6 @@
 package dev.fusebox.world.cluster;
 
-import dev.fusebox.operator.roster.RunRules;
+import dev.fusebox.operator.facts.RunRules;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

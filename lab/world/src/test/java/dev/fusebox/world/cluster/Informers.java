@@ -9,7 +9,7 @@ import dev.fusebox.operator.kubernetes.ApiServerModel;
 import dev.fusebox.operator.kubernetes.GroupSync;
 import dev.fusebox.operator.kubernetes.readers.NodeReader;
 import dev.fusebox.operator.kubernetes.readers.PodReader;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.workload.sync.PodIndex;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;

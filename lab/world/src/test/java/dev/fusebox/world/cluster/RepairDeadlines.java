@@ -1,6 +1,6 @@
 package dev.fusebox.world.cluster;
 
-import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.facts.RemediationPolicy;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -22,7 +22,7 @@ import dev.fusebox.core.member.Member;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.lab.sim.world.Hosts;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.AgentMessage;
 import java.util.ArrayList;
 import java.util.List;

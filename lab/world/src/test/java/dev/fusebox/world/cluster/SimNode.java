@@ -2,7 +2,7 @@ package dev.fusebox.world.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.facts.NodeFact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

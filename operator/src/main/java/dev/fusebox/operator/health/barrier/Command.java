@@ -1,8 +1,8 @@
 package dev.fusebox.operator.health.barrier;
 
 import dev.fusebox.operator.health.input.Evaluation;
-import dev.fusebox.operator.roster.CommandFact;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.CommandFact;
+import dev.fusebox.operator.facts.PodFact;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

@@ -5,7 +5,7 @@ import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.health.input.Supervisor;
 import dev.fusebox.operator.health.model.PodUids;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.SupervisorReport;
 import java.util.ArrayList;
 import java.util.Collection;

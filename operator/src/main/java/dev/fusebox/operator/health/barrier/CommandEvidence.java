@@ -2,7 +2,7 @@ package dev.fusebox.operator.health.barrier;
 
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.Supervisor;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodFact;
 
 /**
  * Judges whether a pod's command, the job's process, may have started and whether it has certainly ended. The operator

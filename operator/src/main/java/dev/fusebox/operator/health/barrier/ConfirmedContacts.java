@@ -1,7 +1,7 @@
 package dev.fusebox.operator.health.barrier;
 
-import dev.fusebox.operator.roster.GroupSpec;
-import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.proto.v1.ContactRequest;
 import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.Fate;

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.health.barrier;
 
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodFact;
 import java.util.Optional;
 
 /**

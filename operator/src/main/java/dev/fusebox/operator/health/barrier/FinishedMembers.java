@@ -2,7 +2,7 @@ package dev.fusebox.operator.health.barrier;
 
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.GroupPods;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodFact;
 import java.util.HashSet;
 import java.util.Set;
 

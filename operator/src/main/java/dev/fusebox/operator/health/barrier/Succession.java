@@ -1,7 +1,7 @@
 package dev.fusebox.operator.health.barrier;
 
 import dev.fusebox.operator.health.model.StoredFence;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodFact;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,7 +2,7 @@ package dev.fusebox.operator.health.barrier;
 
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ReceivedBurn;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.VerdictKind;

@@ -7,8 +7,8 @@ import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.suspicion.OpenFailureCases;
 import dev.fusebox.operator.health.suspicion.SuspicionAggregator;
-import dev.fusebox.operator.roster.GroupSpec;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.GroupEpoch;
 import java.util.List;
 

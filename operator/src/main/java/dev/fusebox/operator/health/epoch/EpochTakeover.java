@@ -6,7 +6,7 @@ import dev.fusebox.operator.health.barrier.CommandBarrier;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.model.Fuse;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.FirstError;
 import java.util.List;
 import java.util.Optional;

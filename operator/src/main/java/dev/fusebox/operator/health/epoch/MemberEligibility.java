@@ -5,7 +5,7 @@ import dev.fusebox.operator.health.input.ProbeJudge;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Vote;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.VerdictKind;
 import java.util.List;

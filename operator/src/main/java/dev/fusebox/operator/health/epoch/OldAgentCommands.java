@@ -7,7 +7,7 @@ import dev.fusebox.operator.health.input.OldAgents;
 import dev.fusebox.operator.health.input.ReportedSupervisors;
 import dev.fusebox.operator.health.model.NameList;
 import dev.fusebox.operator.health.model.PodUids;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodFact;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

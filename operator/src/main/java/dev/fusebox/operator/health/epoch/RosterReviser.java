@@ -7,8 +7,8 @@ import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.suspicion.MissingMember;
-import dev.fusebox.operator.roster.GroupSpec;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.PodFact;
 import java.util.List;
 import java.util.Set;
 

@@ -4,7 +4,7 @@ import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.suspicion.SuspicionAggregator;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.GroupEpoch;
 import java.util.HashSet;
 import java.util.Set;

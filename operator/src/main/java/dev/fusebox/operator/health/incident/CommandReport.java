@@ -1,6 +1,6 @@
 package dev.fusebox.operator.health.incident;
 
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.ErrorLines;
 import dev.fusebox.proto.v1.CommandFailure;
 import dev.fusebox.proto.v1.CommandFailure.Symptom;

@@ -4,7 +4,7 @@ import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.ReceivedBurn;
 import dev.fusebox.operator.health.recovery.Attempts;
 import dev.fusebox.operator.health.recovery.Remedy;
-import dev.fusebox.operator.roster.WorkloadState;
+import dev.fusebox.operator.facts.WorkloadState;
 import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.FirstError;
 import dev.fusebox.proto.v1.GroupReport;

@@ -9,7 +9,7 @@ import dev.fusebox.operator.health.input.Supervisor;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.suspicion.OpenFailureCases;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.FirstStep;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.health.incident;
 
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodFact;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

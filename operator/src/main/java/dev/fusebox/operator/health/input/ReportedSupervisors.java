@@ -1,6 +1,6 @@
 package dev.fusebox.operator.health.input;
 
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.SupervisorReport;
 import dev.fusebox.proto.v1.SupervisorReports;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.health.model;
 
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodFact;
 import java.util.Collection;
 import java.util.Set;
 import java.util.function.Predicate;

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.health.model;
 
-import dev.fusebox.operator.roster.WorkloadGap;
+import dev.fusebox.operator.facts.WorkloadGap;
 import dev.fusebox.operator.rules.Reason;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.health.model;
 
-import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Decision;
 import dev.fusebox.operator.rules.Reason;

@@ -2,7 +2,7 @@ package dev.fusebox.operator.health.recovery;
 
 import dev.fusebox.operator.health.input.ReportedSupervisors;
 import dev.fusebox.operator.health.model.Case;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodFact;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.fusebox.operator.health.recovery;
 
-import dev.fusebox.operator.roster.NewPodRules.Placement;
-import dev.fusebox.operator.roster.RemediationPolicy;
-import dev.fusebox.operator.roster.RunRules;
-import dev.fusebox.operator.roster.WrappedCommand;
+import dev.fusebox.operator.facts.NewPodRules.Placement;
+import dev.fusebox.operator.facts.RemediationPolicy;
+import dev.fusebox.operator.facts.RunRules;
+import dev.fusebox.operator.facts.WrappedCommand;
 import java.util.Optional;
 
 /**

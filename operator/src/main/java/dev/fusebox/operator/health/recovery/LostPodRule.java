@@ -1,6 +1,6 @@
 package dev.fusebox.operator.health.recovery;
 
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.rules.Lease;
 import dev.fusebox.operator.rules.Removal.Ground;
 import dev.fusebox.proto.v1.Fate;

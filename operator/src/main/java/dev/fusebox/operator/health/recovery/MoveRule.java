@@ -1,6 +1,6 @@
 package dev.fusebox.operator.health.recovery;
 
-import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.rules.Removal.Ground;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.health.recovery;
 
-import dev.fusebox.operator.roster.NodeRecord;
+import dev.fusebox.operator.facts.NodeRecord;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,11 +1,11 @@
 package dev.fusebox.operator.health.recovery;
 
 import dev.fusebox.operator.health.input.GroupPods;
-import dev.fusebox.operator.roster.BuiltInProfile;
-import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.operator.roster.RunRules;
-import dev.fusebox.operator.roster.WorkloadState;
-import dev.fusebox.operator.roster.WrappedCommand;
+import dev.fusebox.operator.facts.BuiltInProfile;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RunRules;
+import dev.fusebox.operator.facts.WorkloadState;
+import dev.fusebox.operator.facts.WrappedCommand;
 import dev.fusebox.proto.v1.RunAdvice;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.fusebox.operator.health.recovery;
 
 import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.health.model.Stalls;
-import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.rules.ReplaceRule;
 import dev.fusebox.proto.v1.RunAdvice;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package dev.fusebox.operator.health.recovery;
 
-import dev.fusebox.operator.roster.ContainerStart;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.ContainerStart;
+import dev.fusebox.operator.facts.PodFact;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

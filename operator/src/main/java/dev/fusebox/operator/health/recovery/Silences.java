@@ -2,7 +2,7 @@ package dev.fusebox.operator.health.recovery;
 
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.PodUids;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodFact;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.fusebox.operator.health.recovery;
 
-import dev.fusebox.operator.roster.NewPodRules.Placement;
-import dev.fusebox.operator.roster.NodeFact;
-import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.facts.NewPodRules.Placement;
+import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RemediationPolicy;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.health.recovery;
 
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.operator.rules.Removal.Ground;

@@ -1,7 +1,7 @@
 package dev.fusebox.operator.health.recovery;
 
-import dev.fusebox.operator.roster.NodeRecord;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.NodeRecord;
+import dev.fusebox.operator.facts.PodFact;
 import java.util.List;
 import java.util.Optional;
 

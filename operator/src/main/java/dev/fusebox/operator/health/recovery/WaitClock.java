@@ -3,7 +3,7 @@ package dev.fusebox.operator.health.recovery;
 import dev.fusebox.operator.health.epoch.GroupPhase;
 import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.health.model.PodUids;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodFact;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

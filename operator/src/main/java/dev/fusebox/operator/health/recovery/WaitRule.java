@@ -2,8 +2,8 @@ package dev.fusebox.operator.health.recovery;
 
 import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.health.model.Fuse;
-import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.operator.roster.RunRules;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RunRules;
 import dev.fusebox.operator.rules.Removal.Ground;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.fusebox.operator.health.recovery;
 
-import dev.fusebox.operator.roster.CommandFact;
-import dev.fusebox.operator.roster.NewPodRules.Placement;
-import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.operator.roster.RunRules;
+import dev.fusebox.operator.facts.CommandFact;
+import dev.fusebox.operator.facts.NewPodRules.Placement;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RunRules;
 import java.util.List;
 import java.util.function.Predicate;
 

@@ -7,7 +7,7 @@ import dev.fusebox.operator.health.input.ProbeJudge;
 import dev.fusebox.operator.health.input.ReportedSupervisors;
 import dev.fusebox.operator.health.input.ReportedValues;
 import dev.fusebox.operator.health.recovery.Agents;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.GroupReport;
 import java.util.List;
 import java.util.Optional;

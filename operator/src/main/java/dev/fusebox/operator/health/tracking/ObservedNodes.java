@@ -3,7 +3,7 @@ package dev.fusebox.operator.health.tracking;
 import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.health.recovery.Nodes;
-import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.rules.Lease;
 import java.util.Collection;
 import java.util.Optional;

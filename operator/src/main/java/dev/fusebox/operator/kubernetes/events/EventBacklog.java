@@ -1,6 +1,6 @@
 package dev.fusebox.operator.kubernetes.events;
 
-import dev.fusebox.operator.roster.Owner;
+import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.status.GroupEvent;
 import java.time.Duration;
 import java.time.Instant;

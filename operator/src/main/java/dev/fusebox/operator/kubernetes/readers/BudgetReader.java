@@ -2,7 +2,7 @@ package dev.fusebox.operator.kubernetes.readers;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.api.v1alpha1.PodSelector;
-import dev.fusebox.operator.roster.DisruptionBudget;
+import dev.fusebox.operator.facts.DisruptionBudget;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Optional;

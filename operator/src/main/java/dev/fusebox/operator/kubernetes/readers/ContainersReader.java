@@ -1,11 +1,11 @@
 package dev.fusebox.operator.kubernetes.readers;
 
-import dev.fusebox.operator.roster.CommandFact;
-import dev.fusebox.operator.roster.ContainerStart;
-import dev.fusebox.operator.roster.PodDiagnosis;
-import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.operator.roster.RunOptions;
-import dev.fusebox.operator.roster.RunRules;
+import dev.fusebox.operator.facts.CommandFact;
+import dev.fusebox.operator.facts.ContainerStart;
+import dev.fusebox.operator.facts.PodDiagnosis;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RunOptions;
+import dev.fusebox.operator.facts.RunRules;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;

@@ -1,7 +1,7 @@
 package dev.fusebox.operator.kubernetes.readers;
 
-import dev.fusebox.operator.roster.PodDiagnosis;
-import dev.fusebox.operator.roster.PodDiagnosis.Kind;
+import dev.fusebox.operator.facts.PodDiagnosis;
+import dev.fusebox.operator.facts.PodDiagnosis.Kind;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.kubernetes.readers;
 
-import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.facts.NodeFact;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.Map;
 import java.util.Objects;

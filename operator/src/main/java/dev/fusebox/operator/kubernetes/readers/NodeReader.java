@@ -1,8 +1,8 @@
 package dev.fusebox.operator.kubernetes.readers;
 
-import dev.fusebox.operator.roster.ConditionStatus;
-import dev.fusebox.operator.roster.NodeFact;
-import dev.fusebox.operator.roster.NodeMark;
+import dev.fusebox.operator.facts.ConditionStatus;
+import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.facts.NodeMark;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.ObjectMeta;

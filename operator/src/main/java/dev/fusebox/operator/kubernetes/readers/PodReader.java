@@ -1,8 +1,8 @@
 package dev.fusebox.operator.kubernetes.readers;
 
-import dev.fusebox.operator.roster.ConditionStatus;
-import dev.fusebox.operator.roster.Owner;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.ConditionStatus;
+import dev.fusebox.operator.facts.Owner;
+import dev.fusebox.operator.facts.PodFact;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.ContainerStatus;

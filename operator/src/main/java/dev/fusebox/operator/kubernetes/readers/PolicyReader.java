@@ -2,8 +2,8 @@ package dev.fusebox.operator.kubernetes.readers;
 
 import dev.fusebox.api.v1alpha1.RemediationSpec;
 import dev.fusebox.api.v1alpha1.TemplateReference;
-import dev.fusebox.operator.roster.RemediationPolicy;
-import dev.fusebox.operator.roster.Unattended;
+import dev.fusebox.operator.facts.RemediationPolicy;
+import dev.fusebox.operator.facts.Unattended;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import java.util.List;
 import java.util.regex.Matcher;

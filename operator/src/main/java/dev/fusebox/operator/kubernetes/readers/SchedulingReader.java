@@ -2,7 +2,7 @@ package dev.fusebox.operator.kubernetes.readers;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.fusebox.operator.roster.Scheduling;
+import dev.fusebox.operator.facts.Scheduling;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;

@@ -2,11 +2,11 @@ package dev.fusebox.operator.kubernetes.readers;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.fusebox.operator.roster.NodeFact;
-import dev.fusebox.operator.roster.NodeMark;
-import dev.fusebox.operator.roster.NodeRecord;
-import dev.fusebox.operator.roster.NodeStanding;
-import dev.fusebox.operator.roster.NodeStanding.Avoidance;
+import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.facts.NodeMark;
+import dev.fusebox.operator.facts.NodeRecord;
+import dev.fusebox.operator.facts.NodeStanding;
+import dev.fusebox.operator.facts.NodeStanding.Avoidance;
 import dev.fusebox.operator.rules.BadNodeMark;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeStatus;

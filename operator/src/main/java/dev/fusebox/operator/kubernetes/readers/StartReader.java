@@ -1,7 +1,7 @@
 package dev.fusebox.operator.kubernetes.readers;
 
-import dev.fusebox.operator.roster.ContainerStart;
-import dev.fusebox.operator.roster.ContainerStart.Stage;
+import dev.fusebox.operator.facts.ContainerStart;
+import dev.fusebox.operator.facts.ContainerStart.Stage;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateRunning;

@@ -3,7 +3,7 @@ package dev.fusebox.operator.kubernetes.readers;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import dev.fusebox.operator.roster.NodeRecord;
+import dev.fusebox.operator.facts.NodeRecord;
 import dev.fusebox.operator.rules.Reason;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.kubernetes.readers;
 
-import dev.fusebox.operator.roster.BuiltInProfile;
-import dev.fusebox.operator.roster.RunOptions;
-import dev.fusebox.operator.roster.WrappedCommand;
+import dev.fusebox.operator.facts.BuiltInProfile;
+import dev.fusebox.operator.facts.RunOptions;
+import dev.fusebox.operator.facts.WrappedCommand;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.EnvVar;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.fusebox.operator.kubernetes.readers.StatusReader;
-import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.rules.RepairHistory;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package dev.fusebox.operator.kubernetes.requests;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.operator.kubernetes.requests.ApiRequests.Reply;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodFact;
 import java.net.HttpURLConnection;
 import java.util.HashSet;
 import java.util.Optional;

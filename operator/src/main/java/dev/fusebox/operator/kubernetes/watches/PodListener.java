@@ -1,6 +1,6 @@
 package dev.fusebox.operator.kubernetes.watches;
 
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodFact;
 import io.fabric8.kubernetes.api.model.Pod;
 
 /** Gets the pods of the watch beside the hub. Is called on the watches' threads, and must not block. */

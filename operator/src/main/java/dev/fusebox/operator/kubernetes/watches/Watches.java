@@ -5,7 +5,7 @@ import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.kubernetes.readers.NodeReader;
 import dev.fusebox.operator.kubernetes.readers.PodReader;
 import dev.fusebox.operator.loop.HubLoop;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.PodFact;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;

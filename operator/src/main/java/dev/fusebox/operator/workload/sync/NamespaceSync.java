@@ -1,7 +1,7 @@
 package dev.fusebox.operator.workload.sync;
 
 import dev.fusebox.api.v1alpha1.FailureGroup;
-import dev.fusebox.operator.roster.Owner;
+import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.status.EndedGroup;
 import dev.fusebox.operator.status.GroupEvent;
 import dev.fusebox.operator.status.StatusComposer;

@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.barrier.AwaitedPod.Reason;
 import dev.fusebox.operator.health.model.StoredFence;
-import dev.fusebox.operator.roster.RemediationPolicy.Mode;
+import dev.fusebox.operator.facts.RemediationPolicy.Mode;
 import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.SupervisorReport.State;

@@ -2,8 +2,8 @@ package dev.fusebox.operator.health.epoch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.operator.roster.TestingPod;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.proto.v1.ReportedFact;
 import java.util.HashMap;
 import java.util.HashSet;

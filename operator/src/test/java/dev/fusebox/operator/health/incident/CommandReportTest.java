@@ -2,7 +2,7 @@ package dev.fusebox.operator.health.incident;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.roster.TestingPod;
+import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.proto.v1.CommandError;
 import dev.fusebox.proto.v1.CommandFailure;
 import org.junit.jupiter.api.Test;

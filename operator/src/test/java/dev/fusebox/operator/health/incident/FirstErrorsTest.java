@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.recovery.Attempt;
 import dev.fusebox.operator.health.recovery.Attempts;
-import dev.fusebox.operator.roster.TestingPod;
+import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.proto.v1.CommandError;
 import dev.fusebox.proto.v1.CommandFailure;
 import java.time.Instant;

@@ -2,11 +2,11 @@ package dev.fusebox.operator.health.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.roster.ConditionStatus;
-import dev.fusebox.operator.roster.NodeFact;
-import dev.fusebox.operator.roster.NodeStanding;
-import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.operator.roster.TestingPod;
+import dev.fusebox.operator.facts.ConditionStatus;
+import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.facts.NodeStanding;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.TestingPod;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,7 @@ package dev.fusebox.operator.health.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.roster.TestingPod;
+import dev.fusebox.operator.facts.TestingPod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -6,8 +6,8 @@ import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.health.model.Vote;
-import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.operator.roster.WrappedCommand;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.WrappedCommand;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.health.recovery;
 
-import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.facts.NodeFact;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package dev.fusebox.operator.health.recovery;
 
-import dev.fusebox.operator.roster.NewPodRules;
-import dev.fusebox.operator.roster.NewPodRules.Placement;
-import dev.fusebox.operator.roster.RunRules;
-import dev.fusebox.operator.roster.WorkloadState;
+import dev.fusebox.operator.facts.NewPodRules;
+import dev.fusebox.operator.facts.NewPodRules.Placement;
+import dev.fusebox.operator.facts.RunRules;
+import dev.fusebox.operator.facts.WorkloadState;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;

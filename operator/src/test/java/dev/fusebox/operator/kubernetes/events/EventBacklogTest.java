@@ -2,7 +2,7 @@ package dev.fusebox.operator.kubernetes.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.roster.Owner;
+import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.status.GroupEvent;
 import java.time.Instant;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package dev.fusebox.operator.kubernetes.readers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.roster.PodDiagnosis;
-import dev.fusebox.operator.roster.PodDiagnosis.Kind;
-import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.operator.roster.RunOptions;
+import dev.fusebox.operator.facts.PodDiagnosis;
+import dev.fusebox.operator.facts.PodDiagnosis.Kind;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RunOptions;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.stream.Stream;

@@ -2,10 +2,10 @@ package dev.fusebox.operator.kubernetes.readers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.roster.ConditionStatus;
-import dev.fusebox.operator.roster.NodeFact;
-import dev.fusebox.operator.roster.NodeRecord;
-import dev.fusebox.operator.roster.NodeStanding;
+import dev.fusebox.operator.facts.ConditionStatus;
+import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.facts.NodeRecord;
+import dev.fusebox.operator.facts.NodeStanding;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Set;

@@ -2,11 +2,11 @@ package dev.fusebox.operator.kubernetes.readers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.roster.CommandFact;
-import dev.fusebox.operator.roster.ConditionStatus;
-import dev.fusebox.operator.roster.ContainerStart;
-import dev.fusebox.operator.roster.Owner;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.CommandFact;
+import dev.fusebox.operator.facts.ConditionStatus;
+import dev.fusebox.operator.facts.ContainerStart;
+import dev.fusebox.operator.facts.Owner;
+import dev.fusebox.operator.facts.PodFact;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;

@@ -2,9 +2,9 @@ package dev.fusebox.operator.kubernetes.readers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.roster.ConditionStatus;
-import dev.fusebox.operator.roster.PodDiagnosis.Kind;
-import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.facts.ConditionStatus;
+import dev.fusebox.operator.facts.PodDiagnosis.Kind;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.ServerProbe;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;

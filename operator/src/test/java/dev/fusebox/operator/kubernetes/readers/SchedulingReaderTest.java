@@ -2,7 +2,7 @@ package dev.fusebox.operator.kubernetes.readers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.roster.Scheduling;
+import dev.fusebox.operator.facts.Scheduling;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;

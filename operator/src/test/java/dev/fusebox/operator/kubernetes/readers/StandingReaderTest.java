@@ -2,11 +2,11 @@ package dev.fusebox.operator.kubernetes.readers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.roster.NodeFact;
-import dev.fusebox.operator.roster.NodeRecord.Entry;
-import dev.fusebox.operator.roster.NodeRecord.What;
-import dev.fusebox.operator.roster.NodeStanding;
-import dev.fusebox.operator.roster.NodeStanding.Avoidance;
+import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.facts.NodeRecord.Entry;
+import dev.fusebox.operator.facts.NodeRecord.What;
+import dev.fusebox.operator.facts.NodeStanding;
+import dev.fusebox.operator.facts.NodeStanding.Avoidance;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;

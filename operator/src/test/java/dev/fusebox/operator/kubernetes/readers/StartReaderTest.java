@@ -2,8 +2,8 @@ package dev.fusebox.operator.kubernetes.readers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.roster.ContainerStart;
-import dev.fusebox.operator.roster.ContainerStart.Stage;
+import dev.fusebox.operator.facts.ContainerStart;
+import dev.fusebox.operator.facts.ContainerStart.Stage;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package dev.fusebox.operator.kubernetes.readers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.roster.NodeRecord;
-import dev.fusebox.operator.roster.NodeRecord.Entry;
-import dev.fusebox.operator.roster.NodeRecord.What;
+import dev.fusebox.operator.facts.NodeRecord;
+import dev.fusebox.operator.facts.NodeRecord.Entry;
+import dev.fusebox.operator.facts.NodeRecord.What;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;

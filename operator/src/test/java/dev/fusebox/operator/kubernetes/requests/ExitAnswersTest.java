@@ -3,8 +3,8 @@ package dev.fusebox.operator.kubernetes.requests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.hub.HubEffect;
-import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.operator.roster.TestingPod;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.TestingPod;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.health.suspicion.MissingMember;
-import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.operator.roster.TestingPod;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.TestingPod;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -5,8 +5,8 @@ import static dev.fusebox.operator.workload.sync.TestingWorkloads.TERMINATING;
 import static dev.fusebox.operator.workload.sync.TestingWorkloads.TRAINING;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.roster.Owner;
-import dev.fusebox.operator.roster.WorkloadState;
+import dev.fusebox.operator.facts.Owner;
+import dev.fusebox.operator.facts.WorkloadState;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

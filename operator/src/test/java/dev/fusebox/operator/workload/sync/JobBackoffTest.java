@@ -3,7 +3,7 @@ package dev.fusebox.operator.workload.sync;
 import static dev.fusebox.operator.workload.sync.TestingWorkloads.TRAINING;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.roster.NewPodRules;
+import dev.fusebox.operator.facts.NewPodRules;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

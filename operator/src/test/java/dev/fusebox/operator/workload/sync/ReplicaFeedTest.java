@@ -2,7 +2,7 @@ package dev.fusebox.operator.workload.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.roster.Owner;
+import dev.fusebox.operator.facts.Owner;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

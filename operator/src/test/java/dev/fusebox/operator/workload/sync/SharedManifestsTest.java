@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.fusebox.operator.roster.WorkloadGap;
+import dev.fusebox.operator.facts.WorkloadGap;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

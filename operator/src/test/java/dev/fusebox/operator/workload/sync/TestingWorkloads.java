@@ -1,6 +1,6 @@
 package dev.fusebox.operator.workload.sync;
 
-import dev.fusebox.operator.roster.Owner;
+import dev.fusebox.operator.facts.Owner;
 import java.util.stream.IntStream;
 
 /** Stores workloads, and pods with the labels and owners that their controllers give them. Arguments are YAML. */

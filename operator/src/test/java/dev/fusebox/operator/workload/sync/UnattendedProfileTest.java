@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.operator.kubernetes.readers.SpecReader;
-import dev.fusebox.operator.roster.RemediationPolicy;
-import dev.fusebox.operator.roster.Unattended;
-import dev.fusebox.operator.roster.WorkloadGap;
+import dev.fusebox.operator.facts.RemediationPolicy;
+import dev.fusebox.operator.facts.Unattended;
+import dev.fusebox.operator.facts.WorkloadGap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

@@ -1,0 +1,25 @@
+package dev.fusebox.operator.facts;
+
+import java.util.List;
+
+/**
+ * A PodDisruptionBudget with its status.
+ *
+ * @param selector selects all pods if it is empty
+ * @param allowsDisruption whether it would let a ready pod go now
+ * @param broken whether Kubernetes cannot count its pods, as for maxUnavailable under a Job
+ * @param releasesUnready whether it has {@code unhealthyPodEvictionPolicy: AlwaysAllow}
+ */
+public record DisruptionBudget(
+        String name,
+        List<LabelRequirement> selector,
+        int desiredHealthy,
+        int expectedPods,
+        boolean allowsDisruption,
+        boolean broken,
+        boolean releasesUnready) {
+
+    public boolean selects(PodFact pod) {
+        return selector.stream().allMatch(requirement -> requirement.matches(pod.labels()));
+    }
+}

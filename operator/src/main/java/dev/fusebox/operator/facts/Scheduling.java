@@ -1,0 +1,33 @@
+package dev.fusebox.operator.facts;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What a pod asks of its node, and whether the node has taken it.
+ *
+ * @param tolerations the NoSchedule taints that it tolerates, each as {@code key=value}, as {@code key} for any value,
+ *     or as an empty text for all taints
+ * @param followsPeers whether it must be placed near other pods of its job, as in one rack or node pool
+ * @param claims the names of its PersistentVolumeClaims, which outlive it. That of an ephemeral volume does not
+ * @param createdAt empty if it is unknown
+ * @param refusedAt when its kubelet refused to admit it, or failed to start a container; empty if neither happened
+ */
+public record Scheduling(
+        Set<String> tolerations,
+        boolean followsPeers,
+        List<String> claims,
+        Optional<Instant> createdAt,
+        Optional<Instant> refusedAt) {
+    public static final Scheduling PLAIN =
+            new Scheduling(Set.of(), false, List.of(), Optional.empty(), Optional.empty());
+
+    /** Takes a taint as {@code key=value}. */
+    boolean tolerates(String taint) {
+        return tolerations.contains("")
+                || tolerations.contains(taint)
+                || tolerations.contains(taint.substring(0, taint.indexOf('=')));
+    }
+}

@@ -1,0 +1,47 @@
+package dev.fusebox.operator.facts;
+
+import dev.fusebox.proto.v1.ServerProbe;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * A command that the label {@code fusebox.dev/run} has wrapped.
+ *
+ * @param report empty until its supervisor has reported to this replica of the operator
+ * @param restarts false if the user has switched restarts off
+ * @param probeSeconds how long after the container's start its own probes can have passed; empty if it is ready
+ * @param readinessProbe that of its container
+ * @param hasBuiltInProfile whether its pod's own label names a built-in profile. No other pod starts by itself
+ */
+public record WrappedCommand(
+        String container,
+        Optional<RankReport> report,
+        boolean restarts,
+        OptionalLong probeSeconds,
+        Optional<ServerProbe> readinessProbe,
+        boolean hasBuiltInProfile) {
+    /** Creates the fact for a container without probes. */
+    public WrappedCommand(String container, Optional<RankReport> report, boolean restarts) {
+        this(container, report, restarts, OptionalLong.empty(), Optional.empty(), false);
+    }
+
+    public WrappedCommand with(RankReport newer) {
+        return new WrappedCommand(
+                container, Optional.of(newer), restarts, probeSeconds, readinessProbe, hasBuiltInProfile);
+    }
+
+    /** Returns whether its supervisor has said that only Fusebox can give it its rank. */
+    public boolean needsRank() {
+        return report.filter(RankReport::needsRank).isPresent();
+    }
+
+    /** Returns whether it needs its rank, or its supervisor has yet to say. */
+    public boolean mayNeedRank() {
+        return report.map(RankReport::needsRank).orElse(true);
+    }
+
+    /** Returns whether it may step aside by itself, as long as no operator has heard its pod. */
+    public boolean startsAlone() {
+        return report.map(RankReport::startsAlone).orElse(hasBuiltInProfile);
+    }
+}

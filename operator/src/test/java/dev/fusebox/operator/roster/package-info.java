@@ -1,5 +1,0 @@
-/** Which pods a group selects. */
-@NullMarked
-package dev.fusebox.operator.roster;
-
-import org.jspecify.annotations.NullMarked;
