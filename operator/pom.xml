@@ -14,8 +14,8 @@
 
   <properties>
     <skipPitest>false</skipPitest>
-    <targetClasses>dev.fusebox.operator.rules.*,dev.fusebox.operator.health.recovery.*,dev.fusebox.operator.health.barrier.Command,dev.fusebox.operator.health.barrier.CommandDeadlines,dev.fusebox.operator.health.barrier.CommandEvidence,dev.fusebox.operator.health.barrier.ConfirmedContacts*,dev.fusebox.operator.health.barrier.FenceInput*,dev.fusebox.operator.health.barrier.FenceTime,dev.fusebox.operator.health.barrier.Succession,dev.fusebox.operator.health.barrier.WorkingWitnesses</targetClasses>
-    <targetTests>dev.fusebox.operator.rules.*,dev.fusebox.operator.health.barrier.*,dev.fusebox.operator.health.recovery.*</targetTests>
+    <targetClasses>dev.fusebox.operator.rules.*,dev.fusebox.operator.health.job.recovery.*,dev.fusebox.operator.health.job.barrier.Command,dev.fusebox.operator.health.job.barrier.CommandDeadlines,dev.fusebox.operator.health.job.barrier.CommandEvidence,dev.fusebox.operator.health.job.barrier.ConfirmedContacts*,dev.fusebox.operator.health.job.barrier.FenceInput*,dev.fusebox.operator.health.job.barrier.FenceTime,dev.fusebox.operator.health.job.barrier.Succession,dev.fusebox.operator.health.job.barrier.WorkingWitnesses</targetClasses>
+    <targetTests>dev.fusebox.operator.rules.*,dev.fusebox.operator.health.job.barrier.*,dev.fusebox.operator.health.job.recovery.*</targetTests>
     <fusebox.image.skip>false</fusebox.image.skip>
     <fusebox.image.name>operator</fusebox.image.name>
     <fusebox.image.main>dev.fusebox.operator.Main</fusebox.image.main>

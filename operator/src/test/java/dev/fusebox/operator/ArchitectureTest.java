@@ -15,7 +15,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ProbeJudge;
-import dev.fusebox.operator.health.recovery.Remedy;
+import dev.fusebox.operator.health.job.recovery.Remedy;
 import dev.fusebox.operator.facts.GroupType;
 import java.util.Map;
 import java.util.Set;
@@ -62,7 +62,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule PACKAGES_OF_HEALTH_HAVE_NO_CYCLES =
-            slices().matching("dev.fusebox.operator.health.(*)").should().beFreeOfCycles();
+            slices().matching("dev.fusebox.operator.health.(**)").should().beFreeOfCycles();
 
     @ArchTest
     static final ArchRule PACKAGES_OF_KUBERNETES_HAVE_NO_CYCLES =
@@ -71,7 +71,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule PACKAGES_OF_HEALTH_DO_NOT_KNOW_THEIR_CONTROLLER = noClasses()
             .that()
-            .resideInAPackage("dev.fusebox.operator.health.*")
+            .resideInAPackage("dev.fusebox.operator.health.*..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("dev.fusebox.operator.health");
@@ -164,7 +164,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule ONLY_THE_CONTROLLER_CAN_WRITE_TO_THE_FENCE = noClasses()
             .that()
-            .resideOutsideOfPackage("dev.fusebox.operator.health.barrier")
+            .resideOutsideOfPackage("dev.fusebox.operator.health.job.barrier")
             .and()
             .doNotHaveSimpleName("GroupController")
             .should()
@@ -211,14 +211,14 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule RECOVERY_HAS_NO_FIELD_THAT_CHANGES = fields().that()
             .areDeclaredInClassesThat()
-            .resideInAPackage("dev.fusebox.operator.health.recovery")
+            .resideInAPackage("dev.fusebox.operator.health.job.recovery")
             .should()
             .beFinal();
 
     @ArchTest
     static final ArchRule ONLY_THE_RECOVERY_TABLE_ORDERS_A_REPLACEMENT_OR_A_HAND_OVER = noClasses()
             .that()
-            .resideOutsideOfPackage("dev.fusebox.operator.health.recovery")
+            .resideOutsideOfPackage("dev.fusebox.operator.health.job.recovery")
             .should()
             .callConstructorWhere(DescribedPredicate.describe(
                     "it makes a remedy", call -> call.getTargetOwner().isAssignableTo(Remedy.class)));

@@ -1,13 +1,13 @@
 package dev.fusebox.operator.forecast;
 
-import dev.fusebox.operator.health.recovery.Attempt;
-import dev.fusebox.operator.health.recovery.Attempts;
-import dev.fusebox.operator.health.recovery.JobFailure;
-import dev.fusebox.operator.health.recovery.RecoveryTable;
-import dev.fusebox.operator.health.recovery.Remedy;
-import dev.fusebox.operator.health.recovery.Rung;
-import dev.fusebox.operator.health.recovery.Site;
-import dev.fusebox.operator.health.recovery.WorkloadLimits;
+import dev.fusebox.operator.health.job.recovery.Attempt;
+import dev.fusebox.operator.health.job.recovery.Attempts;
+import dev.fusebox.operator.health.job.recovery.JobFailure;
+import dev.fusebox.operator.health.job.recovery.RecoveryTable;
+import dev.fusebox.operator.health.job.recovery.Remedy;
+import dev.fusebox.operator.health.job.recovery.Rung;
+import dev.fusebox.operator.health.job.recovery.Site;
+import dev.fusebox.operator.health.job.recovery.WorkloadLimits;
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.NodeRecord;
 import dev.fusebox.operator.facts.NodeStanding;

@@ -9,7 +9,7 @@ import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.StoredFence;
-import dev.fusebox.operator.health.recovery.Attempts;
+import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.health.suspicion.MissingMember;
 import dev.fusebox.operator.health.suspicion.Suspicion;
 import dev.fusebox.operator.facts.GroupType;

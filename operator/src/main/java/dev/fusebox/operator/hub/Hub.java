@@ -8,7 +8,7 @@ import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.health.model.Stalls;
-import dev.fusebox.operator.health.recovery.Actions;
+import dev.fusebox.operator.health.job.recovery.Actions;
 import dev.fusebox.operator.health.suspicion.ProbeAssignments;
 import dev.fusebox.operator.history.FailureHistory;
 import dev.fusebox.operator.repair.Job;

@@ -9,7 +9,7 @@ import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.health.input.ProgressTracker;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.RemediationView;
-import dev.fusebox.operator.health.recovery.Actions;
+import dev.fusebox.operator.health.job.recovery.Actions;
 import dev.fusebox.operator.repair.GroupPlanner;
 import dev.fusebox.operator.repair.RepairPlanner;
 import dev.fusebox.operator.facts.GroupSpec;

@@ -1,7 +1,7 @@
 package dev.fusebox.operator.hub;
 
 import dev.fusebox.operator.health.GroupController;
-import dev.fusebox.operator.health.recovery.Actions;
+import dev.fusebox.operator.health.job.recovery.Actions;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -2,7 +2,7 @@ package dev.fusebox.operator.repair;
 
 import dev.fusebox.operator.health.model.BoundedMap;
 import dev.fusebox.operator.health.model.Moment;
-import dev.fusebox.operator.health.recovery.Reopening;
+import dev.fusebox.operator.health.job.recovery.Reopening;
 import dev.fusebox.operator.facts.ConditionStatus;
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.NodeMark;

@@ -1,7 +1,7 @@
 package dev.fusebox.operator.repair;
 
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.barrier.Fence;
+import dev.fusebox.operator.health.job.barrier.Fence;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
@@ -11,8 +11,8 @@ import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.Stalls;
-import dev.fusebox.operator.health.recovery.Actions;
-import dev.fusebox.operator.health.recovery.Reopening;
+import dev.fusebox.operator.health.job.recovery.Actions;
+import dev.fusebox.operator.health.job.recovery.Reopening;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.NodeRecord;

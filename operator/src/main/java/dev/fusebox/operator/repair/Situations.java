@@ -1,6 +1,6 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.health.recovery.Replacement;
+import dev.fusebox.operator.health.job.recovery.Replacement;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.NodeMark;

@@ -3,9 +3,9 @@ package dev.fusebox.operator.status;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.fusebox.api.v1alpha1.RecoveryStatus;
-import dev.fusebox.operator.health.recovery.Attempt;
-import dev.fusebox.operator.health.recovery.Attempts;
-import dev.fusebox.operator.health.recovery.Rung;
+import dev.fusebox.operator.health.job.recovery.Attempt;
+import dev.fusebox.operator.health.job.recovery.Attempts;
+import dev.fusebox.operator.health.job.recovery.Rung;
 import dev.fusebox.operator.rules.Reason;
 import java.time.Instant;
 import java.util.List;

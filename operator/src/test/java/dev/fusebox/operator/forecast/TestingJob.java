@@ -14,7 +14,7 @@ import dev.fusebox.operator.health.model.Protection.Forecast;
 import dev.fusebox.operator.health.model.Protection.Outcome;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.Stalls;
-import dev.fusebox.operator.health.recovery.Attempts;
+import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.facts.CommandFact;
 import dev.fusebox.operator.facts.ConditionStatus;
 import dev.fusebox.operator.facts.DisruptionBudget;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.model.RemediationView.Stall;
-import dev.fusebox.operator.health.recovery.Attempts;
+import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.facts.ConditionStatus;
 import dev.fusebox.operator.facts.ContainerStart;
 import dev.fusebox.operator.facts.ContainerStart.Stage;

@@ -3,7 +3,7 @@ package dev.fusebox.operator.health;
 import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.barrier.Fence;
+import dev.fusebox.operator.health.job.barrier.Fence;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.proto.v1.ContactRequest;

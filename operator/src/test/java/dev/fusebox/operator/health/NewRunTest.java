@@ -5,7 +5,7 @@ import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.model.Fuse;
-import dev.fusebox.operator.health.recovery.Attempts;
+import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.proto.v1.Cause;

@@ -6,7 +6,7 @@ import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.Stalls;
-import dev.fusebox.operator.health.recovery.Attempts;
+import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.facts.RemediationPolicy;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.operator.health.input.NodeState;
-import dev.fusebox.operator.health.recovery.Attempt;
-import dev.fusebox.operator.health.recovery.Attempts;
+import dev.fusebox.operator.health.job.recovery.Attempt;
+import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.facts.CommandFact;
 import dev.fusebox.operator.facts.NewPodRules;
 import dev.fusebox.operator.facts.RankReport;

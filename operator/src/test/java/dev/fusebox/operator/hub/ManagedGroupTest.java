@@ -10,7 +10,7 @@ import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
-import dev.fusebox.operator.health.recovery.Attempts;
+import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.TestingPod;

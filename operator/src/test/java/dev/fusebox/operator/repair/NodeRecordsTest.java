@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.model.Moment;
-import dev.fusebox.operator.health.recovery.Actions;
+import dev.fusebox.operator.health.job.recovery.Actions;
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.NodeRecord.What;
 import dev.fusebox.operator.facts.RemediationPolicy.Mode;

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.health.epoch;
 
-import dev.fusebox.operator.health.barrier.ConfirmedContacts;
+import dev.fusebox.operator.health.job.barrier.ConfirmedContacts;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.facts.GroupSpec;

@@ -2,7 +2,7 @@ package dev.fusebox.operator.health.epoch;
 
 import static dev.fusebox.operator.health.model.PodUids.uids;
 
-import dev.fusebox.operator.health.barrier.CommandBarrier;
+import dev.fusebox.operator.health.job.barrier.CommandBarrier;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.model.Fuse;

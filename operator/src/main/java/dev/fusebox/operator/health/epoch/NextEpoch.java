@@ -2,8 +2,8 @@ package dev.fusebox.operator.health.epoch;
 
 import static dev.fusebox.operator.health.model.PodUids.uids;
 
-import dev.fusebox.operator.health.barrier.AwaitedPod;
-import dev.fusebox.operator.health.barrier.CommandBarrier;
+import dev.fusebox.operator.health.job.barrier.AwaitedPod;
+import dev.fusebox.operator.health.job.barrier.CommandBarrier;
 import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.PodFact;

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.health.epoch;
 
-import dev.fusebox.operator.health.barrier.Fence;
+import dev.fusebox.operator.health.job.barrier.Fence;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.health.input.OldAgents;

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.health.epoch;
 
-import dev.fusebox.operator.health.barrier.AwaitedPod;
+import dev.fusebox.operator.health.job.barrier.AwaitedPod;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.NameList;

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.health.incident;
 
-import dev.fusebox.operator.health.recovery.Attempts;
+import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.proto.v1.CommandError;
 import dev.fusebox.proto.v1.FirstError;
 import java.util.Optional;

@@ -14,7 +14,7 @@ import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.StoredFence;
 import dev.fusebox.operator.health.model.Vote;
-import dev.fusebox.operator.health.recovery.Attempts;
+import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.facts.GroupType;
 import dev.fusebox.operator.status.StatusComposer;
 import dev.fusebox.operator.status.StoredAttempts;

@@ -1,0 +1,79 @@
+package dev.fusebox.operator.health.job.barrier;
+
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.input.Supervisor;
+import dev.fusebox.operator.facts.PodFact;
+
+/**
+ * Judges whether a pod's command, the job's process, may have started and whether it has certainly ended. The operator
+ * must know both, so that a job's next attempt (epoch) does not run beside a process of the last one.
+ *
+ * <p>There are two sources: the kubelet's container status, and the reports that the pod's Fusebox agent sends about
+ * {@code fusebox-run}, the supervisor that starts and kills the command. Keeps no state.
+ *
+ * @param group the FailureGroup's key, as namespace/name
+ */
+record CommandEvidence(String group, AgentStates agentStates) {
+    Supervisor supervisor(PodFact pod) {
+        return agentStates.supervisors(pod.uid()).state(pod, group);
+    }
+
+    /** Returns whether the pod's agent has reported a supervisor for this group. */
+    boolean hasSupervisor(PodFact pod) {
+        return agentStates.supervisors(pod.uid()).of(group).findAny().isPresent();
+    }
+
+    /** Returns whether the pod's agent has never connected to this leader of the operator. */
+    boolean hasNeverConnected(PodFact pod) {
+        return agentStates.connection(pod.uid()).isEmpty();
+    }
+
+    /** Returns whether the kubelet has begun the pod. It can then finish the start although it is cut off. */
+    static boolean kubeletHasBegun(PodFact pod) {
+        return pod.running()
+                || pod.command().running()
+                || pod.containers().start().since().isPresent();
+    }
+
+    /** Returns whether a container with {@code fusebox-run} runs, although its agent has told this leader nothing. */
+    boolean runsWithoutReports(PodFact pod) {
+        return pod.command().supervised() && pod.command().running() && hasNeverConnected(pod);
+    }
+
+    /** Returns whether the pod, as a member of an epoch, runs a command or may start one before its next report. */
+    boolean mayStartCommand(PodFact pod) {
+        return switch (supervisor(pod)) {
+            case RUNNING, PAUSED, WAITING -> true;
+            case EXPECTED -> pod.command().running();
+            case NONE, ENDED -> false;
+        };
+    }
+
+    /**
+     * Returns whether the pod's supervisors wait, and will start no command without the epoch's hard lease: a fixed
+     * time after the pod's last contact at which they kill the command.
+     */
+    boolean waitsForHardLease(PodFact pod) {
+        return supervisor(pod) == Supervisor.WAITING && agentStates.isAttached(pod.uid());
+    }
+
+    /**
+     * Returns whether the supervisor or the kubelet has proved that the command ended. The pod's phase alone is no
+     * proof, because Kubernetes' pod garbage collector also sets it while the container may run.
+     *
+     * <p>A supervisor that runs no command is proof only once its agent knows that the epoch is over, because it could
+     * otherwise still start the command. A terminated container is proof only if the kubelet cannot have restarted it
+     * unseen: it terminated after the epoch, or its pod has finished and does not restart it. When the pod's agent has
+     * connected and the pod turns out to have no supervisor that reports, there is no command to wait for.
+     */
+    boolean hasEnded(Command command) {
+        PodFact pod = command.pod;
+        Supervisor supervisor = supervisor(pod);
+        boolean idle = supervisor == Supervisor.WAITING || supervisor == Supervisor.PAUSED;
+        boolean staysDown = pod.finished() && pod.containers().mayFinish();
+        return supervisor == Supervisor.ENDED
+                || (supervisor == Supervisor.NONE && !hasNeverConnected(pod))
+                || (idle && agentStates.burnt(pod.uid(), group, command.epoch))
+                || (pod.command().terminated() && (command.containerRan || staysDown));
+    }
+}
