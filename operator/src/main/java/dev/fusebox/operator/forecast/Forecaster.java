@@ -25,8 +25,7 @@ import java.util.stream.Stream;
 /**
  * Predicts what each kind of fault would do to a job, if it were the only fault: when Fusebox would notice it, whether
  * the job would run again without a person, and which change would help. Users read the result in
- * {@code status.protection}. A clustered service is passed on to {@link ServiceForecaster}, and a model server
- * to {@link ReplicaForecaster}. Pure.
+ * {@code status.protection}. The forecasts for the other types of group build on it. Pure.
  *
  * <p>Whether a repair would be allowed is not decided here. The operator's real rules are asked about an imagined
  * fault, so that the forecast follows them. A recovery is promised only once the pods have reported what it needs;
@@ -60,38 +59,6 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
             Outcome.WAIT,
             "The pod is evicted, which ends the job. A person must start it again.",
             Suggestions.ALLOW_EVICTIONS);
-
-    /** Returns one forecast for each {@link Fault}, in the order of that enum. */
-    List<Forecast> all() {
-        Function<Fault, Forecast> ofType =
-                switch (spec.type().orElseThrow()) {
-                    case CLUSTERED_SERVICE -> new ServiceForecaster(this, spec, setUp, repairs())::of;
-                    case DISTRIBUTED_JOB -> this::of;
-                    case MODEL_REPLICA -> new ReplicaForecaster(this, spec, setUp)::of;
-                };
-        return Stream.of(Fault.values()).map(ofType).map(this::onceStarted).toList();
-    }
-
-    /**
-     * Returns the repairs that a service's spec asks for, but that the rules would never allow. When the group lacks
-     * agents or members, none is listed, because the user has to solve that problem first.
-     */
-    List<BlockedRepair> blockedRepairs() {
-        boolean forms = setUp.wrapping() != Wrapping.NO_AGENT && setUp.pods() >= spec.minMembers();
-        return spec.isService() && forms ? repairs().blocked() : List.of();
-    }
-
-    private ServiceRepairs repairs() {
-        return new ServiceRepairs(spec, setUp, rules);
-    }
-
-    /** When no pod has reported yet, replaces the promise of a recovery by the outcome Unknown. */
-    private Forecast onceStarted(Forecast forecast) {
-        return forecast.outcome().recovers() && !setUp.reports().started()
-                ? Consequence.unknown("No pod has reported yet. Check again when the job runs.", "")
-                        .of(forecast.fault(), UNKNOWN)
-                : forecast;
-    }
 
     /** Returns the forecast for a job. */
     Forecast of(Fault fault) {

@@ -78,7 +78,7 @@ record GroupSetUp(
     }
 
     /** Reads the facts of a group, which must have at least one pod. Linear in its pods. */
-    static GroupSetUp of(GroupSpec spec, GroupState state, ProtectionTracker.Surroundings around) {
+    static GroupSetUp of(GroupSpec spec, GroupState state, Surroundings around) {
         ClusterFacts facts = around.facts();
         AgentStates agents = around.agents();
         List<PodFact> members =

@@ -52,26 +52,10 @@ public final class ProtectionTracker {
     private ObservedWork work = ObservedWork.NOTHING;
     private List<String> versions = List.of();
     /** The inputs of the last forecast. It is computed again only when they change. */
-    private Optional<Forecaster> forecaster = Optional.empty();
+    private Optional<GroupForecast> inputs = Optional.empty();
 
     private List<Protection.Forecast> forecasts = List.of();
     private List<Protection.BlockedRepair> blockedRepairs = List.of();
-
-    /**
-     * What the forecast needs to know beyond the group's own spec and state.
-     *
-     * @param grants what the administrator allows the groups of each namespace to do
-     * @param forbidden the actions for which the operator lacks a right in this group
-     * @param gaps the settings of the workload that defeat its protection; known only for a group created from a label
-     * @param budgets the PodDisruptionBudgets of the group's namespace; empty if they were not read
-     */
-    public record Surroundings(
-            ClusterFacts facts,
-            AgentStates agents,
-            Grants grants,
-            Set<Action.Kind> forbidden,
-            List<WorkloadGap> gaps,
-            Optional<List<DisruptionBudget>> budgets) {}
 
     /** Records what the agents see of the job's work. Returns whether the forecast may change. */
     public boolean progressReported(ProgressReport report) {
@@ -132,9 +116,9 @@ public final class ProtectionTracker {
                 around.forbidden(),
                 state.remediation().against().contains(Reason.BUDGET_EXHAUSTED));
 
-        Forecaster current = new Forecaster(spec, known, rules, work);
-        if (forecaster.filter(current::equals).isEmpty()) {
-            forecaster = Optional.of(current);
+        GroupForecast current = new GroupForecast(spec, known, rules, work);
+        if (inputs.filter(current::equals).isEmpty()) {
+            inputs = Optional.of(current);
             forecasts = current.all();
             blockedRepairs = current.blockedRepairs();
         }

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.hub;
 
+import dev.fusebox.operator.forecast.Surroundings;
 import dev.fusebox.operator.forecast.ProtectionTracker;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.AgentStates;
@@ -58,7 +59,7 @@ final class Forecasts {
     Protection update(ManagedGroup group, GroupState state) {
         GroupSpec spec = group.spec();
         Optional<HubInput.BudgetsRead> read = Optional.ofNullable(budgets.get(spec.uid()));
-        ProtectionTracker.Surroundings surroundings = new ProtectionTracker.Surroundings(
+        Surroundings surroundings = new Surroundings(
                 facts,
                 agentStates,
                 grants,

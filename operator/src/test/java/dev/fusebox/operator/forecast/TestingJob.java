@@ -221,7 +221,7 @@ final class TestingJob {
                 group.type(),
                 List.of());
         return tracker.update(
-                group, state, new ProtectionTracker.Surroundings(facts, agents, grants, forbidden, gaps, budgets));
+                group, state, new Surroundings(facts, agents, grants, forbidden, gaps, budgets));
     }
 
     /** Also checks that each text fits into a line of the plugin's output. */
