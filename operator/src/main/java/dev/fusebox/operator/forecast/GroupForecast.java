@@ -1,6 +1,13 @@
 package dev.fusebox.operator.forecast;
 
-import dev.fusebox.operator.forecast.GroupSetUp.Wrapping;
+import dev.fusebox.operator.forecast.replica.ReplicaForecaster;
+import dev.fusebox.operator.forecast.setup.Consequence;
+import dev.fusebox.operator.forecast.setup.GroupSetUp;
+import dev.fusebox.operator.forecast.setup.ObservedWork;
+import dev.fusebox.operator.forecast.service.ServiceForecaster;
+import dev.fusebox.operator.forecast.service.ServiceRepairs;
+import dev.fusebox.operator.forecast.job.JobForecaster;
+import dev.fusebox.operator.forecast.setup.GroupSetUp.Wrapping;
 import dev.fusebox.operator.health.model.Protection.BlockedRepair;
 import dev.fusebox.operator.health.model.Protection.Fault;
 import dev.fusebox.operator.health.model.Protection.Forecast;
@@ -19,7 +26,7 @@ import java.util.stream.Stream;
 record GroupForecast(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWork work) {
     /** Returns one forecast for each {@link Fault}, in the order of that enum. */
     List<Forecast> all() {
-        Forecaster job = new Forecaster(spec, setUp, rules, work);
+        JobForecaster job = new JobForecaster(spec, setUp, rules, work);
         Function<Fault, Forecast> ofType =
                 switch (spec.type().orElseThrow()) {
                     case CLUSTERED_SERVICE -> new ServiceForecaster(job, spec, setUp, repairs())::of;
@@ -46,7 +53,7 @@ record GroupForecast(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, Observed
     private Forecast onceStarted(Forecast forecast) {
         return forecast.outcome().recovers() && !setUp.reports().started()
                 ? Consequence.unknown("No pod has reported yet. Check again when the job runs.", "")
-                        .of(forecast.fault(), Forecaster.UNKNOWN)
+                        .of(forecast.fault(), JobForecaster.UNKNOWN)
                 : forecast;
     }
 }

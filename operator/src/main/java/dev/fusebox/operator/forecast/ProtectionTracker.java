@@ -1,5 +1,10 @@
 package dev.fusebox.operator.forecast;
 
+import dev.fusebox.operator.forecast.setup.Consequence;
+import dev.fusebox.operator.forecast.setup.Surroundings;
+import dev.fusebox.operator.forecast.setup.GroupSetUp;
+import dev.fusebox.operator.forecast.setup.ObservedWork;
+import dev.fusebox.operator.forecast.job.JobForecaster;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
@@ -44,7 +49,7 @@ public final class ProtectionTracker {
             .map(fault -> Consequence.unknown(
                             "An agent is older than 0.6.0. Fusebox repairs nothing, so the controller decides.",
                             "Replace the pods that the condition Stalled names.")
-                    .of(fault, Forecaster.UNKNOWN))
+                    .of(fault, JobForecaster.UNKNOWN))
             .toList();
 
     private Optional<GroupSetUp> setUp = Optional.empty();
@@ -153,7 +158,7 @@ public final class ProtectionTracker {
                                 && known.isSupervised()
                                 && !spec.groupReadiness()
                                 && spec.fate() != Fate.NONE
-                                && Forecaster.frozenMillis(spec.detection()) < ORDINARY_STALL_MILLIS;
+                                && JobForecaster.frozenMillis(spec.detection()) < ORDINARY_STALL_MILLIS;
                 })
                 .collect(Collectors.toUnmodifiableSet());
     }

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.hub;
 
-import dev.fusebox.operator.forecast.Surroundings;
+import dev.fusebox.operator.forecast.setup.Surroundings;
 import dev.fusebox.operator.forecast.ProtectionTracker;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.AgentStates;

@@ -2,6 +2,7 @@ package dev.fusebox.operator.forecast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.forecast.setup.Surroundings;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.input.AgentStates;

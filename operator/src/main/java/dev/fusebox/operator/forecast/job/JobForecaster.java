@@ -1,7 +1,11 @@
-package dev.fusebox.operator.forecast;
+package dev.fusebox.operator.forecast.job;
 
-import dev.fusebox.operator.forecast.GroupSetUp.Spare;
-import dev.fusebox.operator.forecast.GroupSetUp.Wrapping;
+import dev.fusebox.operator.forecast.setup.Consequence;
+import dev.fusebox.operator.forecast.setup.GroupSetUp;
+import dev.fusebox.operator.forecast.setup.Suggestions;
+import dev.fusebox.operator.forecast.setup.ObservedWork;
+import dev.fusebox.operator.forecast.setup.GroupSetUp.Spare;
+import dev.fusebox.operator.forecast.setup.GroupSetUp.Wrapping;
 import dev.fusebox.operator.health.model.Protection.BlockedRepair;
 import dev.fusebox.operator.health.model.Protection.Fault;
 import dev.fusebox.operator.health.model.Protection.Forecast;
@@ -36,14 +40,14 @@ import java.util.stream.Stream;
  * @param rules answers whether the rules for repairs would allow an action
  * @param work the signs of progress that the agents have seen, on which the detection of hangs depends
  */
-record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWork work) {
-    static final String NEVER = "never";
-    static final String CHECK_NOT_PASSED =
+public record JobForecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWork work) {
+    public static final String NEVER = "never";
+    public static final String CHECK_NOT_PASSED =
             "The application check counts only after a success, which not every pod has reported.";
 
     private static final String AT_ONCE = "at once";
     private static final String SOON = "within seconds";
-    static final String UNKNOWN = "unknown";
+    public static final String UNKNOWN = "unknown";
 
     private static final Consequence NO_AGENT =
             new Consequence(Outcome.UNNOTICED, "No pod has an agent, so Fusebox does nothing.", Suggestions.ADD_AGENT);
@@ -61,7 +65,7 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
             Suggestions.ALLOW_EVICTIONS);
 
     /** Returns the forecast for a job. */
-    Forecast of(Fault fault) {
+    public Forecast of(Fault fault) {
         if (setUp.wrapping() == Wrapping.NO_AGENT) {
             return NO_AGENT.of(fault, NEVER);
         }
@@ -103,7 +107,7 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
     }
 
     /** Returns what follows a burn after which all pods still answer, so that no pod has to be replaced as lost. */
-    Consequence burn() {
+    public Consequence burn() {
         if (spec.fate() == Fate.NONE) {
             return NO_BURN;
         }
@@ -296,7 +300,7 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
      * When the pod's template or volume may tie its replacement to the same node, returns what follows instead of a new
      * pod on another node.
      */
-    Optional<Consequence> tiedToNode() {
+    public Optional<Consequence> tiedToNode() {
         return switch (setUp.has(WorkloadGap.Kind.PINNED_TO_NODE) ? Placement.PINNED : setUp.placement()) {
             case FREE -> Optional.empty();
             case OWN_VOLUME ->
@@ -357,7 +361,7 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
     }
 
     /** Promises a new pod, unless the eviction would end the workload, or a PodDisruptionBudget may refuse it. */
-    Consequence replaced(String follows) {
+    public Consequence replaced(String follows) {
         return endsAtEviction()
                 ? ENDS_THE_JOB
                 : new Consequence(Outcome.REPLACE, follows)
@@ -385,7 +389,7 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
      * Returns whether an action would really be carried out. The mode is checked here, because the rules also allow an
      * action under DryRun, where it is only reported.
      */
-    boolean acts(Optional<Reason> obstacle) {
+    public boolean acts(Optional<Reason> obstacle) {
         return spec.remediation().mode() == Mode.ENFORCE && obstacle.isEmpty();
     }
 
@@ -394,7 +398,7 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
     }
 
     /** Returns for how long a pod can be frozen before its peers declare it failed. */
-    static long frozenMillis(Detection detection) {
+    public static long frozenMillis(Detection detection) {
         return Math.max(verdictMillis(detection), detection.getUnresponsiveTimeoutMilliseconds());
     }
 
@@ -409,7 +413,7 @@ record Forecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, ObservedWor
                 + (fixed ? detection.getTimeoutMilliseconds() : 2L * detection.getHeartbeatIntervalMilliseconds());
     }
 
-    static String after(long millis) {
+    public static String after(long millis) {
         return millis < 1_000 ? "within 1 s" : "after " + (millis + 500) / 1_000 + " s";
     }
 }

@@ -1,4 +1,4 @@
-package dev.fusebox.operator.forecast;
+package dev.fusebox.operator.forecast.setup;
 
 import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.model.Protection.Outcome;
@@ -13,13 +13,13 @@ import java.util.Optional;
  *     line of {@code kubectl fusebox check}, apart from what {@link OwnLimits} adds
  * @param improve the one change of configuration that would help; empty if there is none
  */
-record Consequence(Outcome outcome, String follows, String improve) {
+public record Consequence(Outcome outcome, String follows, String improve) {
 
-    Consequence(Outcome outcome, String follows) {
+    public Consequence(Outcome outcome, String follows) {
         this(outcome, follows, "");
     }
 
-    static Consequence unknown(String why, String improve) {
+    public static Consequence unknown(String why, String improve) {
         return new Consequence(Outcome.UNKNOWN, why, improve);
     }
 
@@ -27,12 +27,12 @@ record Consequence(Outcome outcome, String follows, String improve) {
      * Applies a caveat: when this consequence promises that the job recovers, {@code other} replaces it, if present.
      * When the job would not recover anyway, the caveat does not matter, and this consequence stays.
      */
-    Consequence unless(Optional<Consequence> other) {
+    public Consequence unless(Optional<Consequence> other) {
         return outcome.recovers() ? other.orElse(this) : this;
     }
 
     /** Returns this consequence with one more sentence. */
-    Consequence and(String sentence) {
+    public Consequence and(String sentence) {
         return new Consequence(outcome, follows + " " + sentence, improve);
     }
 
@@ -41,7 +41,7 @@ record Consequence(Outcome outcome, String follows, String improve) {
      * {@code REPORT}, which only shows the fault and changes nothing for the job. It has the later {@code improve},
      * unless that is empty.
      */
-    Consequence then(Consequence later) {
+    public Consequence then(Consequence later) {
         return new Consequence(
                 later.outcome == Outcome.REPORT ? outcome : later.outcome,
                 follows + " " + later.follows,
@@ -49,7 +49,7 @@ record Consequence(Outcome outcome, String follows, String improve) {
     }
 
     /** Returns the forecast for the fault. {@code noticed} says when Fusebox would notice it, as in "after 10 s". */
-    Protection.Forecast of(Protection.Fault fault, String noticed) {
+    public Protection.Forecast of(Protection.Fault fault, String noticed) {
         return new Protection.Forecast(fault, outcome, noticed, follows, improve);
     }
 }

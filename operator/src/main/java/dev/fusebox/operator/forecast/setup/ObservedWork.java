@@ -1,4 +1,4 @@
-package dev.fusebox.operator.forecast;
+package dev.fusebox.operator.forecast.setup;
 
 import dev.fusebox.proto.v1.ProgressReport;
 
@@ -14,11 +14,11 @@ import dev.fusebox.proto.v1.ProgressReport;
  * @param blind whether the agents have found that the rank probes do not show the whole job. It stays true until a
  *     report says that all ranks are watched
  */
-record ObservedWork(boolean ranks, boolean progress, boolean blind) {
-    static final ObservedWork NOTHING = new ObservedWork(false, false, false);
+public record ObservedWork(boolean ranks, boolean progress, boolean blind) {
+    public static final ObservedWork NOTHING = new ObservedWork(false, false, false);
 
     /** Returns what is known once the agents' next progress report is taken into account. */
-    ObservedWork after(ProgressReport report) {
+    public ObservedWork after(ProgressReport report) {
         boolean nowBlind =
                 report.getHindrance() == ProgressReport.Hindrance.BLIND || (blind && !report.getRanksWatched());
         return new ObservedWork(

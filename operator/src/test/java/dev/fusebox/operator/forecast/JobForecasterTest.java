@@ -16,6 +16,7 @@ import static dev.fusebox.operator.health.model.Protection.Outcome.UNNOTICED;
 import static dev.fusebox.operator.health.model.Protection.Outcome.WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.forecast.setup.Suggestions;
 import dev.fusebox.operator.health.model.Protection.Forecast;
 import dev.fusebox.operator.facts.CommandFact;
 import dev.fusebox.operator.facts.Owner;
@@ -40,7 +41,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Lists of outcomes are in the order crash, hang, frozen pod, lost node, bad node, drain. */
-class ForecasterTest {
+class JobForecasterTest {
     private final TestingJob job = new TestingJob().running();
 
     @Test

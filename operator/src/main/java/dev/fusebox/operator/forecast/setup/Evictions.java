@@ -1,4 +1,4 @@
-package dev.fusebox.operator.forecast;
+package dev.fusebox.operator.forecast.setup;
 
 import dev.fusebox.operator.facts.DisruptionBudget;
 import dev.fusebox.operator.facts.PodFact;
@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param refusal present if the eviction would always be refused; it tells the user which setting to change
  * @param uncertainty present if the answer is not known; the forecast then shows this instead of promising a new pod
  */
-record Evictions(Optional<WorkloadGap> refusal, Optional<Consequence> uncertainty) {
+public record Evictions(Optional<WorkloadGap> refusal, Optional<Consequence> uncertainty) {
     private static final Evictions ALLOWED = new Evictions(Optional.empty(), Optional.empty());
 
     /**
@@ -24,7 +24,7 @@ record Evictions(Optional<WorkloadGap> refusal, Optional<Consequence> uncertaint
      * @param read the budgets of the pods' namespace; empty if they could not be read
      * @param groupReadiness whether a failure makes all pods unready
      */
-    static Evictions of(Optional<List<DisruptionBudget>> read, List<PodFact> pods, boolean groupReadiness) {
+    public static Evictions of(Optional<List<DisruptionBudget>> read, List<PodFact> pods, boolean groupReadiness) {
         if (read.isEmpty()) {
             return uncertain(
                     "The operator cannot read the disruption budgets, which may refuse the eviction.",
@@ -63,12 +63,12 @@ record Evictions(Optional<WorkloadGap> refusal, Optional<Consequence> uncertaint
     }
 
     /** Returns whether the budgets are known to let one pod go, even a ready one. */
-    boolean allowed() {
+    public boolean allowed() {
         return equals(ALLOWED);
     }
 
     /** Returns the refusal in the form in which the rules for repairs name an obstacle. */
-    Optional<Reason> obstacle() {
+    public Optional<Reason> obstacle() {
         return refusal.map(any -> Reason.PDB_BLOCKED);
     }
 

@@ -1,4 +1,4 @@
-package dev.fusebox.operator.forecast;
+package dev.fusebox.operator.forecast.setup;
 
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.AgentStates;
@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /**
  * The facts about a group's pods and workload that decide how well Fusebox can protect the job: whether the commands
  * run under a supervisor, how the pods are spread over nodes, whether they can be evicted, and so on.
- * {@link Forecaster} predicts from them what each kind of fault would do. Where pods differ, the least protected one
+ * {@link JobForecaster} predicts from them what each kind of fault would do. Where pods differ, the least protected one
  * counts, so that the forecast holds whichever pod fails.
  *
  * @param weakest the pod for which the fewest repairs are allowed, and among equals the one whose workload survives the
@@ -40,7 +40,7 @@ import java.util.stream.Collectors;
  * @param devicesUnwatched whether a container with devices, such as GPUs, can crash without Fusebox restarting the job
  * @param gaps the settings of the workload that defeat the protection, such as a template that names its node
  */
-record GroupSetUp(
+public record GroupSetUp(
         PodFact weakest,
         Optional<NodeFact> node,
         boolean hasWorkers,
@@ -62,7 +62,7 @@ record GroupSetUp(
     private static final int MAX_CONTAINERS = 8;
 
     /** How many of the pods run their command under a supervisor. */
-    enum Wrapping {
+    public enum Wrapping {
         ALL,
         SOME,
         NONE,
@@ -71,14 +71,14 @@ record GroupSetUp(
     }
 
     /** The most that the group can lose and still have {@code minMembers}: nothing, any one pod, or any one node. */
-    enum Spare {
+    public enum Spare {
         NOTHING,
         POD,
         NODE
     }
 
     /** Reads the facts of a group, which must have at least one pod. Linear in its pods. */
-    static GroupSetUp of(GroupSpec spec, GroupState state, Surroundings around) {
+    public static GroupSetUp of(GroupSpec spec, GroupState state, Surroundings around) {
         ClusterFacts facts = around.facts();
         AgentStates agents = around.agents();
         List<PodFact> members =
@@ -125,17 +125,17 @@ record GroupSetUp(
                 around.gaps());
     }
 
-    boolean has(WorkloadGap.Kind kind) {
+    public boolean has(WorkloadGap.Kind kind) {
         return gaps.stream().anyMatch(gap -> gap.kind() == kind);
     }
 
     /** Returns whether some command runs under fusebox-run. */
-    boolean isSupervised() {
+    public boolean isSupervised() {
         return wrapping == Wrapping.ALL || wrapping == Wrapping.SOME;
     }
 
     /** Returns whether remediation.replace would apply to the pods. */
-    boolean isReplaceable(GroupSpec spec) {
+    public boolean isReplaceable(GroupSpec spec) {
         return isSupervised() || spec.recreatesReplicaOf(weakest);
     }
 

@@ -1,4 +1,4 @@
-package dev.fusebox.operator.forecast;
+package dev.fusebox.operator.forecast.setup;
 
 import dev.fusebox.operator.health.model.Protection.Outcome;
 import dev.fusebox.operator.facts.NewPodRules;
@@ -13,13 +13,13 @@ import java.util.List;
  * @param delaySeconds how long its controller waits at least before it replaces a pod
  * @param sharesDelay whether each lost pod doubles that delay for all pods
  */
-record OwnLimits(long failuresLeft, long delaySeconds, boolean sharesDelay) {
+public record OwnLimits(long failuresLeft, long delaySeconds, boolean sharesDelay) {
     /** A limit of this size is meant as none. */
     private static final long UNLIMITED = 1_000_000;
 
     private static final long FIRST_DELAY_SECONDS = 10;
 
-    static OwnLimits of(List<PodFact> pods) {
+    public static OwnLimits of(List<PodFact> pods) {
         List<NewPodRules> rules =
                 pods.stream().map(pod -> pod.command().rules().newPod()).toList();
         long left = rules.stream().mapToLong(NewPodRules::failuresLeft).min().orElseThrow();
@@ -32,7 +32,7 @@ record OwnLimits(long failuresLeft, long delaySeconds, boolean sharesDelay) {
     }
 
     /** Adds to a restart after a crash how many of the faults that end a container the workload survives. */
-    Consequence withFailures(Consequence crash) {
+    public Consequence withFailures(Consequence crash) {
         if (crash.outcome() != Outcome.RESTART || failuresLeft == UNLIMITED) {
             return crash;
         }
@@ -45,7 +45,7 @@ record OwnLimits(long failuresLeft, long delaySeconds, boolean sharesDelay) {
     }
 
     /** Adds to the promise of a new pod the back-off that has grown or will grow, with its remedy. */
-    Consequence withDelay(Consequence lost) {
+    public Consequence withDelay(Consequence lost) {
         if (lost.outcome() != Outcome.REPLACE || (!sharesDelay && delaySeconds <= FIRST_DELAY_SECONDS)) {
             return lost;
         }

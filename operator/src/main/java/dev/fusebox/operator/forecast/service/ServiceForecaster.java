@@ -1,6 +1,10 @@
-package dev.fusebox.operator.forecast;
+package dev.fusebox.operator.forecast.service;
 
-import dev.fusebox.operator.forecast.GroupSetUp.Wrapping;
+import dev.fusebox.operator.forecast.setup.Consequence;
+import dev.fusebox.operator.forecast.setup.GroupSetUp;
+import dev.fusebox.operator.forecast.setup.Suggestions;
+import dev.fusebox.operator.forecast.job.JobForecaster;
+import dev.fusebox.operator.forecast.setup.GroupSetUp.Wrapping;
 import dev.fusebox.operator.health.model.Protection.Fault;
 import dev.fusebox.operator.health.model.Protection.Forecast;
 import dev.fusebox.operator.health.model.Protection.Outcome;
@@ -15,7 +19,7 @@ import dev.fusebox.proto.v1.Fate;
  * @param job the forecaster for jobs, which supplies what is the same for both, such as when a fault is noticed
  * @param repairs predicts the repair of the failed member
  */
-record ServiceForecaster(Forecaster job, GroupSpec spec, GroupSetUp setUp, ServiceRepairs repairs) {
+public record ServiceForecaster(JobForecaster job, GroupSpec spec, GroupSetUp setUp, ServiceRepairs repairs) {
     private static final Consequence NO_AGENT =
             new Consequence(Outcome.UNNOTICED, "No pod has an agent, so Fusebox does nothing.", Suggestions.INJECT);
     private static final Consequence TOO_FEW =
@@ -29,12 +33,12 @@ record ServiceForecaster(Forecaster job, GroupSpec spec, GroupSetUp setUp, Servi
     private static final Consequence UNSEEN_BAD_NODE =
             new Consequence(Outcome.UNNOTICED, "Without remediation.nodeConditions, only the pod counts as failed.");
 
-    Forecast of(Fault fault) {
+    public Forecast of(Fault fault) {
         if (setUp.wrapping() == Wrapping.NO_AGENT) {
-            return NO_AGENT.of(fault, Forecaster.NEVER);
+            return NO_AGENT.of(fault, JobForecaster.NEVER);
         }
         if (setUp.pods() < setUp.minMembers()) {
-            return TOO_FEW.of(fault, Forecaster.NEVER);
+            return TOO_FEW.of(fault, JobForecaster.NEVER);
         }
         Forecast ofJob = job.of(fault);
         return switch (fault) {
@@ -47,7 +51,7 @@ record ServiceForecaster(Forecaster job, GroupSpec spec, GroupSetUp setUp, Servi
                 (setUp.nodes() == 1 ? ONE_NODE : withoutMember().then(repairs.lostNode())).of(fault, ofJob.noticed());
             case BAD_NODE ->
                 spec.remediation().nodeConditions().isEmpty()
-                        ? UNSEEN_BAD_NODE.of(fault, Forecaster.NEVER)
+                        ? UNSEEN_BAD_NODE.of(fault, JobForecaster.NEVER)
                         : withoutMember().then(repairs.badNode()).of(fault, "by nodeConditions");
             case DRAIN ->
                 notified().and("The rest is up to the pod's controller.").of(fault, ofJob.noticed());
@@ -74,7 +78,7 @@ record ServiceForecaster(Forecaster job, GroupSpec spec, GroupSetUp setUp, Servi
         return restarted.then(
                 setUp.reports().checksPassed()
                         ? repairs.crash()
-                        : Consequence.unknown(Forecaster.CHECK_NOT_PASSED, ""));
+                        : Consequence.unknown(JobForecaster.CHECK_NOT_PASSED, ""));
     }
 
     /**

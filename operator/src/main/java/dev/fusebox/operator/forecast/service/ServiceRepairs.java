@@ -1,5 +1,8 @@
-package dev.fusebox.operator.forecast;
+package dev.fusebox.operator.forecast.service;
 
+import dev.fusebox.operator.forecast.setup.Consequence;
+import dev.fusebox.operator.forecast.setup.GroupSetUp;
+import dev.fusebox.operator.forecast.setup.Suggestions;
 import dev.fusebox.operator.health.model.Protection.BlockedRepair;
 import dev.fusebox.operator.health.model.Protection.Outcome;
 import dev.fusebox.operator.facts.GroupSpec;
@@ -23,7 +26,7 @@ import java.util.Optional;
  * {@code remediation.nodeAction}. This class asks the operator's real rules about an imagined fault, through
  * {@link Rehearsal}, and puts their answer into sentences for {@link ServiceForecaster}. Pure.
  */
-record ServiceRepairs(GroupSpec spec, GroupSetUp setUp, Rehearsal rules) {
+public record ServiceRepairs(GroupSpec spec, GroupSetUp setUp, Rehearsal rules) {
 
     /**
      * Returns the repair after a crash, which makes the pod unready and fails the health check
@@ -38,7 +41,7 @@ record ServiceRepairs(GroupSpec spec, GroupSetUp setUp, Rehearsal rules) {
      * restarts a ready pod only if its PodDisruptionBudget allows it, so the outcome is unknown unless the budgets are
      * known to let a ready pod go.
      */
-    Consequence hang() {
+    public Consequence hang() {
         Consequence unready = crash();
         return unready.outcome() == Outcome.RESTART && !setUp.evictions().allowed()
                 ? Consequence.unknown(
@@ -89,7 +92,7 @@ record ServiceRepairs(GroupSpec spec, GroupSetUp setUp, Rehearsal rules) {
      * Returns the settings that can have no effect: each asks for a repair that a rule would block after every kind of
      * fault. The status warns of them.
      */
-    List<BlockedRepair> blocked() {
+    public List<BlockedRepair> blocked() {
         RemediationPolicy policy = policy();
         Map<String, Optional<Reason>> asked = new LinkedHashMap<>();
         if (policy.actOnPeersOnly()) {

@@ -1,5 +1,9 @@
-package dev.fusebox.operator.forecast;
+package dev.fusebox.operator.forecast.replica;
 
+import dev.fusebox.operator.forecast.setup.Consequence;
+import dev.fusebox.operator.forecast.setup.GroupSetUp;
+import dev.fusebox.operator.forecast.setup.Suggestions;
+import dev.fusebox.operator.forecast.job.JobForecaster;
 import dev.fusebox.operator.health.model.Protection.Fault;
 import dev.fusebox.operator.health.model.Protection.Forecast;
 import dev.fusebox.operator.health.model.Protection.Outcome;
@@ -15,10 +19,10 @@ import java.util.Optional;
  * @param job forecasts the group as a job. That result stands where the spec asks for more than a notification, as by
  *     podAction, unless {@code remediation.replace} takes precedence
  */
-record ReplicaForecaster(Forecaster job, GroupSpec spec, GroupSetUp setUp) {
+public record ReplicaForecaster(JobForecaster job, GroupSpec spec, GroupSetUp setUp) {
     private static final String LEAVES = "The replica leaves its Service while its server waits for that pod.";
 
-    Forecast of(Fault fault) {
+    public Forecast of(Fault fault) {
         Forecast asJob = job.of(fault);
         Optional<Consequence> notified =
                 switch (fault) {

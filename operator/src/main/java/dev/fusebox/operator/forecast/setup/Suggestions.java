@@ -1,4 +1,4 @@
-package dev.fusebox.operator.forecast;
+package dev.fusebox.operator.forecast.setup;
 
 import dev.fusebox.operator.facts.CommandFact;
 import dev.fusebox.operator.facts.GroupSpec;
@@ -13,24 +13,24 @@ import java.util.Optional;
  * would do to a job. When the job would not recover by itself, the forecast names the one change that would help. Each
  * suggestion is one line in the output of {@code kubectl fusebox check}; an empty string means none.
  */
-final class Suggestions {
-    static final String ADD_AGENT = "Label each pod template fusebox.dev/group, and replace the pods.";
-    static final String INJECT = "Label the pod template fusebox.dev/inject: \"true\", and replace the pods.";
-    static final String CHECK_APPLICATION = "Set detection.application, so that the agent checks the server.";
-    static final String ENFORCE = "Set remediation.mode to Enforce.";
-    static final String FORCE_DELETE = "Set remediation.forceDelete, if it is safe that a cut-off server runs twice.";
-    static final String NAME_CONTAINER =
+public final class Suggestions {
+    public static final String ADD_AGENT = "Label each pod template fusebox.dev/group, and replace the pods.";
+    public static final String INJECT = "Label the pod template fusebox.dev/inject: \"true\", and replace the pods.";
+    public static final String CHECK_APPLICATION = "Set detection.application, so that the agent checks the server.";
+    public static final String ENFORCE = "Set remediation.mode to Enforce.";
+    public static final String FORCE_DELETE = "Set remediation.forceDelete, if it is safe that a cut-off server runs twice.";
+    public static final String NAME_CONTAINER =
             "Name that container in the annotation kubectl.kubernetes.io/default-container.";
-    static final String NOTIFY = "Set fate to Notify.";
-    static final String REFORM = "Set reform to Automatic.";
-    static final String RESUME = "Run kubectl fusebox resume.";
-    static final String RELAX_BUDGET = "Let the PodDisruptionBudget of these pods allow one eviction.";
-    static final String SPREAD = "Spread the pods over several nodes.";
-    static final String ADD_CONTROLLER = "Run the pods as a Job or StatefulSet.";
-    static final String ALLOW_EVICTIONS = "Let the workload ignore evicted pods, or raise its limit on failures.";
-    static final String SELECT_POOL = "Select a pool of nodes instead of one node.";
-    static final String PROBE_SERVER = "Give the server a readiness probe that generates a token, unless it has one.";
-    static final String UNWRAP_SERVER = "Run the server without fusebox-run, and with a liveness probe.";
+    public static final String NOTIFY = "Set fate to Notify.";
+    public static final String REFORM = "Set reform to Automatic.";
+    public static final String RESUME = "Run kubectl fusebox resume.";
+    public static final String RELAX_BUDGET = "Let the PodDisruptionBudget of these pods allow one eviction.";
+    public static final String SPREAD = "Spread the pods over several nodes.";
+    public static final String ADD_CONTROLLER = "Run the pods as a Job or StatefulSet.";
+    public static final String ALLOW_EVICTIONS = "Let the workload ignore evicted pods, or raise its limit on failures.";
+    public static final String SELECT_POOL = "Select a pool of nodes instead of one node.";
+    public static final String PROBE_SERVER = "Give the server a readiness probe that generates a token, unless it has one.";
+    public static final String UNWRAP_SERVER = "Run the server without fusebox-run, and with a liveness probe.";
 
     private Suggestions() {}
 
@@ -40,7 +40,7 @@ final class Suggestions {
      * which is better left to its own liveness probe. Such a server does get the suggestion if the group sets
      * {@code remediation.replace}, and that would otherwise not apply.
      */
-    static String wrap(GroupSpec spec, GroupSetUp setUp) {
+    public static String wrap(GroupSpec spec, GroupSetUp setUp) {
         CommandFact command = setUp.weakest().command();
         if (command.rules().watchedOnly()) {
             return "";
@@ -67,7 +67,7 @@ final class Suggestions {
      *
      * @param byHand the suggestion for a group that cannot use the profile, or has it and still lacks the setting
      */
-    static String unattended(GroupSpec spec, GroupSetUp setUp, String byHand) {
+    public static String unattended(GroupSpec spec, GroupSetUp setUp, String byHand) {
         return switch (spec.remediation().unattended()) {
             case NOT_GRANTED -> "Have the namespace added to the chart's unattended.namespaces.";
             case ACTIVE -> byHand;
@@ -83,7 +83,7 @@ final class Suggestions {
      *
      * @param obstacle the rule for repairs that would forbid the action, if there is one
      */
-    static String replace(GroupSpec spec, GroupSetUp setUp, Optional<Reason> obstacle) {
+    public static String replace(GroupSpec spec, GroupSetUp setUp, Optional<Reason> obstacle) {
         RemediationPolicy policy = spec.remediation();
         if (!setUp.isReplaceable(spec)) {
             return wrap(spec, setUp);

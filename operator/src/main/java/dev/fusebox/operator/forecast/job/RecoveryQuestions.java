@@ -1,5 +1,6 @@
-package dev.fusebox.operator.forecast;
+package dev.fusebox.operator.forecast.job;
 
+import dev.fusebox.operator.forecast.setup.Evictions;
 import dev.fusebox.operator.health.job.recovery.Attempt;
 import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.health.job.recovery.JobFailure;
@@ -23,7 +24,7 @@ import java.util.Set;
  * each kind of fault would do to their job. This record imagines a fault of the given pod, and asks the code that would
  * really decide, so that forecast and recovery cannot drift apart. Pure.
  */
-record RecoveryQuestions(PodFact pod) {
+public record RecoveryQuestions(PodFact pod) {
 
     /**
      * Returns whether the pod would stay even if it stopped answering, because an eviction would make its whole

@@ -1,5 +1,9 @@
-package dev.fusebox.operator.forecast;
+package dev.fusebox.operator.forecast.job;
 
+import dev.fusebox.operator.forecast.setup.Consequence;
+import dev.fusebox.operator.forecast.setup.GroupSetUp;
+import dev.fusebox.operator.forecast.setup.Suggestions;
+import dev.fusebox.operator.forecast.setup.ObservedWork;
 import dev.fusebox.api.v1alpha1.HangSpec;
 import dev.fusebox.operator.health.model.Protection.Fault;
 import dev.fusebox.operator.health.model.Protection.Forecast;
@@ -21,22 +25,22 @@ import java.util.stream.Stream;
  * @param setUp the facts about the group's pods and workload
  * @param work the signs of progress that the agents have seen
  */
-record HangForecaster(Forecaster job, GroupSpec spec, GroupSetUp setUp, ObservedWork work) {
+public record HangForecaster(JobForecaster job, GroupSpec spec, GroupSetUp setUp, ObservedWork work) {
 
     /**
      * Of the settings that end a hang, the shortest that is known to work gives the forecast. When one is set but none
      * is known to work yet, the outcome is Unknown. When none is set, a hang is at most reported.
      */
-    Forecast hang() {
+    public Forecast hang() {
         Detection limits = spec.withHangSettings(spec.detection());
         Map<Boolean, List<HangLimit>> bySeen = hangLimits(limits).collect(Collectors.partitioningBy(HangLimit::seen));
         return bySeen.getOrDefault(true, List.of()).stream()
                 .map(HangLimit::millis)
                 .min(Comparator.naturalOrder())
-                .map(millis -> job.afterFailure().of(Fault.HANG, Forecaster.after(millis)))
+                .map(millis -> job.afterFailure().of(Fault.HANG, JobForecaster.after(millis)))
                 .or(() -> bySeen.getOrDefault(false, List.of()).stream()
                         .findFirst()
-                        .map(limit -> Consequence.unknown(limit.needs(), "").of(Fault.HANG, Forecaster.UNKNOWN)))
+                        .map(limit -> Consequence.unknown(limit.needs(), "").of(Fault.HANG, JobForecaster.UNKNOWN)))
                 .orElseGet(() -> withoutLimit(limits));
     }
 
@@ -47,7 +51,7 @@ record HangForecaster(Forecaster job, GroupSpec spec, GroupSetUp setUp, Observed
                             Outcome.UNNOTICED,
                             "A hung engine goes unnoticed, and gets requests until its own probe fails.",
                             againstHangs())
-                    .of(Fault.HANG, Forecaster.NEVER);
+                    .of(Fault.HANG, JobForecaster.NEVER);
         }
         return new Consequence(
                         Outcome.REPORT,
@@ -55,7 +59,7 @@ record HangForecaster(Forecaster job, GroupSpec spec, GroupSetUp setUp, Observed
                                 ? "A hung PyTorch rank is named, but nothing restarts. The job stays stuck."
                                 : "It is reported if traffic or steps show it. Nothing restarts the job.",
                         againstHangs())
-                .of(Fault.HANG, Forecaster.after(1_000L * reportSeconds(limits)));
+                .of(Fault.HANG, JobForecaster.after(1_000L * reportSeconds(limits)));
     }
 
     /**
@@ -87,7 +91,7 @@ record HangForecaster(Forecaster job, GroupSpec spec, GroupSetUp setUp, Observed
                 .map(check -> new HangLimit(
                         (long) check.getPeriodMilliseconds() * check.getFailureThreshold(),
                         setUp.reports().checksPassed(),
-                        Forecaster.CHECK_NOT_PASSED));
+                        JobForecaster.CHECK_NOT_PASSED));
         return Stream.of(ofRanks, Stream.of(fixed), ofCheck)
                 .flatMap(each -> each)
                 .filter(limit -> limit.millis() > 0);

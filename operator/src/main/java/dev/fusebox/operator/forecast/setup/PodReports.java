@@ -1,4 +1,4 @@
-package dev.fusebox.operator.forecast;
+package dev.fusebox.operator.forecast.setup;
 
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.Supervisor;
@@ -28,7 +28,7 @@ import java.util.List;
  * @param checksPassed whether the health check that the spec sets in {@code detection.application}, and that each agent
  *     runs against its pod's application, has passed in every pod
  */
-record PodReports(
+public record PodReports(
         boolean started,
         boolean complete,
         boolean watchesRanks,
@@ -38,7 +38,7 @@ record PodReports(
         boolean checksPassed) {
 
     /** Reads the latest reports of the pods. Linear in their number. */
-    static PodReports of(List<PodFact> pods, AgentStates agents, String group) {
+    public static PodReports of(List<PodFact> pods, AgentStates agents, String group) {
         List<SupervisorOptions> stated = new ArrayList<>();
         List<PodFact> unstated = new ArrayList<>();
         for (PodFact pod : pods) {

@@ -1,0 +1,8 @@
+/**
+ * What the forecasts of all types of group share: the facts about a group's pods and workload, and the sentences
+ * that say what follows a fault and which change would help. Start at {@code GroupSetUp}.
+ */
+@NullMarked
+package dev.fusebox.operator.forecast.setup;
+
+import org.jspecify.annotations.NullMarked;
