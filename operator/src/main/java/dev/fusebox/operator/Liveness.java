@@ -1,6 +1,6 @@
 package dev.fusebox.operator;
 
-import dev.fusebox.operator.repair.Job;
+import dev.fusebox.operator.repair.Task;
 import dev.fusebox.operator.repair.Result;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +27,7 @@ final class Liveness {
     /** A round has up to five requests, of at most 10 s each. */
     private static final Duration ELECTION = Duration.ofMinutes(1);
 
-    /** A job has fewer than twenty requests. */
+    /** A task has fewer than twenty requests. */
     private static final Duration JOB = Duration.ofMinutes(4);
 
     private final List<Supplier<Optional<String>>> checks = new CopyOnWriteArrayList<>();
@@ -55,11 +55,11 @@ final class Liveness {
         limit(ELECTION, lagNanos, "the leader election has stalled");
     }
 
-    /** Returns a worker whose jobs are timed. The planner proposes no further job while one has not ended. */
-    Function<Job, Result> timed(Function<Job, Result> worker) {
+    /** Returns a worker whose tasks are timed. The planner proposes no further task while one has not ended. */
+    Function<Task, Result> timed(Function<Task, Result> worker) {
         return job -> {
             jobBeganNanos = OptionalLong.of(clock.getAsLong());
-            // The hub's loop ends a job after an exception, but not after an Error, so this is no finally block.
+            // The hub's loop ends a task after an exception, but not after an Error, so this is no finally block.
             try {
                 Result result = worker.apply(job);
                 jobBeganNanos = OptionalLong.empty();

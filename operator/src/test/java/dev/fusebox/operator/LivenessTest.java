@@ -3,7 +3,7 @@ package dev.fusebox.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fusebox.operator.repair.Job;
+import dev.fusebox.operator.repair.Task;
 import dev.fusebox.operator.repair.Result;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -61,7 +61,7 @@ class LivenessTest {
     }
 
     private void run(Supplier<Result> work) {
-        assertThat(liveness.timed(job -> work.get()).apply(new Job.Ask("get", "pods", "", "")))
+        assertThat(liveness.timed(job -> work.get()).apply(new Task.Ask("get", "pods", "", "")))
                 .isEqualTo(Result.DONE);
     }
 

@@ -11,7 +11,7 @@ import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.health.job.recovery.Actions;
 import dev.fusebox.operator.health.suspicion.ProbeAssignments;
 import dev.fusebox.operator.history.FailureHistory;
-import dev.fusebox.operator.repair.Job;
+import dev.fusebox.operator.repair.Task;
 import dev.fusebox.operator.repair.RepairPlanner;
 import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.facts.GroupSpec;
@@ -80,7 +80,7 @@ public final class Hub {
     private boolean reviewWanted;
 
     /** Whether a job has ended since the last review, so that the next job need not wait for the schedule. */
-    private boolean jobEnded;
+    private boolean taskEnded;
 
     private volatile long tickAtNanos;
     private volatile boolean leading;
@@ -119,9 +119,9 @@ public final class Hub {
                 groups.clear();
                 history.roleChanged();
             }
-            case HubInput.JobEnded(Job job, Result result) -> {
-                jobEnded = true;
-                planner.ended(job, result, now);
+            case HubInput.TaskEnded(Task task, Result result) -> {
+                taskEnded = true;
+                planner.ended(task, result, now);
             }
         }
     }
@@ -458,16 +458,16 @@ public final class Hub {
 
     /** Judges all cases, and begins the next job. */
     private void review() {
-        if (!jobEnded && !schedule.judges(reviewWanted, groups.podCount())) {
+        if (!taskEnded && !schedule.judges(reviewWanted, groups.podCount())) {
             return;
         }
-        jobEnded = false;
+        taskEnded = false;
         groups.markOldOrders(now.nanos());
         evaluateDirty();
         Map<String, RepairPlanner.Group> all = new LinkedHashMap<>();
         groups.all().forEach(group -> group.forReview(facts)
                 .ifPresent(one -> all.put(one.state().key(), one)));
-        Optional<Job> job = planner.review(all, loopLag.worst(now.nanos()) >= LATE_NANOS, now);
+        Optional<Task> task = planner.review(all, loopLag.worst(now.nanos()) >= LATE_NANOS, now);
         reviewWanted = all.values().stream().anyMatch(one -> !one.planner().isIdle());
         all.forEach((key, one) -> {
             ManagedGroup group = groups.get(key).orElseThrow();
@@ -480,11 +480,11 @@ public final class Hub {
                 }
             }
         });
-        if (job.isPresent() && job.get() instanceof Job.Repair) {
+        if (task.isPresent() && task.get() instanceof Task.Repair) {
             // The status that allows the repair goes out first.
             evaluateDirty();
         }
-        job.map(HubEffect.RunJob::new).ifPresent(effects);
+        task.map(HubEffect.RunTask::new).ifPresent(effects);
     }
 
     private void assignProbes(ManagedGroup group, GroupState state) {

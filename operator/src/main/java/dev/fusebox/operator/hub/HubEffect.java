@@ -3,7 +3,7 @@ package dev.fusebox.operator.hub;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.ingest.DropReason;
-import dev.fusebox.operator.repair.Job;
+import dev.fusebox.operator.repair.Task;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.RankReport;
@@ -24,10 +24,10 @@ public sealed interface HubEffect {
     /** Count a message of an agent that was dropped. */
     record Dropped(String uid, DropReason reason) implements HubEffect {}
 
-    /** Run a job on the worker. No other job comes before {@link HubInput.JobEnded}. */
-    record RunJob(Job job) implements HubEffect {}
+    /** Run a task on the worker. No other task comes before {@link HubInput.TaskEnded}. */
+    record RunTask(Task task) implements HubEffect {}
 
-    /** Pass an agent's answer to the job that sent the order. */
+    /** Pass an agent's answer to the task that sent the order. */
     record OrderAnswered(String uid, OrderResult result) implements HubEffect {}
 
     /** Read the pod from the API server, and answer its agent's question with that number. */

@@ -2,7 +2,7 @@ package dev.fusebox.operator.hub;
 
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.model.EpochState;
-import dev.fusebox.operator.repair.Job;
+import dev.fusebox.operator.repair.Task;
 import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.facts.DisruptionBudget;
 import dev.fusebox.operator.facts.GroupSpec;
@@ -24,8 +24,8 @@ public sealed interface HubInput {
     /** A term as leader begins or ends. Either way the hub forgets all groups and decisions. */
     record RoleChanged(boolean leader) implements HubInput {}
 
-    /** The worker has ended the job of the last {@link HubEffect.RunJob}. */
-    record JobEnded(Job job, Result result) implements HubInput {}
+    /** The worker has ended the task of the last {@link HubEffect.RunTask}. */
+    record TaskEnded(Task task, Result result) implements HubInput {}
 
     /** A fact about a FailureGroup. */
     sealed interface OfGroup extends HubInput {}

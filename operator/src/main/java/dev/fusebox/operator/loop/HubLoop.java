@@ -8,7 +8,7 @@ import dev.fusebox.operator.hub.HubEffect;
 import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.ingest.AgentListener;
 import dev.fusebox.operator.ingest.DropListener;
-import dev.fusebox.operator.repair.Job;
+import dev.fusebox.operator.repair.Task;
 import dev.fusebox.operator.repair.Orders;
 import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.facts.GroupSpec;
@@ -25,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the {@link Hub} on one thread, and its jobs on another. Input from agents is bounded: on overflow the caller
+ * Runs the {@link Hub} on one thread, and its tasks on another. Input from agents is bounded: on overflow the caller
  * waits, and only a stuck loop disconnects the agent. Other input never blocks and is never dropped. Thread-safe.
  */
 public final class HubLoop implements AgentListener, AutoCloseable {
@@ -36,7 +36,7 @@ public final class HubLoop implements AgentListener, AutoCloseable {
     private final Outputs outputs;
     private final Hub hub;
     private final PendingOrders orders;
-    private final Function<Job, Result> worker;
+    private final Function<Task, Result> worker;
     private final Thread thread;
     private volatile long lastTurnNanos;
 
@@ -61,7 +61,7 @@ public final class HubLoop implements AgentListener, AutoCloseable {
 
     /** Starts the loop. {@code workers} creates the worker, given the way to send orders. */
     public HubLoop(
-            Grants grants, Supplier<Moment> clock, Function<Orders, Function<Job, Result>> workers, Outputs outputs) {
+            Grants grants, Supplier<Moment> clock, Function<Orders, Function<Task, Result>> workers, Outputs outputs) {
         this.clock = clock;
         this.outputs = outputs;
         this.hub = new Hub(grants, clock.get(), this::execute);
@@ -153,8 +153,8 @@ public final class HubLoop implements AgentListener, AutoCloseable {
             case HubEffect.Dropped drop -> outputs.dropped().dropped(drop.uid(), drop.reason());
             case HubEffect.RankReported reported -> outputs.ranks().accept(reported);
             case HubEffect.OrderAnswered answer -> orders.result(answer.uid(), answer.result());
-            case HubEffect.RunJob(Job job) ->
-                Thread.ofVirtual().name("remediation").start(() -> submit(new HubInput.JobEnded(job, runJob(job))));
+            case HubEffect.RunTask(Task task) ->
+                Thread.ofVirtual().name("remediation").start(() -> submit(new HubInput.TaskEnded(task, runTask(task))));
             case HubEffect.Defect defect ->
                 LOG.error(
                         "internal error: the operator skips one step and continues; please report this",
@@ -162,11 +162,11 @@ public final class HubLoop implements AgentListener, AutoCloseable {
         }
     }
 
-    private Result runJob(Job job) {
+    private Result runTask(Task task) {
         try {
-            return worker.apply(job);
+            return worker.apply(task);
         } catch (RuntimeException defect) {
-            LOG.error("internal error in {}: the operator checks this repair again; please report this", job, defect);
+            LOG.error("internal error in {}: the operator checks this repair again; please report this", task, defect);
             return Result.blocked(Reason.READ_NOT_FRESH);
         }
     }

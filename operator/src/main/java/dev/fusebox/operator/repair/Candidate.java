@@ -100,10 +100,10 @@ final class Candidate {
      * Returns the work for the worker, if the action is allowed and its back-off is over. The worker gives that work up
      * if the candidate is withdrawn, or {@link #removes} turns false, before the request is sent.
      */
-    Optional<Job> job(long nowNanos) {
+    Optional<Task> task(long nowNanos) {
         boolean planned = removes;
         return isOpen() && retry.isDue(nowNanos)
-                ? Optional.of(new Job.Repair(situation, nowNanos, () -> withdrawn || (planned && !removes)))
+                ? Optional.of(new Task.Repair(situation, nowNanos, () -> withdrawn || (planned && !removes)))
                 : Optional.empty();
     }
 
@@ -148,8 +148,8 @@ final class Candidate {
     }
 
     /** Records how an attempt ended. When another repair is called for by now, the result is ignored. */
-    void ended(Job.Repair job, Result result, long nowNanos) {
-        boolean current = job.situation().isSameRepairAs(situation);
+    void ended(Task.Repair task, Result result, long nowNanos) {
+        boolean current = task.situation().isSameRepairAs(situation);
         byWorker = Optional.of(result).filter(known -> current);
         retry.attempted(nowNanos);
     }

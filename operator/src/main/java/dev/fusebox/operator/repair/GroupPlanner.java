@@ -272,14 +272,14 @@ public final class GroupPlanner {
      * Returns the group's next piece of work for the repair worker. When the stored history is missing or out of date,
      * as after a person has reset the budget, its update comes first, because the budget of repairs is counted from it.
      */
-    Optional<Job> next(GroupSpec spec, Moment now) {
+    Optional<Task> next(GroupSpec spec, Moment now) {
         if (history.filter(stored -> stored.equals(stored.current(spec, now.wall())))
                         .isEmpty()
                 && historyRetry.isDue(now.nanos())) {
-            return Optional.of(new Job.UpdateHistory(spec));
+            return Optional.of(new Task.UpdateHistory(spec));
         }
         return candidates()
-                .flatMap(candidate -> candidate.job(now.nanos()).stream())
+                .flatMap(candidate -> candidate.task(now.nanos()).stream())
                 .findFirst();
     }
 
@@ -293,11 +293,11 @@ public final class GroupPlanner {
      *
      * @param incident the number of the epoch whose failure the repair belongs to
      */
-    void ended(Job.Repair job, Result result, long incident, Moment now) {
-        Situation planned = job.situation();
+    void ended(Task.Repair task, Result result, long incident, Moment now) {
+        Situation planned = task.situation();
         String uid = planned.pod().uid();
         Optional.ofNullable((planned.onNode() ? onNodes : onPods).get(uid))
-                .ifPresent(candidate -> candidate.ended(job, result, now.nanos()));
+                .ifPresent(candidate -> candidate.ended(task, result, now.nanos()));
         if (result.equals(Result.DONE) && !planned.onNode()) {
             views.onRepair();
         }

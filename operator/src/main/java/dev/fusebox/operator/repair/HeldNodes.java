@@ -33,7 +33,7 @@ import java.util.function.Function;
  * normally released once it has been well for {@code healthyDelaySeconds}, doubled for each earlier recovery in
  * its {@link NodeRecord}. When a person drains a node that Fusebox has cordoned, only the mark is removed, because an
  * uncordon would let pods return during the maintenance. This class keeps the timers and recognises drains, and
- * {@link Job.Release#isDue} has the conditions. Not thread-safe.
+ * {@link Task.Release#isDue} has the conditions. Not thread-safe.
  */
 final class HeldNodes {
     /** Evictions within this time count as one drain, which evicts all pods at once and asks again every 5 s. */
@@ -91,7 +91,7 @@ final class HeldNodes {
      *     back early; empty if it does not
      * @param relapses is told when a held node fails again after it was well
      */
-    List<Job> review(
+    List<Task> review(
             ClusterView cluster,
             Grants grants,
             Function<String, RemediationPolicy> policies,
@@ -99,7 +99,7 @@ final class HeldNodes {
             Consumer<NodeRecords.Event> relapses) {
         Moment now = cluster.now();
         nodes.keySet().removeIf(name -> cluster.facts().node(name).isEmpty());
-        List<Job> due = new ArrayList<>();
+        List<Task> due = new ArrayList<>();
         for (NodeFact node : cluster.facts().nodes()) {
             Optional<NodeMark> mark = NodeMark.parse(node.marker());
             if (mark.isEmpty()) {
@@ -127,7 +127,7 @@ final class HeldNodes {
             held.evictions.keySet().removeIf(ownEvictions::containsKey);
             boolean ownCordon = node.unschedulable() && mark.get().isOfCordon(node.tainted());
             boolean drained = ownCordon && held.evictions.size() > held.podsLeft;
-            Job.Release release = new Job.Release(
+            Task.Release release = new Task.Release(
                     mark.get().group(),
                     node,
                     rule,
@@ -157,7 +157,7 @@ final class HeldNodes {
     }
 
     /** Records an attempt at a release, so that another attempt waits for its back-off. */
-    void ended(Job.Release job, Moment now) {
-        Optional.ofNullable(nodes.get(job.node().name())).ifPresent(held -> held.retry.attempted(now.nanos()));
+    void ended(Task.Release task, Moment now) {
+        Optional.ofNullable(nodes.get(task.node().name())).ifPresent(held -> held.retry.attempted(now.nanos()));
     }
 }

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  *
  * <p>A missing right to watch is reported on every group that depends on the watch. The rights to repair are optional
  * in the Helm chart, so a missing one is reported only on the groups in mode Enforce whose spec needs it. The operator
- * checks these with access reviews ({@link Job.Ask}), whose answers this class caches. Not thread-safe; time is an
+ * checks these with access reviews ({@link Task.Ask}), whose answers this class caches. Not thread-safe; time is an
  * argument.
  */
 final class MissingRights {
@@ -38,7 +38,7 @@ final class MissingRights {
     /** The rights that the watches lack, each with the namespace whose groups need it, or "" if all groups do. */
     private Map<String, String> watches = Map.of();
 
-    private final Map<Job.Ask, CachedReview> known = new HashMap<>();
+    private final Map<Task.Ask, CachedReview> known = new HashMap<>();
 
     private final Grants grants;
 
@@ -54,8 +54,8 @@ final class MissingRights {
     }
 
     /** Returns the next needed right that is due for an access review. */
-    Optional<Job.Ask> due(Stream<Job.Ask> needs, long nowNanos) {
-        Set<Job.Ask> wanted = needs.collect(Collectors.toSet());
+    Optional<Task.Ask> due(Stream<Task.Ask> needs, long nowNanos) {
+        Set<Task.Ask> wanted = needs.collect(Collectors.toSet());
         known.keySet().retainAll(wanted);
         return wanted.stream()
                 .filter(ask ->
@@ -67,9 +67,9 @@ final class MissingRights {
      * Records the answer to an access review. When any other request was forbidden, the rights have changed or were not
      * known, so all cached answers become due for a new review.
      */
-    void ended(Job job, Result end, long nowNanos) {
+    void ended(Task task, Result end, long nowNanos) {
         boolean refused = end.equals(Result.blocked(Reason.RIGHTS_MISSING));
-        if (job instanceof Job.Ask ask) {
+        if (task instanceof Task.Ask ask) {
             known.put(
                     ask,
                     new CachedReview(
@@ -83,14 +83,14 @@ final class MissingRights {
     /** Returns the stall to report on the group; empty if no right is missing. */
     Optional<Stall> stall(GroupSpec spec) {
         List<String> ofWatches = watchesOf(spec.namespace()).toList();
-        List<Job.Ask> missing = needs(spec).filter(ask -> isMissing(ask, spec)).toList();
+        List<Task.Ask> missing = needs(spec).filter(ask -> isMissing(ask, spec)).toList();
         if (ofWatches.isEmpty() && missing.isEmpty()) {
             return Optional.empty();
         }
         String message = ofWatches.isEmpty()
                 ? "The operator may not " + list(missing, ", ", ask -> ask.verb() + " " + ask.resource())
                         + ". Upgrade its chart with --reset-then-reuse-values --set "
-                        + list(missing, ",", Job.Ask::value)
+                        + list(missing, ",", Task.Ask::value)
                 : "The operator's service account may not " + String.join(", ", ofWatches)
                         + ". Grant that right, as the chart's roles do.";
         return Optional.of(new Stall(Stall.Kind.RIGHTS_MISSING, message));
@@ -108,7 +108,7 @@ final class MissingRights {
             return true;
         }
         RemediationPolicy policy = spec.remediation();
-        List<Job.Ask> onPods = onPods(spec, true).toList();
+        List<Task.Ask> onPods = onPods(spec, true).toList();
         boolean onNodes = policy.nodeAction() != NodeAction.NONE;
         boolean anyLeft = (policy.podAction() == PodAction.RESTART && restartsInPlace)
                 || !onPods.stream().allMatch(ask -> isMissing(ask, spec))
@@ -146,7 +146,7 @@ final class MissingRights {
     }
 
     /** Returns whether RBAC denies the right, or the chart has given it to the operator only for other groups. */
-    private boolean isMissing(Job.Ask right, GroupSpec spec) {
+    private boolean isMissing(Task.Ask right, GroupSpec spec) {
         Action.Kind kind =
                 switch (right.resource()) {
                     case "pods/eviction" -> Action.Kind.EVICT;
@@ -160,12 +160,12 @@ final class MissingRights {
                 || (known.containsKey(right) && known.get(right).missing());
     }
 
-    private static String list(List<Job.Ask> asks, String between, Function<Job.Ask, String> text) {
+    private static String list(List<Task.Ask> asks, String between, Function<Task.Ask, String> text) {
         return asks.stream().map(text).distinct().collect(Collectors.joining(between));
     }
 
     /** Returns the optional rights that the group's spec needs. The lack of any of them stalls the group. */
-    static Stream<Job.Ask> needs(GroupSpec spec) {
+    static Stream<Task.Ask> needs(GroupSpec spec) {
         return rights(spec, false);
     }
 
@@ -173,39 +173,39 @@ final class MissingRights {
      * Returns the rights to review: those of {@link #needs}, and the right to evict under podAction Restart, which
      * falls back to an eviction when a pod cannot be restarted in place.
      */
-    static Stream<Job.Ask> wanted(GroupSpec spec) {
+    static Stream<Task.Ask> wanted(GroupSpec spec) {
         return rights(spec, true);
     }
 
-    private static Stream<Job.Ask> rights(GroupSpec spec, boolean withFallback) {
+    private static Stream<Task.Ask> rights(GroupSpec spec, boolean withFallback) {
         return spec.remediation().mode() == Mode.ENFORCE
                 ? Stream.concat(onPods(spec, withFallback), onNodes(spec))
                 : Stream.empty();
     }
 
     /** Returns one right for each kind of action on pods. */
-    private static Stream<Job.Ask> onPods(GroupSpec spec, boolean withFallback) {
-        Stream.Builder<Job.Ask> needs = Stream.builder();
+    private static Stream<Task.Ask> onPods(GroupSpec spec, boolean withFallback) {
+        Stream.Builder<Task.Ask> needs = Stream.builder();
         if (Grants.needsEviction(spec, withFallback)) {
-            needs.add(new Job.Ask("create", "pods/eviction", spec.namespace(), "podActions.enabled=true"));
+            needs.add(new Task.Ask("create", "pods/eviction", spec.namespace(), "podActions.enabled=true"));
         }
         if (Grants.needsDeletion(spec)) {
-            needs.add(new Job.Ask("delete", "pods", spec.namespace(), "podActions.enabled=true"));
+            needs.add(new Task.Ask("delete", "pods", spec.namespace(), "podActions.enabled=true"));
         }
         return needs.build();
     }
 
     /** Returns all rights that the action on nodes needs. */
-    private static Stream<Job.Ask> onNodes(GroupSpec spec) {
-        Stream.Builder<Job.Ask> needs = Stream.builder();
+    private static Stream<Task.Ask> onNodes(GroupSpec spec) {
+        Stream.Builder<Task.Ask> needs = Stream.builder();
         if (spec.remediation().nodeAction() != NodeAction.NONE) {
-            needs.add(new Job.Ask("patch", "nodes", "", "nodeActions.enabled=true"));
+            needs.add(new Task.Ask("patch", "nodes", "", "nodeActions.enabled=true"));
         }
         String[] template = spec.remediation().template().split("/");
         // The spec names a RemediationTemplate as group/version/kind/name.
         if (template.length == 4) {
             String resource = template[2].toLowerCase(Locale.ROOT) + "s." + template[0];
-            needs.add(new Job.Ask("get", resource, "", "nodeActions.templates={" + resource + "}"));
+            needs.add(new Task.Ask("get", resource, "", "nodeActions.templates={" + resource + "}"));
         }
         return needs.build();
     }

@@ -67,7 +67,7 @@ final class NodeRecords {
      *
      * @param withdrawals by group, the time from which its entries are wrong, because its program was the cause
      */
-    List<Job.WriteRecord> review(ClusterView cluster, Grants grants, Map<String, Instant> withdrawals) {
+    List<Task.WriteRecord> review(ClusterView cluster, Grants grants, Map<String, Instant> withdrawals) {
         Moment now = cluster.now();
         if (unwritten.isEmpty()
                 && closed.equals(cluster.bad().marks().keySet())
@@ -88,14 +88,14 @@ final class NodeRecords {
             }
         }
         Map<NodeFact, String> avoided = avoided(wanted, cluster.facts().nodes(), grants);
-        List<Job.WriteRecord> writes = new ArrayList<>();
+        List<Task.WriteRecord> writes = new ArrayList<>();
         wanted.forEach((node, record) -> {
             Optional<String> avoidedFor = Optional.ofNullable(avoided.get(node));
             boolean differs = !record.equals(node.record())
                     || !node.standing().recordIsStored()
                     || node.standing().avoidance() != (avoidedFor.isPresent() ? Avoidance.AVOIDED : Avoidance.NONE);
             if (differs) {
-                writes.add(new Job.WriteRecord(node, record, avoidedFor));
+                writes.add(new Task.WriteRecord(node, record, avoidedFor));
             } else {
                 // The watch shows the node's events in its record, or they change nothing there.
                 markWritten(events.getOrDefault(node.name(), List.of()));
@@ -117,15 +117,15 @@ final class NodeRecords {
      * Records an attempt at a write, so that another one waits for its back-off, and for the watch. The events of a
      * write that is done count as written, because a person may remove the record before a review has seen it.
      */
-    void ended(Job.WriteRecord job, Result result, Moment now) {
-        String node = job.node().name();
+    void ended(Task.WriteRecord task, Result result, Moment now) {
+        String node = task.node().name();
         retries.computeIfAbsent(node, name -> new Retry()).attempted(now.nanos());
         if (result.equals(Result.DONE)) {
             markWritten(unwritten.keySet().stream()
                     .filter(event -> event.node.equals(node)
-                            && job.record()
+                            && task.record()
                                     .with(event.at, event.what, event.group)
-                                    .equals(job.record()))
+                                    .equals(task.record()))
                     .toList());
         }
     }

@@ -43,14 +43,14 @@ import java.util.function.Supplier;
  * {@link GroupPlanner} find the repairs that the rules allow, such as the eviction of a failed pod or the taint of its
  * node. It also finds the nodes that Fusebox has cordoned or tainted, and can give back.
  *
- * <p>The planner sends no requests. It proposes one {@link Job} (a task such as an eviction, not a Kubernetes Job) at a
+ * <p>The planner sends no requests. It proposes one {@link Task}, such as an eviction, at a
  * time to the repair worker, and turns the result into events and status. Repairs come first, then the release of
  * nodes, then their records, and last the checks of the operator's own rights. Not thread-safe unless a method says so;
  * time is an argument.
  */
 public final class RepairPlanner {
     /**
-     * The longest wait for the watch of nodes to show a taint that this planner has ordered. All jobs wait, so the wait
+     * The longest wait for the watch of nodes to show a taint that this planner has ordered. All tasks wait, so the wait
      * must end even if the taint never appears.
      */
     private static final int TAINT_WATCH_SECONDS = 30;
@@ -73,15 +73,15 @@ public final class RepairPlanner {
     private final ReplicaTurns turns = new ReplicaTurns();
     private Map<String, Group> groups = Map.of();
     /**
-     * The job that has just tainted a bad node (one on which a workload kept failing), until the watch shows that
+     * The task that has just tainted a bad node (one on which a workload kept failing), until the watch shows that
      * taint.
      */
-    private Optional<Job.Repair> lastTaint = Optional.empty();
+    private Optional<Task.Repair> lastTaint = Optional.empty();
 
     private volatile Optional<ClusterView> cluster = Optional.empty();
 
     /**
-     * Present while the worker has a job: the number of the epoch whose failure the job is about, or 0 if it is no
+     * Present while the worker has a task: the number of the epoch whose failure the task is about, or 0 if it is no
      * repair.
      */
     private OptionalLong running = OptionalLong.empty();
@@ -129,13 +129,13 @@ public final class RepairPlanner {
     }
 
     /**
-     * Reviews all groups, and returns the next job. There is none while the worker is busy, this replica of the
+     * Reviews all groups, and returns the next task. There is none while the worker is busy, this replica of the
      * operator is not the leader, or the planner {@linkplain #awaitsOwnTaint waits to see its last taint}.
      *
      * @param all the groups, by {@code namespace/name}
      * @param loopLate whether the operator is so overloaded that it may have missed a member's return
      */
-    public Optional<Job> review(Map<String, Group> all, boolean loopLate, Moment now) {
+    public Optional<Task> review(Map<String, Group> all, boolean loopLate, Moment now) {
         groups = all;
         badNodes.update(facts.nodes());
         ClusterView view =
@@ -155,7 +155,7 @@ public final class RepairPlanner {
                 group.planner().review(group, view, turns, event -> events.accept(group.spec(), event));
             }
         }
-        List<Job> releases = heldNodes.review(
+        List<Task> releases = heldNodes.review(
                 view,
                 grants,
                 key -> group(key).map(g -> g.spec().remediation()).orElse(RemediationPolicy.DEFAULT),
@@ -171,13 +171,13 @@ public final class RepairPlanner {
                         records.add(relapse);
                     }
                 });
-        List<Job.WriteRecord> writes =
+        List<Task.WriteRecord> writes =
                 grants.allowsWritesOnNodes() ? records.review(view, grants, withdrawals()) : List.of();
         if (running.isPresent() || !now.leading() || awaitsOwnTaint(now)) {
             return Optional.empty();
         }
         List<Group> repairing = all.values().stream().filter(Group::repairs).toList();
-        Optional<Job> job = repairing.stream()
+        Optional<Task> task = repairing.stream()
                 .flatMap(group -> group.planner().next(group.spec(), now).stream())
                 .findFirst()
                 .or(() -> releases.stream()
@@ -186,9 +186,9 @@ public final class RepairPlanner {
                 .or(() -> writes.stream().findFirst())
                 .or(() -> rights.due(
                         repairing.stream().flatMap(group -> MissingRights.wanted(group.spec())), now.nanos()));
-        job.ifPresent(
-                next -> running = OptionalLong.of(next instanceof Job.Repair repair ? begin(repair.situation()) : 0));
-        return job;
+        task.ifPresent(
+                next -> running = OptionalLong.of(next instanceof Task.Repair repair ? begin(repair.situation()) : 0));
+        return task;
     }
 
     /** Takes what a job's recovery has seen of its nodes, for their records. */
@@ -229,14 +229,14 @@ public final class RepairPlanner {
 
     /**
      * Returns whether a bad node, on which a workload kept failing, has just been tainted, and the watch does not show
-     * it yet. No job begins then, because the limit on tainted nodes counts only the watched ones, and the next taint
+     * it yet. No task begins then, because the limit on tainted nodes counts only the watched ones, and the next taint
      * could exceed it.
      */
     private boolean awaitsOwnTaint(Moment now) {
         lastTaint = lastTaint
-                .filter(job ->
-                        !badNodes.marks().containsKey(job.situation().pod().node()))
-                .filter(job -> now.secondsSince(job.plannedNanos()) < TAINT_WATCH_SECONDS);
+                .filter(task ->
+                        !badNodes.marks().containsKey(task.situation().pod().node()))
+                .filter(task -> now.secondsSince(task.plannedNanos()) < TAINT_WATCH_SECONDS);
         return lastTaint.isPresent();
     }
 
@@ -280,18 +280,18 @@ public final class RepairPlanner {
         return rights.forbidden(spec);
     }
 
-    /** Records the end of the running job. */
-    public void ended(Job job, Result result, Moment now) {
+    /** Records the end of the running task. */
+    public void ended(Task task, Result result, Moment now) {
         long incident = running.orElse(0);
         running = OptionalLong.empty();
-        rights.ended(job, result, now.nanos());
-        switch (job) {
-            case Job.Ask ask -> {}
-            case Job.UpdateHistory update ->
+        rights.ended(task, result, now.nanos());
+        switch (task) {
+            case Task.Ask ask -> {}
+            case Task.UpdateHistory update ->
                 group(update.group().key()).ifPresent(group -> group.planner().historyUpdated(result, now));
-            case Job.Release release -> released(release, result, now);
-            case Job.WriteRecord write -> records.ended(write, result, now);
-            case Job.Repair repair -> {
+            case Task.Release release -> released(release, result, now);
+            case Task.WriteRecord write -> records.ended(write, result, now);
+            case Task.Repair repair -> {
                 turns.attempted(repair.situation(), now);
                 if (result.equals(Result.DONE)) {
                     noteMove(repair.situation());
@@ -333,7 +333,7 @@ public final class RepairPlanner {
         }
     }
 
-    private void released(Job.Release release, Result result, Moment now) {
+    private void released(Task.Release release, Result result, Moment now) {
         heldNodes.ended(release, now);
         NodeFact node = release.node();
         HealthEvent event = release.drained()
@@ -347,7 +347,7 @@ public final class RepairPlanner {
                 .ifPresent(group -> events.accept(group.spec(), event));
     }
 
-    private static String whyReleased(Job.Release release) {
+    private static String whyReleased(Task.Release release) {
         if (BadNodeMark.of(release.node()).isEmpty()) {
             return release.expired()
                     ? "it has been ready for an hour, and unattended.namespaces allows no longer taint"

@@ -4,7 +4,7 @@ import dev.fusebox.operator.rules.Reason;
 import java.util.Optional;
 
 /**
- * What the repair worker reports back to the planner after one {@link Job}, such as an attempt to evict a pod or to
+ * What the repair worker reports back to the planner after one {@link Task}, such as an attempt to evict a pod or to
  * taint a node. The planner decides from it whether to try again, and what the status and events show.
  *
  * @param outcome what came of the request, as the status and metrics name it; empty if no request is known to have had

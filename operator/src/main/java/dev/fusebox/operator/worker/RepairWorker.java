@@ -6,7 +6,7 @@ import dev.fusebox.operator.kubernetes.requests.KubernetesApi;
 import dev.fusebox.operator.kubernetes.requests.KubernetesApi.GroupNow;
 import dev.fusebox.operator.kubernetes.requests.NodeRepairLock;
 import dev.fusebox.operator.kubernetes.requests.Read;
-import dev.fusebox.operator.repair.Job;
+import dev.fusebox.operator.repair.Task;
 import dev.fusebox.operator.repair.Orders;
 import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.facts.DisruptionBudget;
@@ -29,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Does the planner's jobs, and keeps nothing between them. An action cannot happen twice: pods, nodes and the history
+ * Does the planner's tasks, and keeps nothing between them. An action cannot happen twice: pods, nodes and the history
  * are changed only in the version that was read, and an agent obeys each id once.
  */
 public record RepairWorker(KubernetesApi api, Orders orders, Supplier<Moment> clock) {
@@ -38,7 +38,7 @@ public record RepairWorker(KubernetesApi api, Orders orders, Supplier<Moment> cl
 
     private static final Logger LOG = LoggerFactory.getLogger(RepairWorker.class);
 
-    /** Ends a job early. */
+    /** Ends a task early. */
     private static final class Blocked extends Exception {
         private static final long serialVersionUID = 1L;
         private final Reason reason;
@@ -48,15 +48,15 @@ public record RepairWorker(KubernetesApi api, Orders orders, Supplier<Moment> cl
         }
     }
 
-    /** Does a job, blocking for its requests. */
-    public Result run(Job job) {
+    /** Does a task, blocking for its requests. */
+    public Result run(Task task) {
         try {
-            return switch (job) {
-                case Job.Repair repair -> lockAndRepair(repair);
-                case Job.UpdateHistory update -> updateHistory(update.group());
-                case Job.Release release -> release(release);
-                case Job.WriteRecord write -> writeRecord(write);
-                case Job.Ask ask ->
+            return switch (task) {
+                case Task.Repair repair -> lockAndRepair(repair);
+                case Task.UpdateHistory update -> updateHistory(update.group());
+                case Task.Release release -> release(release);
+                case Task.WriteRecord write -> writeRecord(write);
+                case Task.Ask ask ->
                     found(api.may(ask.verb(), ask.resource(), ask.namespace()))
                             ? Result.DONE
                             : Result.blocked(Reason.RIGHTS_MISSING);
@@ -66,16 +66,16 @@ public record RepairWorker(KubernetesApi api, Orders orders, Supplier<Moment> cl
         }
     }
 
-    private Result lockAndRepair(Job.Repair job) throws Blocked {
-        String node = job.situation().pod().node();
+    private Result lockAndRepair(Task.Repair task) throws Blocked {
+        String node = task.situation().pod().node();
         // A lost pod is replaced also while another tool works on its node.
-        NodeRepairLock.State lock = isDryRun(job.situation()) || job.situation().replacesLostPod()
+        NodeRepairLock.State lock = isDryRun(task.situation()) || task.situation().replacesLostPod()
                 ? NodeRepairLock.State.NOT_USED
                 : api.nodeLock().acquire(node);
         require(lock != NodeRepairLock.State.UNKNOWN, Reason.NODE_LEASE_UNKNOWN);
         require(lock != NodeRepairLock.State.HELD_BY_OTHER, Reason.NODE_LEASE_HELD_BY_OTHER);
         try {
-            return repair(job);
+            return repair(task);
         } finally {
             if (lock == NodeRepairLock.State.HELD) {
                 api.nodeLock().release(node);
@@ -83,8 +83,8 @@ public record RepairWorker(KubernetesApi api, Orders orders, Supplier<Moment> cl
         }
     }
 
-    private Result repair(Job.Repair job) throws Blocked {
-        Situation plan = job.situation();
+    private Result repair(Task.Repair task) throws Blocked {
+        Situation plan = task.situation();
         Action action = plan.action();
         Read<PodFact> pod = api.pod(plan.pod().namespace(), plan.pod().name());
         Read<NodeFact> node = api.node(action.node());
@@ -134,11 +134,11 @@ public record RepairWorker(KubernetesApi api, Orders orders, Supplier<Moment> cl
         }
         RepairHistory history = now.history().orElseThrow().current(now.spec(), now.now());
         if (!history.contains(now.id(), now.now())) {
-            requireFresh(job);
+            requireFresh(task);
             RepairHistory.Entry entry = new RepairHistory.Entry(now.id(), action.name(), action.uid(), now.now());
             save(now.spec(), history.with(entry, now.policy()), group.version());
         }
-        requireFresh(job);
+        requireFresh(task);
         LOG.info("group={} id={} {} of {}: {}", now.spec().key(), now.id(), action.name(), action.object(), now.why());
         return action.kind() == Action.Kind.RESTART ? order(now) : send(now, version);
     }
@@ -226,9 +226,9 @@ public record RepairWorker(KubernetesApi api, Orders orders, Supplier<Moment> cl
                 .orElse(new NodeMark(now.spec().key(), now.id(), kind == Action.Kind.TAINT, template));
     }
 
-    private void requireFresh(Job.Repair job) throws Blocked {
-        require(clock.get().secondsSince(job.plannedNanos()) < PLAN_SECONDS, Reason.READ_NOT_FRESH);
-        require(!job.withdrawn().getAsBoolean(), Reason.READ_NOT_FRESH);
+    private void requireFresh(Task.Repair task) throws Blocked {
+        require(clock.get().secondsSince(task.plannedNanos()) < PLAN_SECONDS, Reason.READ_NOT_FRESH);
+        require(!task.withdrawn().getAsBoolean(), Reason.READ_NOT_FRESH);
     }
 
     private Result updateHistory(GroupSpec planned) throws Blocked {
@@ -245,31 +245,31 @@ public record RepairWorker(KubernetesApi api, Orders orders, Supplier<Moment> cl
         require(result(api.saveHistory(spec.key(), history, version)).equals(Result.DONE), Reason.LEDGER_UNKNOWN);
     }
 
-    private Result release(Job.Release job) throws Blocked {
+    private Result release(Task.Release task) throws Blocked {
         require(found(api.leading()), Reason.NOT_LEADING);
-        Read<NodeFact> read = api.node(job.node().name());
+        Read<NodeFact> read = api.node(task.node().name());
         NodeFact node = found(read);
-        Read<GroupNow> group = api.group(job.group());
-        RemediationPolicy policy = job.expired() || group instanceof Read.Absent<GroupNow>
+        Read<GroupNow> group = api.group(task.group());
+        RemediationPolicy policy = task.expired() || group instanceof Read.Absent<GroupNow>
                 ? RemediationPolicy.DEFAULT
                 : spec(group).remediation();
-        require(node.equals(job.node()) && job.isDue(policy, clock.get().wall()), Reason.READ_NOT_FRESH);
+        require(node.equals(task.node()) && task.isDue(policy, clock.get().wall()), Reason.READ_NOT_FRESH);
 
         Result result = result(api.release(
                 node.name(),
                 node.uid(),
                 read.version(),
-                job.drained(),
-                job.recordAfter(clock.get().wall())));
-        LOG.info("removed the mark {} from node {}, drained={}", node.marker(), node.name(), job.drained());
+                task.drained(),
+                task.recordAfter(clock.get().wall())));
+        LOG.info("removed the mark {} from node {}, drained={}", node.marker(), node.name(), task.drained());
         return result;
     }
 
-    private Result writeRecord(Job.WriteRecord job) throws Blocked {
+    private Result writeRecord(Task.WriteRecord task) throws Blocked {
         require(found(api.leading()), Reason.NOT_LEADING);
-        Read<NodeFact> read = api.node(job.node().name());
-        require(found(read).equals(job.node()), Reason.READ_NOT_FRESH);
-        return result(api.writeRecord(job.node(), read.version(), job.record(), job.avoidedFor()));
+        Read<NodeFact> read = api.node(task.node().name());
+        require(found(read).equals(task.node()), Reason.READ_NOT_FRESH);
+        return result(api.writeRecord(task.node(), read.version(), task.record(), task.avoidedFor()));
     }
 
     private static boolean isDryRun(Situation situation) {

@@ -3,7 +3,7 @@ package dev.fusebox.operator.hub;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.model.Protection;
-import dev.fusebox.operator.repair.Job;
+import dev.fusebox.operator.repair.Task;
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.NodeStanding;
 import dev.fusebox.operator.facts.RemediationPolicy.Mode;
@@ -35,9 +35,9 @@ class OldAgentRepairsTest {
 
     private static String firstWrite(TestingJob job) {
         job.run(120_000);
-        return job.jobs.stream()
-                .filter(work -> !(work instanceof Job.Ask || work instanceof Job.UpdateHistory))
-                .map(work -> work instanceof Job.Repair repair
+        return job.tasks.stream()
+                .filter(work -> !(work instanceof Task.Ask || work instanceof Task.UpdateHistory))
+                .map(work -> work instanceof Task.Repair repair
                         ? repair.situation().action().name()
                         : work.getClass().getSimpleName())
                 .findFirst()

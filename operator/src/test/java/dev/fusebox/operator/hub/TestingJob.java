@@ -6,7 +6,7 @@ import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Moment;
-import dev.fusebox.operator.repair.Job;
+import dev.fusebox.operator.repair.Task;
 import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.facts.CommandFact;
 import dev.fusebox.operator.facts.GroupSpec;
@@ -49,7 +49,7 @@ final class TestingJob {
     final Map<String, List<OperatorMessage>> received = new HashMap<>();
 
     /** What the hub has given the repair worker to do, in order. */
-    final List<Job> jobs = new ArrayList<>();
+    final List<Task> tasks = new ArrayList<>();
 
     private final PriorityQueue<Event> events =
             new PriorityQueue<>(Comparator.comparingLong(Event::atMillis).thenComparingLong(Event::order));
@@ -262,9 +262,9 @@ final class TestingJob {
             }
             case HubEffect.Send(AgentPush push)
             when attached.contains(push.uid()) -> deliver(push.uid(), push.message());
-            case HubEffect.RunJob(Job job) -> {
-                jobs.add(job);
-                after(20, () -> receive(new HubInput.JobEnded(job, Result.DONE)));
+            case HubEffect.RunTask(Task task) -> {
+                tasks.add(task);
+                after(20, () -> receive(new HubInput.TaskEnded(task, Result.DONE)));
             }
             default -> {}
         }

@@ -38,9 +38,9 @@ class MissingRightsTest {
 
     /** Asks all that is due, as the hub does, of an API server that allows what is given. */
     private Optional<String> told(GroupSpec spec) {
-        Optional<Job.Ask> due = rights.due(MissingRights.needs(spec), nowNanos);
+        Optional<Task.Ask> due = rights.due(MissingRights.needs(spec), nowNanos);
         while (due.isPresent()) {
-            Job.Ask ask = due.get();
+            Task.Ask ask = due.get();
             boolean may = given.contains(ask.verb() + " " + ask.resource());
             rights.ended(ask, may ? Result.DONE : Result.blocked(Reason.RIGHTS_MISSING), nowNanos);
             due = rights.due(MissingRights.needs(spec), nowNanos);
@@ -137,7 +137,7 @@ class MissingRightsTest {
         assertThat(told(spec)).isEmpty();
         given.clear();
         assertThat(told(spec)).isEmpty();
-        rights.ended(new Job.UpdateHistory(new TestingSpec().spec()), Result.blocked(Reason.RIGHTS_MISSING), nowNanos);
+        rights.ended(new Task.UpdateHistory(new TestingSpec().spec()), Result.blocked(Reason.RIGHTS_MISSING), nowNanos);
         assertThat(told(spec)).isPresent();
     }
 

@@ -34,7 +34,7 @@ class NodeRecordsTest {
     private Grants grants = GRANTS;
     private Map<String, Instant> withdrawals = Map.of();
 
-    private List<Job.WriteRecord> review() {
+    private List<Task.WriteRecord> review() {
         return records.review(nodes.view(grants), grants, withdrawals);
     }
 
@@ -42,7 +42,7 @@ class NodeRecordsTest {
     private void write() {
         nodes.pass(REST);
         nodes.watch();
-        review().forEach(job -> assertThat(nodes.run(job)).isEqualTo(Result.DONE));
+        review().forEach(task -> assertThat(nodes.run(task)).isEqualTo(Result.DONE));
         nodes.watch();
         assertThat(review()).isEmpty();
     }
@@ -113,7 +113,7 @@ class NodeRecordsTest {
         List.of("n1", "n2").forEach(node -> happens(node, What.LEFT, GROUP));
         records.add(new NodeRecords.Event("n0", nodes.now().wall(), What.LEFT, GROUP));
 
-        assertThat(review()).extracting(job -> job.node().name()).containsExactly("n1", "n0");
+        assertThat(review()).extracting(task -> task.node().name()).containsExactly("n1", "n0");
     }
 
     @Test
@@ -158,8 +158,8 @@ class NodeRecordsTest {
     @Test
     void recordThatIsRemovedBeforeTheNextReviewStaysAway() {
         records.add(new NodeRecords.Event("n0", nodes.now().wall(), What.CRASH, GROUP));
-        Job.WriteRecord job = review().getFirst();
-        records.ended(job, nodes.run(job), nodes.now());
+        Task.WriteRecord task = review().getFirst();
+        records.ended(task, nodes.run(task), nodes.now());
         assertThat(nodes.stored("n0").at("/metadata/annotations")).isNotEmpty();
         nodes.patch("n0", Map.of("metadata", Map.of("annotations", Collections.singletonMap(NodeFact.RECORD, null))));
         write();

@@ -73,7 +73,7 @@ class PinnedMoveTest {
                 nodes.api.pod("shop", "cart-0").found().orElseThrow(),
                 Optional.of(nodes.node("n0")),
                 TestingNodes.START);
-        return nodes.run(new Job.Repair(plan, 0, () -> false), through);
+        return nodes.run(new Task.Repair(plan, 0, () -> false), through);
     }
 
     private boolean hasActed() {

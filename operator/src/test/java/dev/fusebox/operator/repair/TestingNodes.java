@@ -73,12 +73,12 @@ final class TestingNodes {
         return ClusterView.of(facts, new AgentStates(), Stream.empty(), grants, new BadNodes(), false, now());
     }
 
-    Result run(Job job) {
-        return run(job, server);
+    Result run(Task task) {
+        return run(task, server);
     }
 
-    Result run(Job job, ApiRequests through) {
-        return new RepairWorker(api(through), (pod, id, why) -> OrderResult.Outcome.REFUSED, this::now).run(job);
+    Result run(Task task, ApiRequests through) {
+        return new RepairWorker(api(through), (pod, id, why) -> OrderResult.Outcome.REFUSED, this::now).run(task);
     }
 
     private static KubernetesApi api(ApiRequests requests) {
@@ -87,14 +87,14 @@ final class TestingNodes {
 
     /** Does the planner's jobs until it has none, and fails if they do not end. */
     void settle(RepairPlanner planner) {
-        for (int jobs = 0; ; jobs++) {
+        for (int tasks = 0; ; tasks++) {
             watch();
-            Optional<Job> job = planner.review(Map.of(), false, now());
-            if (job.isEmpty()) {
+            Optional<Task> task = planner.review(Map.of(), false, now());
+            if (task.isEmpty()) {
                 return;
             }
-            assertThat(jobs).as("jobs in a row").isLessThan(20);
-            planner.ended(job.get(), run(job.get()), now());
+            assertThat(tasks).as("jobs in a row").isLessThan(20);
+            planner.ended(task.get(), run(task.get()), now());
         }
     }
 

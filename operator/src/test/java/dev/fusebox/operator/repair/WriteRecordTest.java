@@ -22,7 +22,7 @@ class WriteRecordTest {
     private final TestingNodes nodes = new TestingNodes();
 
     private void write(Optional<String> avoidedFor) {
-        assertThat(nodes.run(new Job.WriteRecord(nodes.node("n0"), RECORD, avoidedFor)))
+        assertThat(nodes.run(new Task.WriteRecord(nodes.node("n0"), RECORD, avoidedFor)))
                 .isEqualTo(Result.DONE);
     }
 
@@ -87,7 +87,7 @@ class WriteRecordTest {
         String version = nodes.api.node("n0").version();
         close(Action.Kind.TAINT);
 
-        assertThat(nodes.run(new Job.WriteRecord(planned, RECORD, AVOIDED)))
+        assertThat(nodes.run(new Task.WriteRecord(planned, RECORD, AVOIDED)))
                 .isEqualTo(Result.blocked(Reason.READ_NOT_FRESH));
         assertThat(nodes.api.writeRecord(planned, version, RECORD, AVOIDED)).isEqualTo(Answer.CONFLICT);
         assertThat(taints()).containsExactly("fusebox.dev/unreachable:NoSchedule");

@@ -1,7 +1,7 @@
 package dev.fusebox.world.cluster;
 
 import dev.fusebox.operator.hub.Hub;
-import dev.fusebox.operator.repair.Job;
+import dev.fusebox.operator.repair.Task;
 import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.rules.Situation;
@@ -30,8 +30,8 @@ final class ConditionReferee {
         }
     }
 
-    void jobBegins(Job job, Hub hub) {
-        if (!(job instanceof Job.Repair repair)) {
+    void taskBegins(Task task, Hub hub) {
+        if (!(task instanceof Task.Repair repair)) {
             return;
         }
         Situation plan = repair.situation();
@@ -49,8 +49,8 @@ final class ConditionReferee {
         }
     }
 
-    void jobEnded(Job job, Hub hub, Result result) {
-        if (job instanceof Job.Repair repair) {
+    void taskEnded(Task task, Hub hub, Result result) {
+        if (task instanceof Task.Repair repair) {
             Attempt attempt = new Attempt(hub, repair.situation());
             refused.remove(attempt);
             result.blockedBy().ifPresent(reason -> refused.add(attempt));

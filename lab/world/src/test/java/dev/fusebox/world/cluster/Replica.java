@@ -11,7 +11,7 @@ import dev.fusebox.operator.kubernetes.requests.Read;
 import dev.fusebox.operator.leader.Leadership;
 import dev.fusebox.operator.leader.LeadershipListener;
 import dev.fusebox.operator.leader.Redirects;
-import dev.fusebox.operator.repair.Job;
+import dev.fusebox.operator.repair.Task;
 import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.status.EventComposer;
 import dev.fusebox.operator.status.GroupEvent;
@@ -192,9 +192,9 @@ public final class Replica implements LeadershipListener {
     }
 
     private void execute(HubEffect effect) {
-        if (idle && effect instanceof HubEffect.RunJob(Job.Ask review) && world.api.forbidden.isEmpty()) {
+        if (idle && effect instanceof HubEffect.RunTask(Task.Ask review) && world.api.forbidden.isEmpty()) {
             // The hub reviews its rights every ten minutes, and the model grants them all.
-            inbox.add(new HubInput.JobEnded(review, Result.DONE));
+            inbox.add(new HubInput.TaskEnded(review, Result.DONE));
             return;
         }
         idle = false;
@@ -210,7 +210,7 @@ public final class Replica implements LeadershipListener {
             case HubEffect.Dropped drop -> world.log("  a message of " + drop.uid() + " is dropped: " + drop.reason());
             case HubEffect.RankReported reported -> informers.pods.reported(reported.uid(), reported.report());
             case HubEffect.OrderAnswered answer -> worker.onAnswer(answer.result());
-            case HubEffect.RunJob(Job job) -> worker.start(job);
+            case HubEffect.RunTask(Task task) -> worker.start(task);
             case HubEffect.Defect defect -> throw defect.cause();
         }
     }

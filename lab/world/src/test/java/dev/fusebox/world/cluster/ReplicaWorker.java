@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.kubernetes.requests.ApiRequests;
 import dev.fusebox.operator.kubernetes.requests.KubernetesApi;
-import dev.fusebox.operator.repair.Job;
+import dev.fusebox.operator.repair.Task;
 import dev.fusebox.operator.repair.Orders;
 import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.worker.RepairWorker;
@@ -32,13 +32,13 @@ final class ReplicaWorker implements ApiRequests, Orders {
         worker = new RepairWorker(api, this, replica::now);
     }
 
-    void start(Job job) {
-        world.referee.condition.jobBegins(job, replica.hub);
+    void start(Task task) {
+        world.referee.condition.taskBegins(task, replica.hub);
         thread.start(() -> {
             thread.sleep(0);
-            Result result = worker.run(job);
-            world.referee.condition.jobEnded(job, replica.hub, result);
-            replica.submit(new HubInput.JobEnded(job, result));
+            Result result = worker.run(task);
+            world.referee.condition.taskEnded(task, replica.hub, result);
+            replica.submit(new HubInput.TaskEnded(task, result));
         });
     }
 

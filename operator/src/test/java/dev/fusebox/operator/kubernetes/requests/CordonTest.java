@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.kubernetes.ApiServerModel;
-import dev.fusebox.operator.repair.Job;
+import dev.fusebox.operator.repair.Task;
 import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.NodeMark;
@@ -71,7 +71,7 @@ class CordonTest {
                         api(name),
                         (pod, id, why) -> OrderResult.Outcome.OUTCOME_UNSPECIFIED,
                         () -> new Moment(0, Instant.EPOCH, true, 0))
-                .run(new Job.Release("shop/cart", planned, new ReleaseRule(30, 0), false, Optional.empty(), false));
+                .run(new Task.Release("shop/cart", planned, new ReleaseRule(30, 0), false, Optional.empty(), false));
     }
 
     @ParameterizedTest

@@ -14,10 +14,9 @@ import java.util.function.BooleanSupplier;
 
 /**
  * One piece of work that the {@link RepairPlanner} hands to the repair worker, which sends the requests to the API
- * server and reports a {@link Result}. The worker does one at a time. This type has nothing to do with a Kubernetes
- * Job.
+ * server and reports a {@link Result}. The worker does one at a time.
  */
-public sealed interface Job {
+public sealed interface Task {
     /**
      * Carries out one action on a failed pod or its node, such as an eviction or a taint. The planner has decided from
      * its caches, so the worker reads the objects anew, and acts only if the rules still allow it.
@@ -26,14 +25,14 @@ public sealed interface Job {
      * @param plannedNanos when it was decided, on the monotonic clock; the worker does not act on an old plan
      * @param withdrawn whether the planner has since learnt that nothing is left to repair; safe from any thread
      */
-    record Repair(Situation situation, long plannedNanos, BooleanSupplier withdrawn) implements Job {}
+    record Repair(Situation situation, long plannedNanos, BooleanSupplier withdrawn) implements Task {}
 
     /**
      * Writes the group's history of repairs, {@code status.repairs}, from which its budget of repairs
      * ({@code maxActions}) is counted. That is needed when the status has none yet, and when a person has reset the
      * budget by giving the group's resume annotation a new value.
      */
-    record UpdateHistory(GroupSpec group) implements Job {}
+    record UpdateHistory(GroupSpec group) implements Task {}
 
     /**
      * Gives back a node that Fusebox has cordoned, tainted or handed to another tool for repair.
@@ -50,7 +49,7 @@ public sealed interface Job {
      */
     record Release(
             String group, NodeFact node, ReleaseRule rule, boolean drained, Optional<Reopening> early, boolean expired)
-            implements Job {
+            implements Task {
         /**
          * Returns whether the node, as the planner saw it, may be released now. When a bad node is wanted back early,
          * or its taint has been removed, it is released at once unless it has opted out of repairs. A drained node and
@@ -90,7 +89,7 @@ public sealed interface Job {
      * @param avoidedFor the {@code namespace/name} of the group whose pod has left the node, if it shall have that
      *     taint
      */
-    record WriteRecord(NodeFact node, NodeRecord record, Optional<String> avoidedFor) implements Job {}
+    record WriteRecord(NodeFact node, NodeRecord record, Optional<String> avoidedFor) implements Task {}
 
     /**
      * Asks the API server whether the operator has an RBAC right, so that a missing one is reported before a repair
@@ -99,5 +98,5 @@ public sealed interface Job {
      * @param namespace where the right is needed; empty for the operator's own namespace
      * @param value the setting of the Helm chart that grants the right
      */
-    record Ask(String verb, String resource, String namespace, String value) implements Job {}
+    record Ask(String verb, String resource, String namespace, String value) implements Task {}
 }
