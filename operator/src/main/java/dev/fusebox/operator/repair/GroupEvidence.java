@@ -1,5 +1,6 @@
 package dev.fusebox.operator.repair;
 
+import dev.fusebox.operator.repair.cluster.ClusterView;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.AgentStates.Connection;

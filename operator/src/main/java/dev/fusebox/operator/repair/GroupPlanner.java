@@ -1,5 +1,8 @@
 package dev.fusebox.operator.repair;
 
+import dev.fusebox.operator.repair.cluster.ClusterView;
+import dev.fusebox.operator.repair.replica.ReplicaTurns;
+import dev.fusebox.operator.repair.service.MemberViews;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.health.model.RemediationView;

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.repair;
 
+import dev.fusebox.operator.repair.cluster.ClusterView;
 import dev.fusebox.operator.health.model.BoundedMap;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.health.job.recovery.Reopening;

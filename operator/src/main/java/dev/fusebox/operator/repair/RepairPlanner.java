@@ -1,5 +1,8 @@
 package dev.fusebox.operator.repair;
 
+import dev.fusebox.operator.repair.cluster.BadNodes;
+import dev.fusebox.operator.repair.cluster.ClusterView;
+import dev.fusebox.operator.repair.replica.ReplicaTurns;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.job.barrier.Fence;
 import dev.fusebox.operator.health.incident.Incident;

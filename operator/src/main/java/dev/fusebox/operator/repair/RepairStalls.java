@@ -1,5 +1,6 @@
 package dev.fusebox.operator.repair;
 
+import dev.fusebox.operator.repair.cluster.ClusterView;
 import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.health.model.RemediationView.Stall.Kind;
 import dev.fusebox.operator.health.model.Stalls;

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.repair;
 
+import dev.fusebox.operator.repair.cluster.ClusterView;
 import dev.fusebox.operator.health.job.barrier.Fence.Silence;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.PodFact;

@@ -1,5 +1,7 @@
 package dev.fusebox.operator.repair;
 
+import dev.fusebox.operator.repair.cluster.ClusterView;
+import dev.fusebox.operator.repair.replica.ReplicaTurns;
 import dev.fusebox.operator.health.job.recovery.Replacement;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.NodeFact;

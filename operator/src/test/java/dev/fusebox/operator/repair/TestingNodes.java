@@ -2,6 +2,8 @@ package dev.fusebox.operator.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.repair.cluster.BadNodes;
+import dev.fusebox.operator.repair.cluster.ClusterView;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;

@@ -1,5 +1,6 @@
-package dev.fusebox.operator.repair;
+package dev.fusebox.operator.repair.service;
 
+import dev.fusebox.operator.repair.cluster.ClusterView;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.AgentStates.Connection;
 import dev.fusebox.operator.health.model.Availability;
@@ -23,7 +24,7 @@ import java.util.stream.Collectors;
  * may need it for their quorum. So the rules delay its repair while another member is away, which means starting, down
  * or missing. Such delays have limits, and this class keeps their timers. Not thread-safe.
  */
-final class MemberViews {
+public final class MemberViews {
     /**
      * The timers of each suspect, by pod UID. They last until the pod is healthy or its container restarts, so that a
      * restart of only the agent does not make a wait begin anew.
@@ -47,16 +48,16 @@ final class MemberViews {
     }
 
     /** Restarts the waits of all suspects after a repair, so that they wait for the repaired member to come back. */
-    void onRepair() {
+    public void onRepair() {
         failures.values().forEach(waits -> waits.otherAwayNanos = 0);
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return failures.isEmpty();
     }
 
     /** Advances the timers, and returns the state of the other members for each suspect, by the suspect's UID. */
-    Map<String, Members> update(GroupState state, Map<PodFact, Evidence> suspects, ClusterView cluster) {
+    public Map<String, Members> update(GroupState state, Map<PodFact, Evidence> suspects, ClusterView cluster) {
         if (suspects.isEmpty() && failures.isEmpty()) {
             return Map.of();
         }

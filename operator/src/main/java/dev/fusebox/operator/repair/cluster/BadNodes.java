@@ -1,4 +1,4 @@
-package dev.fusebox.operator.repair;
+package dev.fusebox.operator.repair.cluster;
 
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.rules.BadNodeMark;
@@ -11,10 +11,10 @@ import java.util.TreeMap;
  * failing on it. The index is rebuilt from the Nodes' taints and annotations each time that the operator looks for
  * repairs to make. So it needs no storage, and replicas of the operator that do not lead have it too.
  */
-final class BadNodes {
+public final class BadNodes {
     private volatile Map<String, BadNodeMark> marks = Map.of();
 
-    void update(Collection<NodeFact> nodes) {
+    public void update(Collection<NodeFact> nodes) {
         Map<String, BadNodeMark> found = new TreeMap<>();
         nodes.stream().filter(NodeFact::tainted).forEach(node -> BadNodeMark.of(node)
                 .ifPresent(mark -> found.put(node.name(), mark)));
@@ -22,7 +22,7 @@ final class BadNodes {
     }
 
     /** Returns, by node name, for which group, why and since when each node is tainted. Safe from any thread. */
-    Map<String, BadNodeMark> marks() {
+    public Map<String, BadNodeMark> marks() {
         return marks;
     }
 }

@@ -1,4 +1,4 @@
-package dev.fusebox.operator.repair;
+package dev.fusebox.operator.repair.cluster;
 
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.AgentStates;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param bad the nodes that Fusebox has tainted because a job kept failing there
  * @param figures the counts of nodes, and the state of the operator itself, that the rules compare with their limits
  */
-record ClusterView(
+public record ClusterView(
         ClusterFacts facts,
         AgentStates agents,
         Set<String> stale,
@@ -42,7 +42,7 @@ record ClusterView(
      * @param grants the actions that the administrator allows for each namespace
      * @param loopLate whether the operator is so overloaded that it may have missed a member's return
      */
-    static ClusterView of(
+    public static ClusterView of(
             ClusterFacts facts,
             AgentStates agents,
             Stream<GroupState> groups,
@@ -95,24 +95,24 @@ record ClusterView(
     }
 
     /** Returns whether the pod's agent has reported lately. */
-    boolean hears(PodFact pod) {
+    public boolean hears(PodFact pod) {
         return agents.connection(pod.uid())
                 .filter(stream -> stream.isHeardAt(now.nanos()))
                 .isPresent();
     }
 
     /** Returns whether the pod's command runs under a supervisor for the given group. */
-    boolean isSupervised(PodFact pod, String group) {
+    public boolean isSupervised(PodFact pod, String group) {
         return agents.supervisors(pod.uid()).supervise(pod, group);
     }
 
     /** Returns how recently the node's Lease was renewed. */
-    Lease lease(String node) {
+    public Lease lease(String node) {
         return facts.leases().freshness(node, now.nanos());
     }
 
     /** Returns the judge of peer probes, by which members test whether a pod answers them. */
-    ProbeJudge probes() {
+    public ProbeJudge probes() {
         return new ProbeJudge(agents, now.nanos());
     }
 }

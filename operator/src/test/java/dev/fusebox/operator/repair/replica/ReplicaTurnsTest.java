@@ -1,7 +1,9 @@
-package dev.fusebox.operator.repair;
+package dev.fusebox.operator.repair.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.repair.cluster.BadNodes;
+import dev.fusebox.operator.repair.cluster.ClusterView;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.health.model.Moment;

@@ -1,5 +1,6 @@
-package dev.fusebox.operator.repair;
+package dev.fusebox.operator.repair.replica;
 
+import dev.fusebox.operator.repair.cluster.ClusterView;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.facts.ContainerStart;
 import dev.fusebox.operator.facts.GroupSpec;
@@ -17,7 +18,7 @@ import java.util.Optional;
  * fault of the network can hold all of them out together. They would serve again as soon as it ends, but not if all
  * were loading the model by then. Not thread-safe; time is an argument.
  */
-final class ReplicaTurns {
+public final class ReplicaTurns {
     /** Within this time, the watch shows an eviction, and a controller follows the last old pod with a new one. */
     private static final int GAP_SECONDS = 10;
 
@@ -28,7 +29,7 @@ final class ReplicaTurns {
     private final Map<String, Activity> recent = new HashMap<>();
 
     /** Returns whether that removal has to wait, because another replica of the pod's server ends or loads. */
-    boolean delays(GroupSpec spec, PodFact pod, Removal removal, ClusterView cluster) {
+    public boolean delays(GroupSpec spec, PodFact pod, Removal removal, ClusterView cluster) {
         if (!takesTurns(spec, pod, removal)) {
             return false;
         }
@@ -41,7 +42,7 @@ final class ReplicaTurns {
     }
 
     /** Records the end of an attempt, whatever its result, because a request without an answer may have had effect. */
-    void attempted(Situation repair, Moment now) {
+    public void attempted(Situation repair, Moment now) {
         if (repair instanceof ReplacementSituation replacement
                 && takesTurns(repair.spec(), repair.pod(), replacement.removal())) {
             recent.put(repair.pod().uid(), new Activity(repair.pod(), now.nanos()));
