@@ -4,7 +4,7 @@ go 1.26.0
 
 replace fusebox.dev/run => ../run
 
-// Raise these together with those of testing/cluster/build, so that the tests compile each package only once.
+// Raise these together with those of the embedded cluster, so that the tests compile each package only once.
 require (
 	fusebox.dev/run v0.0.0
 	github.com/go-logr/logr v1.4.4

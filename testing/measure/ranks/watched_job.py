@@ -47,7 +47,7 @@ class WatchedJob(LocalAgents):
     def launch(self, fate: str, hang: Json | None = None, **variables: str) -> None:
         """Returns when the launchers have imported the program."""
         homes = [self._setup.agent_home] * MEMBERS
-        self.start(homes, "--events", detection=lambda _: {**PATIENT, "hang": hang or {}}, fate=fate)
+        self.start(homes, "--events", detection={**PATIENT, "hang": hang or {}}, fate=fate)
         options = ["--torchrun", "--agent-wait=2m", *(["--watch-ranks"] if self._probe else [])]
         launcher = [_PROGRAMS / "forking_launcher.py", f"with_{self._program}", self._setup.ranks_per_member]
         command = [self._setup.fusebox_run, *options, "--", self._setup.python, *launcher]
