@@ -1,7 +1,7 @@
 package dev.fusebox.operator;
 
-import dev.fusebox.operator.repair.Task;
 import dev.fusebox.operator.repair.Result;
+import dev.fusebox.operator.repair.Task;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

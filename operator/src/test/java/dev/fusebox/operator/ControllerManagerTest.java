@@ -3,6 +3,7 @@ package dev.fusebox.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.hub.HubInput;
@@ -12,7 +13,6 @@ import dev.fusebox.operator.kubernetes.events.EventQueue;
 import dev.fusebox.operator.kubernetes.watches.DeniedPermissions;
 import dev.fusebox.operator.loop.HubLoop;
 import dev.fusebox.operator.repair.Result;
-import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.workload.sync.PodIndex;
 import dev.fusebox.proto.v1.AgentHello;

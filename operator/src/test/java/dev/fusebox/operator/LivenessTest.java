@@ -3,8 +3,8 @@ package dev.fusebox.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fusebox.operator.repair.Task;
 import dev.fusebox.operator.repair.Result;
+import dev.fusebox.operator.repair.Task;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;

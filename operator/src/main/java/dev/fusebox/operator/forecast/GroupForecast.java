@@ -1,17 +1,17 @@
 package dev.fusebox.operator.forecast;
 
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.forecast.job.JobForecaster;
 import dev.fusebox.operator.forecast.replica.ReplicaForecaster;
-import dev.fusebox.operator.forecast.setup.Consequence;
-import dev.fusebox.operator.forecast.setup.GroupSetUp;
-import dev.fusebox.operator.forecast.setup.ObservedWork;
 import dev.fusebox.operator.forecast.service.ServiceForecaster;
 import dev.fusebox.operator.forecast.service.ServiceRepairs;
-import dev.fusebox.operator.forecast.job.JobForecaster;
+import dev.fusebox.operator.forecast.setup.Consequence;
+import dev.fusebox.operator.forecast.setup.GroupSetUp;
 import dev.fusebox.operator.forecast.setup.GroupSetUp.Wrapping;
+import dev.fusebox.operator.forecast.setup.ObservedWork;
 import dev.fusebox.operator.health.model.Protection.BlockedRepair;
 import dev.fusebox.operator.health.model.Protection.Fault;
 import dev.fusebox.operator.health.model.Protection.Forecast;
-import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.rules.Rehearsal;
 import java.util.List;
 import java.util.function.Function;

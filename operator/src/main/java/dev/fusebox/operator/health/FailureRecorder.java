@@ -2,6 +2,7 @@ package dev.fusebox.operator.health;
 
 import static dev.fusebox.operator.health.model.PodUids.uids;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.epoch.CurrentEpoch;
 import dev.fusebox.operator.health.epoch.EpochReports;
 import dev.fusebox.operator.health.epoch.PodReplacements;
@@ -11,7 +12,6 @@ import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.suspicion.OpenFailureCases;
 import dev.fusebox.operator.health.suspicion.SuspicionAggregator;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.GroupReport;
 import java.time.Instant;

@@ -1,7 +1,12 @@
 package dev.fusebox.operator.health;
 
+import dev.fusebox.operator.facts.GroupType;
+import dev.fusebox.operator.facts.IgnoredSettings;
+import dev.fusebox.operator.facts.PodDiagnosis.Kind;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.EpochState;
@@ -9,13 +14,8 @@ import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.StoredFence;
-import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.health.suspicion.MissingMember;
 import dev.fusebox.operator.health.suspicion.Suspicion;
-import dev.fusebox.operator.facts.GroupType;
-import dev.fusebox.operator.facts.IgnoredSettings;
-import dev.fusebox.operator.facts.PodDiagnosis.Kind;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.ProgressReport;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.fusebox.operator.health;
 
+import dev.fusebox.operator.facts.GroupType;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.StoredFence;
-import dev.fusebox.operator.health.job.recovery.Attempts;
-import dev.fusebox.operator.facts.GroupType;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,11 +1,11 @@
 package dev.fusebox.operator.health;
 
-import dev.fusebox.operator.health.input.AgentStates;
-import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.GroupType;
 import dev.fusebox.operator.facts.IgnoredSettings;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.model.Fuse;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

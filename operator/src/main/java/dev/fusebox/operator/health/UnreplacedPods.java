@@ -1,12 +1,12 @@
 package dev.fusebox.operator.health;
 
-import dev.fusebox.operator.health.incident.WorkloadRun;
-import dev.fusebox.operator.health.input.GroupPods;
-import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.RankOrder;
 import dev.fusebox.operator.facts.WorkloadState;
+import dev.fusebox.operator.health.incident.WorkloadRun;
+import dev.fusebox.operator.health.input.GroupPods;
+import dev.fusebox.operator.health.model.Fuse;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;

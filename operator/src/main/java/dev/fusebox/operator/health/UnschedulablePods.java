@@ -1,9 +1,9 @@
 package dev.fusebox.operator.health;
 
-import dev.fusebox.operator.health.model.RemediationView.Stall;
-import dev.fusebox.operator.health.model.Since;
 import dev.fusebox.operator.facts.PodDiagnosis.Kind;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.health.model.RemediationView.Stall;
+import dev.fusebox.operator.health.model.Since;
 import java.util.List;
 import java.util.Optional;
 

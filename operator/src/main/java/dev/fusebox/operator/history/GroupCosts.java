@@ -1,12 +1,12 @@
 package dev.fusebox.operator.history;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.model.BoundedMap;
 import dev.fusebox.operator.health.model.Moment;
-import dev.fusebox.operator.facts.PodFact;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.hub;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.health.model.AgentPush;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.ExitAnswerOffer;
 import dev.fusebox.proto.v1.OperatorMessage;
 import java.util.HashMap;

@@ -1,16 +1,16 @@
 package dev.fusebox.operator.hub;
 
-import dev.fusebox.operator.forecast.setup.Surroundings;
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.RemediationPolicy;
+import dev.fusebox.operator.facts.WorkloadGap;
 import dev.fusebox.operator.forecast.ProtectionTracker;
+import dev.fusebox.operator.forecast.setup.Surroundings;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.health.model.BoundedMap;
 import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.repair.RepairPlanner;
-import dev.fusebox.operator.facts.GroupSpec;
-import dev.fusebox.operator.facts.RemediationPolicy;
-import dev.fusebox.operator.facts.WorkloadGap;
 import dev.fusebox.operator.rules.Grants;
 import java.util.List;
 import java.util.Map;

@@ -1,22 +1,22 @@
 package dev.fusebox.operator.hub;
 
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.GroupController;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
+import dev.fusebox.operator.health.job.recovery.Actions;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.health.model.Stalls;
-import dev.fusebox.operator.health.job.recovery.Actions;
 import dev.fusebox.operator.health.suspicion.ProbeAssignments;
 import dev.fusebox.operator.history.FailureHistory;
-import dev.fusebox.operator.repair.Task;
 import dev.fusebox.operator.repair.RepairPlanner;
 import dev.fusebox.operator.repair.Result;
-import dev.fusebox.operator.facts.GroupSpec;
-import dev.fusebox.operator.facts.NodeFact;
-import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.repair.Task;
 import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.proto.v1.AgentHello;

@@ -1,9 +1,5 @@
 package dev.fusebox.operator.hub;
 
-import dev.fusebox.operator.health.RestoredStatus;
-import dev.fusebox.operator.health.model.EpochState;
-import dev.fusebox.operator.repair.Task;
-import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.facts.DisruptionBudget;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.NodeFact;
@@ -11,6 +7,10 @@ import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.RunRules;
 import dev.fusebox.operator.facts.WorkloadGap;
 import dev.fusebox.operator.facts.WorkloadState;
+import dev.fusebox.operator.health.RestoredStatus;
+import dev.fusebox.operator.health.model.EpochState;
+import dev.fusebox.operator.repair.Result;
+import dev.fusebox.operator.repair.Task;
 import dev.fusebox.operator.rules.RepairHistory;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.AgentMessage;

@@ -1,5 +1,7 @@
 package dev.fusebox.operator.hub;
 
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.forecast.ProtectionTracker;
 import dev.fusebox.operator.health.GroupController;
 import dev.fusebox.operator.health.GroupState;
@@ -7,13 +9,11 @@ import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.health.input.ProgressTracker;
+import dev.fusebox.operator.health.job.recovery.Actions;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.RemediationView;
-import dev.fusebox.operator.health.job.recovery.Actions;
 import dev.fusebox.operator.repair.GroupPlanner;
 import dev.fusebox.operator.repair.RepairPlanner;
-import dev.fusebox.operator.facts.GroupSpec;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.proto.v1.ProgressReport;
 import java.util.Collection;

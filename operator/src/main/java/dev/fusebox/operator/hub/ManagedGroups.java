@@ -1,5 +1,7 @@
 package dev.fusebox.operator.hub;
 
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.epoch.Dismissals;
 import dev.fusebox.operator.health.input.AgentStates;
@@ -9,8 +11,6 @@ import dev.fusebox.operator.health.model.BoundedMap;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Index;
-import dev.fusebox.operator.facts.GroupSpec;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.GroupRemoved;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package dev.fusebox.operator.hub;
 
-import dev.fusebox.operator.health.input.AgentStates;
-import dev.fusebox.operator.health.input.ClusterFacts;
-import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.RankReport;
 import dev.fusebox.operator.facts.RunRules;
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.input.ClusterFacts;
+import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.RunAdvice;

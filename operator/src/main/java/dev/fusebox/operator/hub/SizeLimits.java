@@ -1,10 +1,10 @@
 package dev.fusebox.operator.hub;
 
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.model.NameList;
 import dev.fusebox.operator.health.model.RemediationView.Stall;
-import dev.fusebox.operator.facts.GroupSpec;
-import dev.fusebox.operator.facts.PodFact;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package dev.fusebox.operator.hub;
 
 import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.job.recovery.Rung;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Since;
-import dev.fusebox.operator.health.job.recovery.Rung;
 import dev.fusebox.operator.status.StatusSummary;
 import java.util.List;
 import java.util.Optional;

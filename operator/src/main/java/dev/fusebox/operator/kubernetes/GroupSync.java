@@ -2,6 +2,7 @@ package dev.fusebox.operator.kubernetes;
 
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
+import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.hub.Hub;
@@ -10,7 +11,6 @@ import dev.fusebox.operator.kubernetes.readers.LabelsAndAnnotations;
 import dev.fusebox.operator.kubernetes.readers.SpecReader;
 import dev.fusebox.operator.kubernetes.readers.StatusReader;
 import dev.fusebox.operator.kubernetes.requests.StoredHistory;
-import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.status.EndedGroup;
 import dev.fusebox.operator.status.InvalidSpec;
 import dev.fusebox.operator.status.StatusComposer;

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.kubernetes;
 
 import dev.fusebox.api.v1alpha1.FailureGroup;
-import dev.fusebox.operator.kubernetes.readers.LabelsAndAnnotations;
 import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.kubernetes.readers.LabelsAndAnnotations;
 import dev.fusebox.operator.status.GroupEvent;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.loop;
 
+import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.Moment;
@@ -8,10 +9,9 @@ import dev.fusebox.operator.hub.HubEffect;
 import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.ingest.AgentListener;
 import dev.fusebox.operator.ingest.DropListener;
-import dev.fusebox.operator.repair.Task;
 import dev.fusebox.operator.repair.Orders;
 import dev.fusebox.operator.repair.Result;
-import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.repair.Task;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.proto.v1.AgentHello;

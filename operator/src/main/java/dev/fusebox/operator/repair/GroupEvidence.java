@@ -1,15 +1,15 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.repair.cluster.ClusterView;
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.AgentStates.Connection;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Moment;
-import dev.fusebox.operator.facts.GroupSpec;
-import dev.fusebox.operator.facts.PodFact;
-import dev.fusebox.operator.facts.RemediationPolicy;
+import dev.fusebox.operator.repair.cluster.ClusterView;
 import dev.fusebox.operator.rules.Evidence;
 import dev.fusebox.operator.rules.Evidence.SelfReport;
 import dev.fusebox.operator.rules.Startup;

@@ -1,17 +1,17 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.repair.cluster.ClusterView;
-import dev.fusebox.operator.repair.replica.ReplicaTurns;
-import dev.fusebox.operator.repair.service.MemberViews;
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RemediationPolicy.Mode;
+import dev.fusebox.operator.health.job.recovery.RepairResults;
+import dev.fusebox.operator.health.job.recovery.Replacement;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.Stalls;
-import dev.fusebox.operator.health.job.recovery.RepairResults;
-import dev.fusebox.operator.health.job.recovery.Replacement;
-import dev.fusebox.operator.facts.GroupSpec;
-import dev.fusebox.operator.facts.PodFact;
-import dev.fusebox.operator.facts.RemediationPolicy.Mode;
+import dev.fusebox.operator.repair.cluster.ClusterView;
+import dev.fusebox.operator.repair.replica.ReplicaTurns;
+import dev.fusebox.operator.repair.service.MemberViews;
 import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.Decision;
 import dev.fusebox.operator.rules.Evidence;

@@ -1,15 +1,15 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.repair.cluster.ClusterView;
-import dev.fusebox.operator.health.model.BoundedMap;
-import dev.fusebox.operator.health.model.Moment;
-import dev.fusebox.operator.health.job.recovery.Reopening;
 import dev.fusebox.operator.facts.ConditionStatus;
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.NodeMark;
 import dev.fusebox.operator.facts.NodeRecord;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.RemediationPolicy;
+import dev.fusebox.operator.health.job.recovery.Reopening;
+import dev.fusebox.operator.health.model.BoundedMap;
+import dev.fusebox.operator.health.model.Moment;
+import dev.fusebox.operator.repair.cluster.ClusterView;
 import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.Lease;

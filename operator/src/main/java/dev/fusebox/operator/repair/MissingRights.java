@@ -1,11 +1,11 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.facts.RemediationPolicy.Mode;
 import dev.fusebox.operator.facts.RemediationPolicy.NodeAction;
 import dev.fusebox.operator.facts.RemediationPolicy.PodAction;
+import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.Reason;

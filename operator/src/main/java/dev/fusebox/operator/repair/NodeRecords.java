@@ -1,11 +1,11 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.repair.cluster.ClusterView;
-import dev.fusebox.operator.health.model.BoundedMap;
-import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.NodeRecord;
 import dev.fusebox.operator.facts.NodeStanding.Avoidance;
+import dev.fusebox.operator.health.model.BoundedMap;
+import dev.fusebox.operator.health.model.Moment;
+import dev.fusebox.operator.repair.cluster.ClusterView;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.NodeQuota;
 import java.time.Instant;

@@ -1,12 +1,12 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.repair.cluster.ClusterView;
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.health.model.RemediationView.Stall.Kind;
 import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.health.model.Stalls.Source;
-import dev.fusebox.operator.facts.GroupSpec;
-import dev.fusebox.operator.facts.RemediationPolicy;
+import dev.fusebox.operator.repair.cluster.ClusterView;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Decision;
 import dev.fusebox.operator.rules.Reason;

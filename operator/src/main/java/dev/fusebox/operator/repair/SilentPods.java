@@ -1,9 +1,9 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.repair.cluster.ClusterView;
-import dev.fusebox.operator.health.job.barrier.Fence.Silence;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.health.job.barrier.Fence.Silence;
+import dev.fusebox.operator.repair.cluster.ClusterView;
 import dev.fusebox.operator.rules.Evidence;
 import dev.fusebox.operator.rules.Lease;
 import dev.fusebox.operator.rules.RepairHistory;

@@ -1,12 +1,12 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.repair.cluster.ClusterView;
-import dev.fusebox.operator.repair.replica.ReplicaTurns;
-import dev.fusebox.operator.health.job.recovery.Replacement;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.NodeMark;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.health.job.recovery.Replacement;
+import dev.fusebox.operator.repair.cluster.ClusterView;
+import dev.fusebox.operator.repair.replica.ReplicaTurns;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.Evidence;

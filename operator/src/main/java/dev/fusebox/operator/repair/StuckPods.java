@@ -1,7 +1,7 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Decision;
 import dev.fusebox.operator.rules.Lease;

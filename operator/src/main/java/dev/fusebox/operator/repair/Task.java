@@ -1,10 +1,10 @@
 package dev.fusebox.operator.repair;
 
-import dev.fusebox.operator.health.job.recovery.Reopening;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.NodeRecord;
 import dev.fusebox.operator.facts.RemediationPolicy;
+import dev.fusebox.operator.health.job.recovery.Reopening;
 import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.ReleaseRule;
 import dev.fusebox.operator.rules.Situation;

@@ -1,12 +1,12 @@
 package dev.fusebox.operator.status;
 
+import dev.fusebox.operator.facts.PodDiagnosis.Kind;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.NameList;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.suspicion.MissingMember;
-import dev.fusebox.operator.facts.PodDiagnosis.Kind;
-import dev.fusebox.operator.facts.PodFact;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.status;
 
-import dev.fusebox.operator.health.model.NameList;
 import dev.fusebox.operator.facts.PodDiagnosis;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.health.model.NameList;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.fusebox.operator.status;
 
 import dev.fusebox.api.v1alpha1.ProblemStatus;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.ProgressTracker;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.ProgressReport;
 import java.util.Comparator;
 import java.util.List;

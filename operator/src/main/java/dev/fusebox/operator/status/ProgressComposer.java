@@ -1,10 +1,10 @@
 package dev.fusebox.operator.status;
 
 import dev.fusebox.api.v1alpha1.HangStatus;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.incident.Hangs;
 import dev.fusebox.operator.health.input.ProgressTracker;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.HungProcess;
 import dev.fusebox.proto.v1.ProgressReport;
 import java.util.List;

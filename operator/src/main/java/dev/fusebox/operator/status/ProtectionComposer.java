@@ -2,10 +2,10 @@ package dev.fusebox.operator.status;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.api.v1alpha1.ProtectionStatus;
-import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.facts.BuiltInProfile;
 import dev.fusebox.operator.facts.Unattended;
+import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.rules.Reason;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package dev.fusebox.operator.status;
 
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.PodDiagnosis.Kind;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.NameList;
-import dev.fusebox.operator.facts.GroupSpec;
-import dev.fusebox.operator.facts.PodDiagnosis.Kind;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.rules.Startup;
 import dev.fusebox.proto.v1.VerdictKind;
 import java.util.ArrayList;

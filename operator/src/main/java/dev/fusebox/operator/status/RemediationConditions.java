@@ -1,9 +1,9 @@
 package dev.fusebox.operator.status;
 
-import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.facts.PodDiagnosis;
 import dev.fusebox.operator.facts.RemediationPolicy.Mode;
+import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Decision;
 import dev.fusebox.operator.rules.Reason;

@@ -1,8 +1,5 @@
 package dev.fusebox.operator.status;
 
-import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.model.Protection;
-import dev.fusebox.operator.health.model.Protection.BlockedRepair;
 import dev.fusebox.operator.facts.CommandFact;
 import dev.fusebox.operator.facts.GroupType;
 import dev.fusebox.operator.facts.IgnoredSettings;
@@ -12,6 +9,9 @@ import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.facts.Unattended;
 import dev.fusebox.operator.facts.WorkloadGap;
+import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.model.Protection;
+import dev.fusebox.operator.health.model.Protection.BlockedRepair;
 import dev.fusebox.operator.rules.Reason;
 import java.util.Comparator;
 import java.util.List;

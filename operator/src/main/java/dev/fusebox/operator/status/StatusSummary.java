@@ -1,8 +1,8 @@
 package dev.fusebox.operator.status;
 
+import dev.fusebox.operator.facts.GroupType;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.model.RemediationView;
-import dev.fusebox.operator.facts.GroupType;
 import java.util.List;
 import java.util.Optional;
 

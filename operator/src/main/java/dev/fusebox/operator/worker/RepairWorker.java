@@ -1,20 +1,20 @@
 package dev.fusebox.operator.worker;
 
-import dev.fusebox.operator.health.model.Moment;
-import dev.fusebox.operator.kubernetes.requests.Answer;
-import dev.fusebox.operator.kubernetes.requests.KubernetesApi;
-import dev.fusebox.operator.kubernetes.requests.KubernetesApi.GroupNow;
-import dev.fusebox.operator.kubernetes.requests.NodeRepairLock;
-import dev.fusebox.operator.kubernetes.requests.Read;
-import dev.fusebox.operator.repair.Task;
-import dev.fusebox.operator.repair.Orders;
-import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.facts.DisruptionBudget;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.NodeMark;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.RemediationPolicy;
+import dev.fusebox.operator.health.model.Moment;
+import dev.fusebox.operator.kubernetes.requests.Answer;
+import dev.fusebox.operator.kubernetes.requests.KubernetesApi;
+import dev.fusebox.operator.kubernetes.requests.KubernetesApi.GroupNow;
+import dev.fusebox.operator.kubernetes.requests.NodeRepairLock;
+import dev.fusebox.operator.kubernetes.requests.Read;
+import dev.fusebox.operator.repair.Orders;
+import dev.fusebox.operator.repair.Result;
+import dev.fusebox.operator.repair.Task;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.Reason;
@@ -69,9 +69,10 @@ public record RepairWorker(KubernetesApi api, Orders orders, Supplier<Moment> cl
     private Result lockAndRepair(Task.Repair task) throws Blocked {
         String node = task.situation().pod().node();
         // A lost pod is replaced also while another tool works on its node.
-        NodeRepairLock.State lock = isDryRun(task.situation()) || task.situation().replacesLostPod()
-                ? NodeRepairLock.State.NOT_USED
-                : api.nodeLock().acquire(node);
+        NodeRepairLock.State lock =
+                isDryRun(task.situation()) || task.situation().replacesLostPod()
+                        ? NodeRepairLock.State.NOT_USED
+                        : api.nodeLock().acquire(node);
         require(lock != NodeRepairLock.State.UNKNOWN, Reason.NODE_LEASE_UNKNOWN);
         require(lock != NodeRepairLock.State.HELD_BY_OTHER, Reason.NODE_LEASE_HELD_BY_OTHER);
         try {

@@ -1,7 +1,7 @@
 package dev.fusebox.operator.workload;
 
-import dev.fusebox.operator.kubernetes.requests.Read;
 import dev.fusebox.operator.facts.Owner;
+import dev.fusebox.operator.kubernetes.requests.Read;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dev.fusebox.operator.workload;
 
-import dev.fusebox.operator.kubernetes.requests.Read;
 import dev.fusebox.operator.facts.BuiltInProfile;
+import dev.fusebox.operator.kubernetes.requests.Read;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.fusebox.operator.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.fusebox.operator.kubernetes.requests.Read;
 import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.facts.WorkloadState;
+import dev.fusebox.operator.kubernetes.requests.Read;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;

@@ -2,11 +2,11 @@ package dev.fusebox.operator.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.fusebox.operator.kubernetes.requests.Read;
 import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.facts.RunRules;
 import dev.fusebox.operator.facts.WorkloadGap;
 import dev.fusebox.operator.facts.WrappedCommand;
+import dev.fusebox.operator.kubernetes.requests.Read;
 import dev.fusebox.operator.status.GroupEvent;
 import java.util.Comparator;
 import java.util.List;

@@ -16,8 +16,6 @@ import static dev.fusebox.operator.health.model.Protection.Outcome.UNNOTICED;
 import static dev.fusebox.operator.health.model.Protection.Outcome.WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.forecast.setup.Suggestions;
-import dev.fusebox.operator.health.model.Protection.Forecast;
 import dev.fusebox.operator.facts.CommandFact;
 import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.facts.PodDiagnosis;
@@ -27,6 +25,8 @@ import dev.fusebox.operator.facts.RemediationPolicy.Mode;
 import dev.fusebox.operator.facts.RemediationPolicy.PodAction;
 import dev.fusebox.operator.facts.Unattended;
 import dev.fusebox.operator.facts.WorkloadGap;
+import dev.fusebox.operator.forecast.setup.Suggestions;
+import dev.fusebox.operator.health.model.Protection.Forecast;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.Reason;

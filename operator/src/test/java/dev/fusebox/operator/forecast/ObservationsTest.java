@@ -3,12 +3,12 @@ package dev.fusebox.operator.forecast;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.fusebox.operator.facts.DisruptionBudget;
+import dev.fusebox.operator.facts.RunOptions;
 import dev.fusebox.operator.health.model.Protection.Fault;
 import dev.fusebox.operator.health.model.Protection.Outcome;
 import dev.fusebox.operator.health.model.Protection.Weakness;
 import dev.fusebox.operator.kubernetes.readers.BudgetReader;
-import dev.fusebox.operator.facts.DisruptionBudget;
-import dev.fusebox.operator.facts.RunOptions;
 import dev.fusebox.proto.v1.ProgressReport;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;

@@ -2,8 +2,6 @@ package dev.fusebox.operator.forecast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.model.Protection.Fault;
-import dev.fusebox.operator.health.model.Protection.Forecast;
 import dev.fusebox.operator.facts.CommandFact;
 import dev.fusebox.operator.facts.NewPodRules;
 import dev.fusebox.operator.facts.PodFact;
@@ -11,6 +9,8 @@ import dev.fusebox.operator.facts.RankReport;
 import dev.fusebox.operator.facts.RunRules;
 import dev.fusebox.operator.facts.WorkloadState;
 import dev.fusebox.operator.facts.WrappedCommand;
+import dev.fusebox.operator.health.model.Protection.Fault;
+import dev.fusebox.operator.health.model.Protection.Forecast;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;

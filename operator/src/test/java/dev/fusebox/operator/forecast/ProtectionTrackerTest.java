@@ -2,9 +2,6 @@ package dev.fusebox.operator.forecast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.model.Fuse;
-import dev.fusebox.operator.health.model.Protection;
-import dev.fusebox.operator.health.model.Protection.Weakness;
 import dev.fusebox.operator.facts.CommandFact;
 import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.facts.PodFact;
@@ -12,6 +9,9 @@ import dev.fusebox.operator.facts.RemediationPolicy.PodAction;
 import dev.fusebox.operator.facts.RunOptions;
 import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.operator.facts.WorkloadGap;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.Protection;
+import dev.fusebox.operator.health.model.Protection.Weakness;
 import dev.fusebox.proto.v1.Fate;
 import java.util.List;
 import org.junit.jupiter.api.Test;

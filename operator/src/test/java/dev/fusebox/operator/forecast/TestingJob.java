@@ -2,20 +2,6 @@ package dev.fusebox.operator.forecast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.forecast.setup.Surroundings;
-import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.incident.TimeLost;
-import dev.fusebox.operator.health.input.AgentStates;
-import dev.fusebox.operator.health.input.ClusterFacts;
-import dev.fusebox.operator.health.model.Availability;
-import dev.fusebox.operator.health.model.Fuse;
-import dev.fusebox.operator.health.model.Protection;
-import dev.fusebox.operator.health.model.Protection.Fault;
-import dev.fusebox.operator.health.model.Protection.Forecast;
-import dev.fusebox.operator.health.model.Protection.Outcome;
-import dev.fusebox.operator.health.model.RemediationView;
-import dev.fusebox.operator.health.model.Stalls;
-import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.facts.CommandFact;
 import dev.fusebox.operator.facts.ConditionStatus;
 import dev.fusebox.operator.facts.DisruptionBudget;
@@ -36,6 +22,20 @@ import dev.fusebox.operator.facts.TestingSpec;
 import dev.fusebox.operator.facts.Unattended;
 import dev.fusebox.operator.facts.WorkloadGap;
 import dev.fusebox.operator.facts.WrappedCommand;
+import dev.fusebox.operator.forecast.setup.Surroundings;
+import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.input.ClusterFacts;
+import dev.fusebox.operator.health.job.recovery.Attempts;
+import dev.fusebox.operator.health.model.Availability;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.Protection;
+import dev.fusebox.operator.health.model.Protection.Fault;
+import dev.fusebox.operator.health.model.Protection.Forecast;
+import dev.fusebox.operator.health.model.Protection.Outcome;
+import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.Reason;
@@ -221,8 +221,7 @@ final class TestingJob {
                 Availability.FULL,
                 group.type(),
                 List.of());
-        return tracker.update(
-                group, state, new Surroundings(facts, agents, grants, forbidden, gaps, budgets));
+        return tracker.update(group, state, new Surroundings(facts, agents, grants, forbidden, gaps, budgets));
     }
 
     /** Also checks that each text fits into a line of the plugin's output. */

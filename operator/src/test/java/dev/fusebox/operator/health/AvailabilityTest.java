@@ -3,15 +3,15 @@ package dev.fusebox.operator.health;
 import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.incident.TimeLost;
-import dev.fusebox.operator.health.model.RemediationView.Stall;
-import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.facts.ConditionStatus;
 import dev.fusebox.operator.facts.ContainerStart;
 import dev.fusebox.operator.facts.ContainerStart.Stage;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.operator.facts.TestingSpec;
+import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.job.recovery.Attempts;
+import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.rules.Startup;
 import dev.fusebox.operator.rules.Startup.Phase;
 import dev.fusebox.operator.status.StatusComposer;

@@ -4,9 +4,9 @@ import static dev.fusebox.operator.health.VirtualCluster.groupReport;
 import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.HealthEvent;
-import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupRemoved;
 import dev.fusebox.proto.v1.GroupReport;

@@ -2,10 +2,10 @@ package dev.fusebox.operator.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.status.StatusComposer;
 import dev.fusebox.proto.v1.CommandError;
 import dev.fusebox.proto.v1.CommandFailure;

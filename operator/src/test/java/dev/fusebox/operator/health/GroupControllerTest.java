@@ -4,12 +4,12 @@ import static dev.fusebox.operator.health.VirtualCluster.groupReport;
 import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.HealthEvent;
-import dev.fusebox.operator.facts.PodFact;
-import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.ReportedFact;

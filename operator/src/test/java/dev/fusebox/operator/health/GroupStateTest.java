@@ -3,12 +3,12 @@ package dev.fusebox.operator.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.model.RemediationView;
-import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.health.suspicion.MissingMember;
 import dev.fusebox.operator.health.suspicion.Suspicion;
 import dev.fusebox.proto.v1.ProgressReport;

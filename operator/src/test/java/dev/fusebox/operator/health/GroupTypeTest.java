@@ -6,8 +6,6 @@ import static dev.fusebox.operator.facts.GroupType.MODEL_REPLICA;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
-import dev.fusebox.operator.health.input.AgentStates;
-import dev.fusebox.operator.kubernetes.readers.StatusReader;
 import dev.fusebox.operator.facts.CommandFact;
 import dev.fusebox.operator.facts.GroupType;
 import dev.fusebox.operator.facts.Owner;
@@ -18,6 +16,8 @@ import dev.fusebox.operator.facts.RemediationPolicy.PodAction;
 import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.operator.facts.TestingPolicy;
 import dev.fusebox.operator.facts.TestingSpec;
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.kubernetes.readers.StatusReader;
 import dev.fusebox.operator.status.EndedGroup;
 import dev.fusebox.operator.status.StatusComposer;
 import dev.fusebox.proto.v1.Fate;

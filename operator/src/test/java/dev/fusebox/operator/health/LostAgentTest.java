@@ -6,9 +6,9 @@ import static dev.fusebox.proto.v1.SupervisorReport.State.RUNNING;
 import static dev.fusebox.proto.v1.SupervisorReport.State.WAITING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.FuseState;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;

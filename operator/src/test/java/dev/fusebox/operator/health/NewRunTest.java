@@ -4,10 +4,10 @@ import static dev.fusebox.operator.health.FailingEpoch.failure;
 import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.model.Fuse;
-import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.facts.TestingPod;
+import dev.fusebox.operator.health.job.recovery.Attempts;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.CommandFailure;
 import dev.fusebox.proto.v1.CommandFailure.Symptom;

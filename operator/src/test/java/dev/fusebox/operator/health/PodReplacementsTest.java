@@ -2,11 +2,6 @@ package dev.fusebox.operator.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.incident.TimeLost;
-import dev.fusebox.operator.health.model.Case;
-import dev.fusebox.operator.health.model.RemediationView;
-import dev.fusebox.operator.health.model.Stalls;
-import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.facts.RemediationPolicy;
@@ -14,6 +9,11 @@ import dev.fusebox.operator.facts.RemediationPolicy.Mode;
 import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.operator.facts.TestingPolicy;
 import dev.fusebox.operator.facts.TestingSpec;
+import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.job.recovery.Attempts;
+import dev.fusebox.operator.health.model.Case;
+import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.FuseState;

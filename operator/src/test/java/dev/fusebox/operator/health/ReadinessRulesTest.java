@@ -3,10 +3,10 @@ package dev.fusebox.operator.health;
 import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.facts.ConditionStatus;
 import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.operator.facts.TestingSpec;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.ReadinessRule.Basis;
 import java.util.List;

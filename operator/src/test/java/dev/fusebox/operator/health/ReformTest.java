@@ -2,11 +2,11 @@ package dev.fusebox.operator.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.TestingSpec;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
-import dev.fusebox.operator.facts.GroupSpec;
-import dev.fusebox.operator.facts.TestingSpec;
 import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.FuseState;

@@ -2,8 +2,6 @@ package dev.fusebox.operator.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.model.RemediationView;
-import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.facts.PodFact;
@@ -11,6 +9,8 @@ import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.operator.facts.TestingPolicy;
 import dev.fusebox.operator.facts.TestingSpec;
+import dev.fusebox.operator.health.model.RemediationView;
+import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.FuseState;

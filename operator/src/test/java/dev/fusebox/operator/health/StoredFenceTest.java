@@ -6,10 +6,10 @@ import static dev.fusebox.proto.v1.SupervisorReport.State.WAITING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.StoredFence;
-import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.proto.v1.FuseState;
 import java.util.List;
 import java.util.Optional;

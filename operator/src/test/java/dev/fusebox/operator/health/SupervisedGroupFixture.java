@@ -5,11 +5,11 @@ import static dev.fusebox.proto.v1.SupervisorReport.State.RUNNING;
 import static dev.fusebox.proto.v1.SupervisorReport.State.WAITING;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.model.EpochState;
-import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.facts.CommandFact;
 import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.operator.facts.TestingSpec;
+import dev.fusebox.operator.health.model.EpochState;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.BarrierStatus;
 import dev.fusebox.proto.v1.FuseState;

@@ -2,11 +2,11 @@ package dev.fusebox.operator.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.operator.health.incident.Hangs;
 import dev.fusebox.operator.health.incident.TimeLost;
-import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.job.recovery.Attempts;
-import dev.fusebox.operator.facts.TestingPod;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.ProgressReport;

@@ -4,10 +4,10 @@ import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
-import dev.fusebox.operator.health.model.Fuse;
-import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.operator.facts.WorkloadState;
+import dev.fusebox.operator.health.job.recovery.Attempts;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.status.StatusComposer;
 import dev.fusebox.proto.v1.CommandFailure.Symptom;
 import dev.fusebox.proto.v1.FuseState;

@@ -6,9 +6,9 @@ import static dev.fusebox.proto.v1.SupervisorReport.State.WAITING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.incident.IncidentDetails;
+import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
-import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.CommandFailure;
 import dev.fusebox.proto.v1.FirstStep;

@@ -1,13 +1,13 @@
 package dev.fusebox.operator.health;
 
-import dev.fusebox.operator.health.input.AgentStates;
-import dev.fusebox.operator.health.model.AgentPush;
-import dev.fusebox.operator.health.model.EpochState;
-import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.operator.facts.TestingSpec;
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.model.AgentPush;
+import dev.fusebox.operator.health.model.EpochState;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.CaseReport;

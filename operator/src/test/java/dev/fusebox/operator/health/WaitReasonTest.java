@@ -3,13 +3,13 @@ package dev.fusebox.operator.health;
 import static dev.fusebox.operator.health.VirtualCluster.uid;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.model.EpochState;
-import dev.fusebox.operator.health.model.Fuse;
-import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.facts.CommandFact;
 import dev.fusebox.operator.facts.PodDiagnosis.Kind;
 import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.operator.facts.TestingSpec;
+import dev.fusebox.operator.health.model.EpochState;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.FuseState;

@@ -2,20 +2,20 @@ package dev.fusebox.operator.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.TestingPod;
+import dev.fusebox.operator.facts.TestingSpec;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.model.RemediationView;
-import dev.fusebox.operator.health.job.recovery.Attempts;
-import dev.fusebox.operator.facts.GroupSpec;
-import dev.fusebox.operator.facts.PodFact;
-import dev.fusebox.operator.facts.TestingPod;
-import dev.fusebox.operator.facts.TestingSpec;
 import dev.fusebox.proto.ReleasedPhrases;
 import dev.fusebox.proto.v1.ProgressReport;
 import java.time.Instant;

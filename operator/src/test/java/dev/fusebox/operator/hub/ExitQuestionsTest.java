@@ -2,10 +2,10 @@ package dev.fusebox.operator.hub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.input.ClusterFacts;
-import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.TestingPod;
+import dev.fusebox.operator.health.input.ClusterFacts;
+import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.proto.v1.ExitAnswerOffer;
 import dev.fusebox.proto.v1.OperatorMessage;
 import java.util.ArrayList;

@@ -2,13 +2,13 @@ package dev.fusebox.operator.hub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.TestingPod;
+import dev.fusebox.operator.facts.TestingSpec;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Moment;
-import dev.fusebox.operator.facts.GroupSpec;
-import dev.fusebox.operator.facts.TestingPod;
-import dev.fusebox.operator.facts.TestingSpec;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.proto.v1.AgentHello;
 import java.time.Instant;

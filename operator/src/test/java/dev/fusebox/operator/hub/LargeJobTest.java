@@ -3,10 +3,10 @@ package dev.fusebox.operator.hub;
 import static dev.fusebox.operator.hub.TestingJob.uid;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.hub.TestingJob.Work;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.ReportedFact;
 import dev.fusebox.proto.v1.ReportedFact.Kind;

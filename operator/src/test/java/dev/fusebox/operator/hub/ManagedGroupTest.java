@@ -2,19 +2,19 @@ package dev.fusebox.operator.hub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.TestingPod;
+import dev.fusebox.operator.facts.TestingSpec;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.incident.TimeLost;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
+import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
-import dev.fusebox.operator.health.job.recovery.Attempts;
-import dev.fusebox.operator.facts.GroupSpec;
-import dev.fusebox.operator.facts.PodFact;
-import dev.fusebox.operator.facts.TestingPod;
-import dev.fusebox.operator.facts.TestingSpec;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.ProgressReport;
 import java.time.Instant;

@@ -2,14 +2,14 @@ package dev.fusebox.operator.hub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.TestingSpec;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
-import dev.fusebox.operator.facts.GroupSpec;
-import dev.fusebox.operator.facts.TestingSpec;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupRemoved;

@@ -2,13 +2,13 @@ package dev.fusebox.operator.hub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.model.Protection;
-import dev.fusebox.operator.repair.Task;
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.NodeStanding;
 import dev.fusebox.operator.facts.RemediationPolicy.Mode;
 import dev.fusebox.operator.facts.RemediationPolicy.PodAction;
 import dev.fusebox.operator.facts.TestingPolicy;
+import dev.fusebox.operator.health.model.Protection;
+import dev.fusebox.operator.repair.Task;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,20 +2,20 @@ package dev.fusebox.operator.hub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RemediationPolicy;
+import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.StoredIncidents;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.Stalls;
-import dev.fusebox.operator.health.job.recovery.Attempts;
-import dev.fusebox.operator.facts.PodFact;
-import dev.fusebox.operator.facts.RemediationPolicy;
-import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.proto.v1.ProgressReport;
 import java.time.Instant;
 import java.util.List;

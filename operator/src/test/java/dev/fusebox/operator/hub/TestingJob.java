@@ -1,18 +1,18 @@
 package dev.fusebox.operator.hub;
 
+import dev.fusebox.operator.facts.CommandFact;
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.RemediationPolicy;
+import dev.fusebox.operator.facts.TestingPod;
+import dev.fusebox.operator.facts.TestingSpec;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Moment;
-import dev.fusebox.operator.repair.Task;
 import dev.fusebox.operator.repair.Result;
-import dev.fusebox.operator.facts.CommandFact;
-import dev.fusebox.operator.facts.GroupSpec;
-import dev.fusebox.operator.facts.RemediationPolicy;
-import dev.fusebox.operator.facts.TestingPod;
-import dev.fusebox.operator.facts.TestingSpec;
+import dev.fusebox.operator.repair.Task;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.RepairHistory;
 import dev.fusebox.proto.v1.AgentHello;

@@ -2,13 +2,13 @@ package dev.fusebox.operator.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.RemediationPolicy.Mode;
 import dev.fusebox.operator.facts.RemediationPolicy.NodeAction;
 import dev.fusebox.operator.facts.RemediationPolicy.PodAction;
 import dev.fusebox.operator.facts.TestingPolicy;
 import dev.fusebox.operator.facts.TestingSpec;
+import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.Reason;

@@ -2,14 +2,14 @@ package dev.fusebox.operator.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.input.AgentStates;
-import dev.fusebox.operator.health.model.Moment;
-import dev.fusebox.operator.health.job.recovery.Actions;
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.NodeRecord.What;
 import dev.fusebox.operator.facts.RemediationPolicy.Mode;
 import dev.fusebox.operator.facts.TestingPolicy;
 import dev.fusebox.operator.facts.TestingSpec;
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.job.recovery.Actions;
+import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.Reason;
 import java.time.Duration;

@@ -2,10 +2,10 @@ package dev.fusebox.operator.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.kubernetes.ApiServerModel;
 import dev.fusebox.operator.kubernetes.requests.ApiRequests;
 import dev.fusebox.operator.kubernetes.requests.KubernetesApi.GroupNow;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Removal;

@@ -2,11 +2,11 @@ package dev.fusebox.operator.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.facts.CommandFact;
 import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.TestingPod;
+import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Decision;
 import dev.fusebox.operator.rules.Lease;

@@ -2,9 +2,10 @@ package dev.fusebox.operator.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.repair.cluster.BadNodes;
-import dev.fusebox.operator.repair.cluster.ClusterView;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.facts.NodeRecord;
+import dev.fusebox.operator.facts.NodeStanding.Avoidance;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.health.model.Moment;
@@ -12,9 +13,8 @@ import dev.fusebox.operator.kubernetes.ApiServerModel;
 import dev.fusebox.operator.kubernetes.requests.ApiRequests;
 import dev.fusebox.operator.kubernetes.requests.KubernetesApi;
 import dev.fusebox.operator.kubernetes.requests.Read;
-import dev.fusebox.operator.facts.NodeFact;
-import dev.fusebox.operator.facts.NodeRecord;
-import dev.fusebox.operator.facts.NodeStanding.Avoidance;
+import dev.fusebox.operator.repair.cluster.BadNodes;
+import dev.fusebox.operator.repair.cluster.ClusterView;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.worker.RepairWorker;
 import dev.fusebox.proto.v1.OrderResult;

@@ -2,10 +2,10 @@ package dev.fusebox.operator.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.kubernetes.requests.Answer;
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.NodeMark;
 import dev.fusebox.operator.facts.NodeRecord;
+import dev.fusebox.operator.kubernetes.requests.Answer;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Reason;
 import java.util.List;

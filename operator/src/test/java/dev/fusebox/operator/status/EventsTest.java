@@ -14,12 +14,12 @@ import static dev.fusebox.operator.status.Groups.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
+import dev.fusebox.operator.facts.RemediationPolicy.Mode;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.RemediationView.Stall.Kind;
 import dev.fusebox.operator.health.model.Stalls;
-import dev.fusebox.operator.facts.RemediationPolicy.Mode;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Reason;
 import java.util.ArrayList;

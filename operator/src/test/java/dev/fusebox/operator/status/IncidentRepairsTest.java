@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.api.v1alpha1.IncidentStatus;
+import dev.fusebox.operator.facts.RemediationPolicy.Mode;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.StoredIncidents;
 import dev.fusebox.operator.health.incident.Incident;
@@ -14,7 +15,6 @@ import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.RemediationView.Done;
 import dev.fusebox.operator.health.model.Stalls;
-import dev.fusebox.operator.facts.RemediationPolicy.Mode;
 import dev.fusebox.operator.rules.Decision;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.ArrayList;

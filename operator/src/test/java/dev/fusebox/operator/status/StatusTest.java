@@ -10,14 +10,14 @@ import static dev.fusebox.operator.status.Groups.first;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
+import dev.fusebox.operator.facts.PodDiagnosis.Kind;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RemediationPolicy.Mode;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.RemediationView;
-import dev.fusebox.operator.facts.PodDiagnosis.Kind;
-import dev.fusebox.operator.facts.PodFact;
-import dev.fusebox.operator.facts.RemediationPolicy.Mode;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.fusebox.world.cluster;
 
-import dev.fusebox.operator.hub.Hub;
-import dev.fusebox.operator.repair.Task;
-import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.facts.RemediationPolicy;
+import dev.fusebox.operator.hub.Hub;
+import dev.fusebox.operator.repair.Result;
+import dev.fusebox.operator.repair.Task;
 import dev.fusebox.operator.rules.Situation;
 import dev.fusebox.operator.status.StatusComposer;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.fusebox.world.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.fusebox.operator.facts.RunRules;
 import dev.fusebox.operator.kubernetes.ApiServerModel;
 import dev.fusebox.operator.kubernetes.readers.PodReader;
 import dev.fusebox.operator.kubernetes.requests.Read;
-import dev.fusebox.operator.facts.RunRules;
 import dev.fusebox.operator.workload.NamespaceView;
 import dev.fusebox.operator.workload.Workload;
 import dev.fusebox.operator.workload.WorkloadFinder;

@@ -1,14 +1,14 @@
 package dev.fusebox.operator.forecast.job;
 
+import dev.fusebox.api.v1alpha1.HangSpec;
+import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.forecast.setup.Consequence;
 import dev.fusebox.operator.forecast.setup.GroupSetUp;
-import dev.fusebox.operator.forecast.setup.Suggestions;
 import dev.fusebox.operator.forecast.setup.ObservedWork;
-import dev.fusebox.api.v1alpha1.HangSpec;
+import dev.fusebox.operator.forecast.setup.Suggestions;
 import dev.fusebox.operator.health.model.Protection.Fault;
 import dev.fusebox.operator.health.model.Protection.Forecast;
 import dev.fusebox.operator.health.model.Protection.Outcome;
-import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.proto.v1.Detection;
 import java.util.Comparator;
 import java.util.List;

@@ -1,30 +1,26 @@
 package dev.fusebox.operator.forecast.job;
 
-import dev.fusebox.operator.forecast.setup.Consequence;
-import dev.fusebox.operator.forecast.setup.GroupSetUp;
-import dev.fusebox.operator.forecast.setup.Suggestions;
-import dev.fusebox.operator.forecast.setup.ObservedWork;
-import dev.fusebox.operator.forecast.setup.GroupSetUp.Spare;
-import dev.fusebox.operator.forecast.setup.GroupSetUp.Wrapping;
-import dev.fusebox.operator.health.model.Protection.BlockedRepair;
-import dev.fusebox.operator.health.model.Protection.Fault;
-import dev.fusebox.operator.health.model.Protection.Forecast;
-import dev.fusebox.operator.health.model.Protection.Outcome;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.NewPodRules.Placement;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.facts.RemediationPolicy.Mode;
 import dev.fusebox.operator.facts.WorkloadGap;
+import dev.fusebox.operator.forecast.setup.Consequence;
+import dev.fusebox.operator.forecast.setup.GroupSetUp;
+import dev.fusebox.operator.forecast.setup.GroupSetUp.Spare;
+import dev.fusebox.operator.forecast.setup.GroupSetUp.Wrapping;
+import dev.fusebox.operator.forecast.setup.ObservedWork;
+import dev.fusebox.operator.forecast.setup.Suggestions;
+import dev.fusebox.operator.health.model.Protection.Fault;
+import dev.fusebox.operator.health.model.Protection.Forecast;
+import dev.fusebox.operator.health.model.Protection.Outcome;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Rehearsal;
 import dev.fusebox.operator.rules.Rehearsal.Scene;
 import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.Fate;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Predicts what each kind of fault would do to a job, if it were the only fault: when Fusebox would notice it, whether

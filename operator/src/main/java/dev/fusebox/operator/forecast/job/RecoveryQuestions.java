@@ -1,5 +1,10 @@
 package dev.fusebox.operator.forecast.job;
 
+import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.facts.NodeRecord;
+import dev.fusebox.operator.facts.NodeStanding;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.forecast.setup.Evictions;
 import dev.fusebox.operator.health.job.recovery.Attempt;
 import dev.fusebox.operator.health.job.recovery.Attempts;
@@ -9,11 +14,6 @@ import dev.fusebox.operator.health.job.recovery.Remedy;
 import dev.fusebox.operator.health.job.recovery.Rung;
 import dev.fusebox.operator.health.job.recovery.Site;
 import dev.fusebox.operator.health.job.recovery.WorkloadLimits;
-import dev.fusebox.operator.facts.NodeFact;
-import dev.fusebox.operator.facts.NodeRecord;
-import dev.fusebox.operator.facts.NodeStanding;
-import dev.fusebox.operator.facts.PodFact;
-import dev.fusebox.operator.facts.RemediationPolicy;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package dev.fusebox.operator.forecast.replica;
 
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.forecast.job.JobForecaster;
 import dev.fusebox.operator.forecast.setup.Consequence;
 import dev.fusebox.operator.forecast.setup.GroupSetUp;
 import dev.fusebox.operator.forecast.setup.Suggestions;
-import dev.fusebox.operator.forecast.job.JobForecaster;
 import dev.fusebox.operator.health.model.Protection.Fault;
 import dev.fusebox.operator.health.model.Protection.Forecast;
 import dev.fusebox.operator.health.model.Protection.Outcome;
-import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Rehearsal.Scene;
 import java.util.Optional;

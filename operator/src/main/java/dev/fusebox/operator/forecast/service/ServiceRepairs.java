@@ -1,15 +1,15 @@
 package dev.fusebox.operator.forecast.service;
 
-import dev.fusebox.operator.forecast.setup.Consequence;
-import dev.fusebox.operator.forecast.setup.GroupSetUp;
-import dev.fusebox.operator.forecast.setup.Suggestions;
-import dev.fusebox.operator.health.model.Protection.BlockedRepair;
-import dev.fusebox.operator.health.model.Protection.Outcome;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.facts.RemediationPolicy.Mode;
 import dev.fusebox.operator.facts.RemediationPolicy.NodeAction;
 import dev.fusebox.operator.facts.RemediationPolicy.PodAction;
+import dev.fusebox.operator.forecast.setup.Consequence;
+import dev.fusebox.operator.forecast.setup.GroupSetUp;
+import dev.fusebox.operator.forecast.setup.Suggestions;
+import dev.fusebox.operator.health.model.Protection.BlockedRepair;
+import dev.fusebox.operator.health.model.Protection.Outcome;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Rehearsal;

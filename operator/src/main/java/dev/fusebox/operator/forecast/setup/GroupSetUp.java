@@ -1,8 +1,5 @@
 package dev.fusebox.operator.forecast.setup;
 
-import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.input.AgentStates;
-import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.NewPodRules.Placement;
 import dev.fusebox.operator.facts.NodeFact;
@@ -10,6 +7,9 @@ import dev.fusebox.operator.facts.NodeStanding;
 import dev.fusebox.operator.facts.PodDiagnosis.Kind;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.WorkloadGap;
+import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.input.ClusterFacts;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;

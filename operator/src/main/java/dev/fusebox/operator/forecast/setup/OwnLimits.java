@@ -1,8 +1,8 @@
 package dev.fusebox.operator.forecast.setup;
 
-import dev.fusebox.operator.health.model.Protection.Outcome;
 import dev.fusebox.operator.facts.NewPodRules;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.health.model.Protection.Outcome;
 import java.util.List;
 
 /**

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.forecast.setup;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.Supervisor;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.SupervisorOptions;
 import dev.fusebox.proto.v1.SupervisorReport;
 import java.util.ArrayList;

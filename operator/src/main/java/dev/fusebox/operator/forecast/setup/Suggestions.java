@@ -18,7 +18,8 @@ public final class Suggestions {
     public static final String INJECT = "Label the pod template fusebox.dev/inject: \"true\", and replace the pods.";
     public static final String CHECK_APPLICATION = "Set detection.application, so that the agent checks the server.";
     public static final String ENFORCE = "Set remediation.mode to Enforce.";
-    public static final String FORCE_DELETE = "Set remediation.forceDelete, if it is safe that a cut-off server runs twice.";
+    public static final String FORCE_DELETE =
+            "Set remediation.forceDelete, if it is safe that a cut-off server runs twice.";
     public static final String NAME_CONTAINER =
             "Name that container in the annotation kubectl.kubernetes.io/default-container.";
     public static final String NOTIFY = "Set fate to Notify.";
@@ -27,9 +28,11 @@ public final class Suggestions {
     public static final String RELAX_BUDGET = "Let the PodDisruptionBudget of these pods allow one eviction.";
     public static final String SPREAD = "Spread the pods over several nodes.";
     public static final String ADD_CONTROLLER = "Run the pods as a Job or StatefulSet.";
-    public static final String ALLOW_EVICTIONS = "Let the workload ignore evicted pods, or raise its limit on failures.";
+    public static final String ALLOW_EVICTIONS =
+            "Let the workload ignore evicted pods, or raise its limit on failures.";
     public static final String SELECT_POOL = "Select a pool of nodes instead of one node.";
-    public static final String PROBE_SERVER = "Give the server a readiness probe that generates a token, unless it has one.";
+    public static final String PROBE_SERVER =
+            "Give the server a readiness probe that generates a token, unless it has one.";
     public static final String UNWRAP_SERVER = "Run the server without fusebox-run, and with a liveness probe.";
 
     private Suggestions() {}

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.health.epoch;
 
-import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.facts.PodDiagnosis.Kind;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.health.input.AgentStates;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,12 +1,12 @@
 package dev.fusebox.operator.health.epoch;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.health.suspicion.OpenFailureCases;
-import dev.fusebox.operator.facts.PodFact;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -2,13 +2,13 @@ package dev.fusebox.operator.health.epoch;
 
 import static dev.fusebox.operator.health.model.PodUids.uids;
 
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.suspicion.OpenFailureCases;
 import dev.fusebox.operator.health.suspicion.SuspicionAggregator;
-import dev.fusebox.operator.facts.GroupSpec;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.GroupEpoch;
 import java.util.List;
 

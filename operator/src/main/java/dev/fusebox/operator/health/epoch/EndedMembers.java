@@ -1,13 +1,13 @@
 package dev.fusebox.operator.health.epoch;
 
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.ReportedSupervisors;
 import dev.fusebox.operator.health.input.Supervisor;
 import dev.fusebox.operator.health.model.BoundedMap;
 import dev.fusebox.operator.health.model.Fuse;
-import dev.fusebox.operator.facts.GroupSpec;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.SupervisorReport;
 import dev.fusebox.proto.v1.SupervisorReport.OnJoin;

@@ -2,13 +2,13 @@ package dev.fusebox.operator.health.epoch;
 
 import static dev.fusebox.operator.health.model.PodUids.uids;
 
-import dev.fusebox.operator.health.job.barrier.BarrierMessages;
-import dev.fusebox.operator.health.job.barrier.CommandBarrier;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.health.input.OldAgents;
-import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.health.job.barrier.BarrierMessages;
+import dev.fusebox.operator.health.job.barrier.CommandBarrier;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,12 +1,12 @@
 package dev.fusebox.operator.health.epoch;
 
-import dev.fusebox.operator.health.job.barrier.ConfirmedContacts;
-import dev.fusebox.operator.health.model.AgentPush;
-import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.RankOrder;
 import dev.fusebox.operator.facts.RemediationPolicy;
+import dev.fusebox.operator.health.job.barrier.ConfirmedContacts;
+import dev.fusebox.operator.health.model.AgentPush;
+import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.rules.TimingRule;
 import dev.fusebox.proto.v1.Blame;
 import dev.fusebox.proto.v1.Detection;

@@ -2,11 +2,11 @@ package dev.fusebox.operator.health.epoch;
 
 import static dev.fusebox.operator.health.model.PodUids.uids;
 
-import dev.fusebox.operator.health.job.barrier.CommandBarrier;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.Evaluation;
+import dev.fusebox.operator.health.job.barrier.CommandBarrier;
 import dev.fusebox.operator.health.model.Fuse;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.FirstError;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.fusebox.operator.health.epoch;
 
+import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.health.epoch.PodFactReporter.Fact;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.Fuse;
-import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.ReportedFact;

@@ -1,11 +1,11 @@
 package dev.fusebox.operator.health.epoch;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ProbeJudge;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Vote;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.VerdictKind;
 import java.util.List;

@@ -2,11 +2,11 @@ package dev.fusebox.operator.health.epoch;
 
 import static dev.fusebox.operator.health.model.PodUids.uids;
 
-import dev.fusebox.operator.health.job.barrier.AwaitedPod;
-import dev.fusebox.operator.health.job.barrier.CommandBarrier;
-import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.health.input.GroupPods;
+import dev.fusebox.operator.health.job.barrier.AwaitedPod;
+import dev.fusebox.operator.health.job.barrier.CommandBarrier;
 import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.VerdictKind;
 import java.util.List;

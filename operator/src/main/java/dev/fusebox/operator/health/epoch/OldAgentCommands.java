@@ -1,13 +1,13 @@
 package dev.fusebox.operator.health.epoch;
 
-import dev.fusebox.operator.health.job.barrier.Fence;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.health.input.OldAgents;
 import dev.fusebox.operator.health.input.ReportedSupervisors;
+import dev.fusebox.operator.health.job.barrier.Fence;
 import dev.fusebox.operator.health.model.NameList;
 import dev.fusebox.operator.health.model.PodUids;
-import dev.fusebox.operator.facts.PodFact;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.health.epoch;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.epoch.PodFactReporter.Fact;
 import dev.fusebox.operator.health.model.HealthEvent;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.ReportedFact;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.fusebox.operator.health.epoch;
 
-import dev.fusebox.operator.health.input.AgentStates;
-import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.RemediationPolicy;
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.proto.v1.Fate;
 import java.time.Instant;
 import java.util.Collection;

@@ -1,11 +1,11 @@
 package dev.fusebox.operator.health.epoch;
 
-import dev.fusebox.operator.health.input.AgentStates;
-import dev.fusebox.operator.health.input.GroupPods;
-import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.WrappedCommand;
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.input.GroupPods;
+import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.ReadinessRule;
 import dev.fusebox.proto.v1.ReadinessRule.Basis;

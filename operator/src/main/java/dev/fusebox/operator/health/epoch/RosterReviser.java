@@ -2,13 +2,13 @@ package dev.fusebox.operator.health.epoch;
 
 import static dev.fusebox.operator.health.model.PodUids.uids;
 
-import dev.fusebox.operator.health.job.barrier.CommandBarrier;
-import dev.fusebox.operator.health.input.Evaluation;
-import dev.fusebox.operator.health.input.GroupPods;
-import dev.fusebox.operator.health.model.Fuse;
-import dev.fusebox.operator.health.suspicion.MissingMember;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.health.input.Evaluation;
+import dev.fusebox.operator.health.input.GroupPods;
+import dev.fusebox.operator.health.job.barrier.CommandBarrier;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.suspicion.MissingMember;
 import java.util.List;
 import java.util.Set;
 

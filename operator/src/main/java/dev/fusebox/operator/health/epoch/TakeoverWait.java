@@ -1,10 +1,10 @@
 package dev.fusebox.operator.health.epoch;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.suspicion.SuspicionAggregator;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.GroupEpoch;
 import java.util.HashSet;
 import java.util.Set;

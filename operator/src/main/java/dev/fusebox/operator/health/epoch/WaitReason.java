@@ -1,5 +1,9 @@
 package dev.fusebox.operator.health.epoch;
 
+import dev.fusebox.operator.facts.ConditionStatus;
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.NewPodRules;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.job.barrier.AwaitedPod;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.HealthEvent;
@@ -7,10 +11,6 @@ import dev.fusebox.operator.health.model.NameList;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.Since;
 import dev.fusebox.operator.health.suspicion.MissingMember;
-import dev.fusebox.operator.facts.ConditionStatus;
-import dev.fusebox.operator.facts.GroupSpec;
-import dev.fusebox.operator.facts.NewPodRules;
-import dev.fusebox.operator.facts.PodFact;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;

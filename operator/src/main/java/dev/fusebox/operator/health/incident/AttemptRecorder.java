@@ -1,13 +1,13 @@
 package dev.fusebox.operator.health.incident;
 
+import dev.fusebox.operator.facts.NodeRecord;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.epoch.CurrentEpoch;
 import dev.fusebox.operator.health.input.Evaluation;
-import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.job.recovery.Attempt;
 import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.health.job.recovery.Suspects;
-import dev.fusebox.operator.facts.NodeRecord;
-import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.proto.v1.CommandError;
 import dev.fusebox.proto.v1.FirstError;
 import dev.fusebox.proto.v1.SupervisorReport;

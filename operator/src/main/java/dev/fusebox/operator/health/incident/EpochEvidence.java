@@ -1,12 +1,12 @@
 package dev.fusebox.operator.health.incident;
 
+import dev.fusebox.operator.facts.PodDiagnosis;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.incident.PodLoss.Kind;
 import dev.fusebox.operator.health.input.ReceivedBurn;
 import dev.fusebox.operator.health.input.ReportedValues;
 import dev.fusebox.operator.health.suspicion.Suspicion;
 import dev.fusebox.operator.health.suspicion.SuspicionAggregator;
-import dev.fusebox.operator.facts.PodDiagnosis;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.LostContact;
 import dev.fusebox.proto.v1.MemberReport;
 import dev.fusebox.proto.v1.ProgressReport;

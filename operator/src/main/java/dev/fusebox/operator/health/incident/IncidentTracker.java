@@ -1,19 +1,19 @@
 package dev.fusebox.operator.health.incident;
 
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.WorkloadState;
 import dev.fusebox.operator.health.epoch.CurrentEpoch;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.health.input.ReceivedBurn;
 import dev.fusebox.operator.health.input.ReportedValues;
-import dev.fusebox.operator.health.model.Fuse;
-import dev.fusebox.operator.health.model.PodUids;
-import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.health.job.recovery.Remedy;
 import dev.fusebox.operator.health.job.recovery.Rung;
-import dev.fusebox.operator.facts.PodFact;
-import dev.fusebox.operator.facts.WorkloadState;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.PodUids;
+import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.proto.v1.Blame;
 import dev.fusebox.proto.v1.CommandFailure;
 import dev.fusebox.proto.v1.FirstError;

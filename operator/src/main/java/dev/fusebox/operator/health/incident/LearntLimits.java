@@ -1,9 +1,9 @@
 package dev.fusebox.operator.health.incident;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.epoch.CurrentEpoch;
 import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.model.PodUids;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.GroupReport;

@@ -1,10 +1,10 @@
 package dev.fusebox.operator.health.incident;
 
+import dev.fusebox.operator.facts.WorkloadState;
 import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.ReceivedBurn;
 import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.health.job.recovery.Remedy;
-import dev.fusebox.operator.facts.WorkloadState;
 import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.FirstError;
 import dev.fusebox.proto.v1.GroupReport;

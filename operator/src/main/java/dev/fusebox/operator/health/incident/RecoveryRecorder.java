@@ -1,5 +1,6 @@
 package dev.fusebox.operator.health.incident;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.epoch.CurrentEpoch;
 import dev.fusebox.operator.health.epoch.GroupPhase;
 import dev.fusebox.operator.health.input.AgentStates;
@@ -9,7 +10,6 @@ import dev.fusebox.operator.health.input.Supervisor;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.suspicion.OpenFailureCases;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.FirstStep;
 import java.util.List;
 import java.util.Optional;

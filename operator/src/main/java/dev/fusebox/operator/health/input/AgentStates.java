@@ -1,8 +1,8 @@
 package dev.fusebox.operator.health.input;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.model.BoundedMap;
 import dev.fusebox.operator.health.model.Case;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.CaseReport;

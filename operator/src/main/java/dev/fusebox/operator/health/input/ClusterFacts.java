@@ -1,12 +1,12 @@
 package dev.fusebox.operator.health.input;
 
-import dev.fusebox.operator.health.model.Index;
 import dev.fusebox.operator.facts.CommandFact;
 import dev.fusebox.operator.facts.ConditionStatus;
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.PodDiagnosis.Kind;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.WrappedCommand;
+import dev.fusebox.operator.health.model.Index;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;

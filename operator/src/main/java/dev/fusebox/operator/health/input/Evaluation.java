@@ -1,8 +1,8 @@
 package dev.fusebox.operator.health.input;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.HealthEvent;
-import dev.fusebox.operator.facts.PodFact;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -1,9 +1,9 @@
 package dev.fusebox.operator.health.input;
 
-import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.PodDiagnosis.Kind;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.health.model.PodUids;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.fusebox.operator.health.input;
 
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.model.NameList;
 import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.health.model.Stalls;
-import dev.fusebox.operator.facts.GroupSpec;
-import dev.fusebox.operator.facts.PodFact;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

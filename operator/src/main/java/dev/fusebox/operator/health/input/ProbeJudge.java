@@ -1,7 +1,7 @@
 package dev.fusebox.operator.health.input;
 
-import dev.fusebox.operator.health.input.AgentStates.ProbeResult;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.health.input.AgentStates.ProbeResult;
 import dev.fusebox.operator.rules.Evidence;
 import dev.fusebox.operator.rules.EvidenceRule;
 import dev.fusebox.proto.v1.CaseReport;

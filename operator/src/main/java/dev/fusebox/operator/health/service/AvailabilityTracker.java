@@ -1,5 +1,10 @@
 package dev.fusebox.operator.health.service;
 
+import dev.fusebox.operator.facts.ConditionStatus;
+import dev.fusebox.operator.facts.ContainerStart.Stage;
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RankOrder;
 import dev.fusebox.operator.health.incident.Incident;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.Evaluation;
@@ -7,11 +12,6 @@ import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.health.input.ReportedSupervisors;
 import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.RemediationView.Stall;
-import dev.fusebox.operator.facts.ConditionStatus;
-import dev.fusebox.operator.facts.ContainerStart.Stage;
-import dev.fusebox.operator.facts.GroupSpec;
-import dev.fusebox.operator.facts.PodFact;
-import dev.fusebox.operator.facts.RankOrder;
 import dev.fusebox.operator.rules.Startup;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,11 +1,11 @@
 package dev.fusebox.operator.health.service;
 
-import dev.fusebox.operator.health.model.Since;
 import dev.fusebox.operator.facts.ConditionStatus;
 import dev.fusebox.operator.facts.ContainerStart;
 import dev.fusebox.operator.facts.ContainerStart.Stage;
 import dev.fusebox.operator.facts.PodDiagnosis.Kind;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.health.model.Since;
 import dev.fusebox.operator.rules.Startup;
 import dev.fusebox.operator.rules.Startup.Phase;
 import java.time.Duration;

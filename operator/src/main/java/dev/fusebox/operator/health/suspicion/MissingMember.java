@@ -1,8 +1,8 @@
 package dev.fusebox.operator.health.suspicion;
 
-import dev.fusebox.operator.health.model.NameList;
 import dev.fusebox.operator.facts.PodDiagnosis.Kind;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.health.model.NameList;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

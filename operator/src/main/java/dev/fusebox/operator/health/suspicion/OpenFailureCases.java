@@ -1,9 +1,9 @@
 package dev.fusebox.operator.health.suspicion;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.Vote;
-import dev.fusebox.operator.facts.PodFact;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

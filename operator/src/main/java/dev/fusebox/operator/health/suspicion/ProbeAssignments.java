@@ -1,10 +1,10 @@
 package dev.fusebox.operator.health.suspicion;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Index;
 import dev.fusebox.operator.health.model.Vote;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.CaseWatch;
 import dev.fusebox.proto.v1.OperatorMessage;
 import java.util.ArrayList;

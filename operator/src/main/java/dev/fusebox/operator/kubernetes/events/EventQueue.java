@@ -1,11 +1,11 @@
 package dev.fusebox.operator.kubernetes.events;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.kubernetes.requests.Answer;
 import dev.fusebox.operator.kubernetes.requests.ApiRequests;
 import dev.fusebox.operator.kubernetes.requests.ApiRequests.Reply;
 import dev.fusebox.operator.kubernetes.requests.HttpApiRequests;
-import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.status.GroupEvent;
 import io.fabric8.kubernetes.api.model.MicroTime;
 import io.fabric8.kubernetes.api.model.events.v1.Event;

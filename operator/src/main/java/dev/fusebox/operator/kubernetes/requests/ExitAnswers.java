@@ -1,8 +1,8 @@
 package dev.fusebox.operator.kubernetes.requests;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.hub.HubEffect;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.ExitAnswer;
 import dev.fusebox.proto.v1.OperatorMessage;
 import java.util.Optional;

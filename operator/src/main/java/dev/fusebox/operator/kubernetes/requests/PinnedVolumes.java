@@ -1,8 +1,8 @@
 package dev.fusebox.operator.kubernetes.requests;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.fusebox.operator.kubernetes.requests.ApiRequests.Reply;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.kubernetes.requests.ApiRequests.Reply;
 import java.net.HttpURLConnection;
 import java.util.HashSet;
 import java.util.Optional;

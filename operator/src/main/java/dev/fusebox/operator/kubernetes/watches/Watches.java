@@ -1,11 +1,11 @@
 package dev.fusebox.operator.kubernetes.watches;
 
 import dev.fusebox.api.v1alpha1.FailureGroup;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.kubernetes.readers.NodeReader;
 import dev.fusebox.operator.kubernetes.readers.PodReader;
 import dev.fusebox.operator.loop.HubLoop;
-import dev.fusebox.operator.facts.PodFact;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;

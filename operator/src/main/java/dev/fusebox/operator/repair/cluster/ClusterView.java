@@ -1,12 +1,12 @@
 package dev.fusebox.operator.repair.cluster;
 
+import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.health.input.ProbeJudge;
 import dev.fusebox.operator.health.model.Moment;
-import dev.fusebox.operator.facts.NodeFact;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.Lease;
 import dev.fusebox.operator.rules.Limits;

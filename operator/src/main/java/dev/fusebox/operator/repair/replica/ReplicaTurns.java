@@ -1,10 +1,10 @@
 package dev.fusebox.operator.repair.replica;
 
-import dev.fusebox.operator.repair.cluster.ClusterView;
-import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.facts.ContainerStart;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.health.model.Moment;
+import dev.fusebox.operator.repair.cluster.ClusterView;
 import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.operator.rules.ReplacementSituation;
 import dev.fusebox.operator.rules.Situation;

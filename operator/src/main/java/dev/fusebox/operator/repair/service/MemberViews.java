@@ -1,11 +1,11 @@
 package dev.fusebox.operator.repair.service;
 
-import dev.fusebox.operator.repair.cluster.ClusterView;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.AgentStates.Connection;
 import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.Case;
-import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.repair.cluster.ClusterView;
 import dev.fusebox.operator.rules.Evidence;
 import dev.fusebox.operator.rules.Members;
 import dev.fusebox.operator.rules.Startup;

@@ -2,8 +2,8 @@ package dev.fusebox.operator.workload.sync;
 
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.api.v1alpha1.RemediationSpec;
-import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.facts.DisruptionBudget;
+import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.status.EndedGroup;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package dev.fusebox.operator.workload.sync;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.fusebox.operator.kubernetes.requests.ApiRequests.Reply;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.Owner;
+import dev.fusebox.operator.kubernetes.requests.ApiRequests.Reply;
 import dev.fusebox.operator.workload.ExistingGroup;
 import dev.fusebox.operator.workload.WorkloadEvents;
 import dev.fusebox.operator.workload.WorkloadKind;

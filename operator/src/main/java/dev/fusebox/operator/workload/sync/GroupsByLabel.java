@@ -1,9 +1,9 @@
 package dev.fusebox.operator.workload.sync;
 
 import dev.fusebox.api.v1alpha1.FailureGroup;
+import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.kubernetes.requests.ApiRequests;
-import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.status.GroupEvent;
 import java.time.Instant;
 import java.util.HashMap;

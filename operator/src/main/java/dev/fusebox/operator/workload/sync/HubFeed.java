@@ -1,11 +1,11 @@
 package dev.fusebox.operator.workload.sync;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.fusebox.operator.hub.HubInput;
-import dev.fusebox.operator.kubernetes.requests.Read;
 import dev.fusebox.operator.facts.RunRules;
 import dev.fusebox.operator.facts.WorkloadGap;
 import dev.fusebox.operator.facts.WorkloadState;
+import dev.fusebox.operator.hub.HubInput;
+import dev.fusebox.operator.kubernetes.requests.Read;
 import dev.fusebox.operator.workload.ExistingGroup;
 import dev.fusebox.operator.workload.Workload;
 import dev.fusebox.operator.workload.WorkloadPod;

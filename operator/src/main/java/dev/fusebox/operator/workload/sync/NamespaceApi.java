@@ -1,12 +1,12 @@
 package dev.fusebox.operator.workload.sync;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.fusebox.operator.facts.DisruptionBudget;
+import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.kubernetes.readers.BudgetReader;
 import dev.fusebox.operator.kubernetes.requests.ApiRequests;
 import dev.fusebox.operator.kubernetes.requests.ApiRequests.Reply;
 import dev.fusebox.operator.kubernetes.requests.Read;
-import dev.fusebox.operator.facts.DisruptionBudget;
-import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.workload.ExistingGroup;
 import dev.fusebox.operator.workload.Profile;
 import dev.fusebox.operator.workload.Selector;

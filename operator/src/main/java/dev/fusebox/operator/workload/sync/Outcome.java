@@ -1,7 +1,7 @@
 package dev.fusebox.operator.workload.sync;
 
-import dev.fusebox.operator.kubernetes.requests.ApiRequests.Reply;
 import dev.fusebox.operator.facts.Owner;
+import dev.fusebox.operator.kubernetes.requests.ApiRequests.Reply;
 import dev.fusebox.operator.status.GroupEvent;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.workload.sync;
 
-import dev.fusebox.operator.kubernetes.watches.PodListener;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.RankReport;
+import dev.fusebox.operator.kubernetes.watches.PodListener;
 import dev.fusebox.operator.workload.WorkloadPod;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.workload.sync;
 
+import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.kubernetes.requests.Read;
-import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.workload.ExistingGroup;
 import dev.fusebox.operator.workload.NamespaceView;
 import dev.fusebox.operator.workload.WantedReplicas;

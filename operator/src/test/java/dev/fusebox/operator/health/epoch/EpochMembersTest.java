@@ -2,14 +2,14 @@ package dev.fusebox.operator.health.epoch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.VirtualCluster;
-import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.facts.RemediationPolicy.Mode;
 import dev.fusebox.operator.facts.TestingPolicy;
 import dev.fusebox.operator.facts.TestingSpec;
+import dev.fusebox.operator.health.VirtualCluster;
+import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.proto.v1.ApplicationCheck;
 import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.RestartRule;

@@ -2,8 +2,8 @@ package dev.fusebox.operator.health.incident;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.input.ReceivedBurn;
 import dev.fusebox.operator.facts.TestingPod;
+import dev.fusebox.operator.health.input.ReceivedBurn;
 import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.CommandFailure;
 import dev.fusebox.proto.v1.GroupReport;

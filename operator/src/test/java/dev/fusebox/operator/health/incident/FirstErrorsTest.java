@@ -2,9 +2,9 @@ package dev.fusebox.operator.health.incident;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.operator.health.job.recovery.Attempt;
 import dev.fusebox.operator.health.job.recovery.Attempts;
-import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.proto.v1.CommandError;
 import dev.fusebox.proto.v1.CommandFailure;
 import java.time.Instant;

@@ -2,11 +2,11 @@ package dev.fusebox.operator.health.suspicion;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.health.model.Vote;
-import dev.fusebox.operator.facts.PodFact;
-import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.proto.v1.Evidence;
 import dev.fusebox.proto.v1.VerdictKind;
 import java.time.Instant;

@@ -2,8 +2,11 @@ package dev.fusebox.operator.health.suspicion;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.incident.TimeLost;
+import dev.fusebox.operator.health.job.recovery.Attempts;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.Availability;
 import dev.fusebox.operator.health.model.Case;
@@ -11,9 +14,6 @@ import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.model.RemediationView;
 import dev.fusebox.operator.health.model.Vote;
-import dev.fusebox.operator.health.job.recovery.Attempts;
-import dev.fusebox.operator.facts.PodFact;
-import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.proto.v1.CaseWatch;
 import dev.fusebox.proto.v1.ProgressReport;
 import java.time.Instant;

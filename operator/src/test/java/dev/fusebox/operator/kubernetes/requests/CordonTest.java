@@ -2,13 +2,13 @@ package dev.fusebox.operator.kubernetes.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.model.Moment;
-import dev.fusebox.operator.kubernetes.ApiServerModel;
-import dev.fusebox.operator.repair.Task;
-import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.NodeMark;
 import dev.fusebox.operator.facts.NodeRecord;
+import dev.fusebox.operator.health.model.Moment;
+import dev.fusebox.operator.kubernetes.ApiServerModel;
+import dev.fusebox.operator.repair.Result;
+import dev.fusebox.operator.repair.Task;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.ReleaseRule;

@@ -2,9 +2,9 @@ package dev.fusebox.operator.kubernetes.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.hub.HubEffect;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.TestingPod;
+import dev.fusebox.operator.hub.HubEffect;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package dev.fusebox.operator.kubernetes.requests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.fusebox.operator.kubernetes.TestingApi;
 import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.kubernetes.TestingApi;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;

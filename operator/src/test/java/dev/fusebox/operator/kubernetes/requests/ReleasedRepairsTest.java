@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.operator.Recording;
-import dev.fusebox.operator.kubernetes.ApiServerModel;
-import dev.fusebox.operator.kubernetes.requests.KubernetesApi.GroupNow;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.NodeMark;
 import dev.fusebox.operator.facts.NodeRecord;
 import dev.fusebox.operator.facts.NodeStanding;
+import dev.fusebox.operator.kubernetes.ApiServerModel;
+import dev.fusebox.operator.kubernetes.requests.KubernetesApi.GroupNow;
 import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.RepairHistory;
 import java.io.IOException;

@@ -2,10 +2,10 @@ package dev.fusebox.operator.kubernetes.watches;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.input.ClusterFacts;
-import dev.fusebox.operator.health.suspicion.MissingMember;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.TestingPod;
+import dev.fusebox.operator.health.input.ClusterFacts;
+import dev.fusebox.operator.health.suspicion.MissingMember;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

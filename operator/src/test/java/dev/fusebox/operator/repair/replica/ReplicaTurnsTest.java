@@ -2,11 +2,6 @@ package dev.fusebox.operator.repair.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.repair.cluster.BadNodes;
-import dev.fusebox.operator.repair.cluster.ClusterView;
-import dev.fusebox.operator.health.input.AgentStates;
-import dev.fusebox.operator.health.input.ClusterFacts;
-import dev.fusebox.operator.health.model.Moment;
 import dev.fusebox.operator.facts.CommandFact;
 import dev.fusebox.operator.facts.ContainerStart;
 import dev.fusebox.operator.facts.GroupSpec;
@@ -18,6 +13,11 @@ import dev.fusebox.operator.facts.RunRules;
 import dev.fusebox.operator.facts.Scheduling;
 import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.operator.facts.TestingSpec;
+import dev.fusebox.operator.health.input.AgentStates;
+import dev.fusebox.operator.health.input.ClusterFacts;
+import dev.fusebox.operator.health.model.Moment;
+import dev.fusebox.operator.repair.cluster.BadNodes;
+import dev.fusebox.operator.repair.cluster.ClusterView;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.operator.rules.Removal.Ground;

@@ -5,8 +5,8 @@ import static dev.fusebox.operator.workload.sync.TestingWorkloads.TERMINATING;
 import static dev.fusebox.operator.workload.sync.TestingWorkloads.WITHOUT_AGENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.kubernetes.readers.SpecReader;
 import dev.fusebox.operator.facts.WorkloadGap;
+import dev.fusebox.operator.kubernetes.readers.SpecReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

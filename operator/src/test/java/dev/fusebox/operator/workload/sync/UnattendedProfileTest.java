@@ -7,10 +7,10 @@ import static dev.fusebox.operator.workload.sync.TestingWorkloads.UNATTENDED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.fusebox.operator.kubernetes.readers.SpecReader;
 import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.facts.Unattended;
 import dev.fusebox.operator.facts.WorkloadGap;
+import dev.fusebox.operator.kubernetes.readers.SpecReader;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

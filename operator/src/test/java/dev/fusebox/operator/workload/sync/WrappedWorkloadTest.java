@@ -3,10 +3,10 @@ package dev.fusebox.operator.workload.sync;
 import static dev.fusebox.operator.workload.sync.TestingWorkloads.TRAINING;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.kubernetes.readers.SpecReader;
 import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.facts.RunRules;
 import dev.fusebox.operator.facts.WorkloadState;
+import dev.fusebox.operator.kubernetes.readers.SpecReader;
 import dev.fusebox.operator.workload.ExistingGroup;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.health.job.barrier;
 
-import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.facts.CommandFact;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.health.input.Evaluation;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package dev.fusebox.operator.health.job.barrier;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.health.input.Supervisor;
 import dev.fusebox.operator.health.model.PodUids;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.SupervisorReport;
 import java.util.ArrayList;
 import java.util.Collection;

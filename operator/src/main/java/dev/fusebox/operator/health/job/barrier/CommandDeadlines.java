@@ -2,6 +2,9 @@ package dev.fusebox.operator.health.job.barrier;
 
 import static dev.fusebox.operator.health.job.barrier.Command.PAST;
 
+import dev.fusebox.operator.facts.CommandFact;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.WrappedCommand;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.GroupPods;
@@ -11,9 +14,6 @@ import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.health.model.StoredFence;
-import dev.fusebox.operator.facts.CommandFact;
-import dev.fusebox.operator.facts.PodFact;
-import dev.fusebox.operator.facts.WrappedCommand;
 import dev.fusebox.proto.v1.ContactRequest;
 import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.Fate;

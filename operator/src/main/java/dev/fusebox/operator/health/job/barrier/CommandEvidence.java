@@ -1,8 +1,8 @@
 package dev.fusebox.operator.health.job.barrier;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.Supervisor;
-import dev.fusebox.operator.facts.PodFact;
 
 /**
  * Judges whether a pod's command, the job's process, may have started and whether it has certainly ended. The operator

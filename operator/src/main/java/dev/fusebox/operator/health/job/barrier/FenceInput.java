@@ -1,13 +1,13 @@
 package dev.fusebox.operator.health.job.barrier;
 
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.health.model.AgentPush;
 import dev.fusebox.operator.health.model.EpochState;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.suspicion.Suspicion;
-import dev.fusebox.operator.facts.GroupSpec;
-import dev.fusebox.operator.facts.PodFact;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.health.job.barrier;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.GroupPods;
-import dev.fusebox.operator.facts.PodFact;
 import java.util.HashSet;
 import java.util.Set;
 

@@ -1,7 +1,7 @@
 package dev.fusebox.operator.health.job.barrier;
 
-import dev.fusebox.operator.health.model.StoredFence;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.health.model.StoredFence;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.health.job.barrier;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ReceivedBurn;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.VerdictKind;

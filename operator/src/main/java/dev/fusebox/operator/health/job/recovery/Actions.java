@@ -1,7 +1,7 @@
 package dev.fusebox.operator.health.job.recovery;
 
-import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.facts.NodeRecord;
+import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.proto.v1.RunAdvice;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.health.job.recovery;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.input.ReportedSupervisors;
 import dev.fusebox.operator.health.model.Case;
-import dev.fusebox.operator.facts.PodFact;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.fusebox.operator.health.job.recovery;
 
-import dev.fusebox.operator.health.model.StoredFence;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.health.model.StoredFence;
 import dev.fusebox.operator.rules.RemovalId;
 import java.time.Instant;
 import java.util.Optional;

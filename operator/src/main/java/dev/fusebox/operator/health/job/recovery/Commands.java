@@ -1,7 +1,7 @@
 package dev.fusebox.operator.health.job.recovery;
 
-import dev.fusebox.operator.health.input.Supervisor;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.health.input.Supervisor;
 import dev.fusebox.proto.v1.SupervisorReport;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.health.job.recovery;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.health.input.Supervisor;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.rules.RemovalId;
 import dev.fusebox.operator.rules.RepairHistory;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.health.job.recovery;
 
-import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.RemediationPolicy;
+import dev.fusebox.operator.health.input.NodeState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

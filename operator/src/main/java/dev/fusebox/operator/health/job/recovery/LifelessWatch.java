@@ -1,9 +1,9 @@
 package dev.fusebox.operator.health.job.recovery;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.input.ProgressTracker;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.PodUids;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.ProgressReport;
 import java.util.Collections;
 import java.util.Optional;

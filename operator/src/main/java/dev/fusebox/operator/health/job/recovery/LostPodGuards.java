@@ -1,8 +1,8 @@
 package dev.fusebox.operator.health.job.recovery;
 
-import dev.fusebox.operator.health.job.barrier.Fence;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.WrappedCommand;
+import dev.fusebox.operator.health.job.barrier.Fence;
 import dev.fusebox.operator.rules.Lease;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Removal.Ground;

@@ -1,7 +1,7 @@
 package dev.fusebox.operator.health.job.recovery;
 
-import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.operator.rules.Removal.Ground;
 import java.util.ArrayList;

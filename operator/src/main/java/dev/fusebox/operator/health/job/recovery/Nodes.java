@@ -1,7 +1,7 @@
 package dev.fusebox.operator.health.job.recovery;
 
-import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.facts.NodeFact;
+import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.rules.Lease;
 import java.util.Collection;
 import java.util.Optional;

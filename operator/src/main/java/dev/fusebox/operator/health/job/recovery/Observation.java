@@ -1,12 +1,12 @@
 package dev.fusebox.operator.health.job.recovery;
 
-import dev.fusebox.operator.health.job.barrier.Fence;
-import dev.fusebox.operator.health.epoch.GroupPhase;
-import dev.fusebox.operator.health.input.GroupPods;
-import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.PodDiagnosis;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.health.epoch.GroupPhase;
+import dev.fusebox.operator.health.input.GroupPods;
+import dev.fusebox.operator.health.job.barrier.Fence;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.rules.RepairHistory;
 import java.time.Instant;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.health.job.recovery;
 
-import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.WrappedCommand;
+import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.proto.v1.RunAdvice;
 import java.util.Optional;
 

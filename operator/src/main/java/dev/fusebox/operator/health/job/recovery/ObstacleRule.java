@@ -1,11 +1,11 @@
 package dev.fusebox.operator.health.job.recovery;
 
-import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.facts.BuiltInProfile;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.RunRules;
 import dev.fusebox.operator.facts.WorkloadState;
 import dev.fusebox.operator.facts.WrappedCommand;
+import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.proto.v1.RunAdvice;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.health.job.recovery;
 
+import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.health.model.RemediationView.Stall;
 import dev.fusebox.operator.health.model.Stalls;
-import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.rules.ReplaceRule;
 import dev.fusebox.proto.v1.RunAdvice;
 import java.time.Instant;

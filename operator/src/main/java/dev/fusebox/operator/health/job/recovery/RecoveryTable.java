@@ -1,7 +1,7 @@
 package dev.fusebox.operator.health.job.recovery;
 
-import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.health.model.HealthEvent;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.proto.v1.RunAdvice;

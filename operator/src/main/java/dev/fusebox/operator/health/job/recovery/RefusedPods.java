@@ -1,7 +1,7 @@
 package dev.fusebox.operator.health.job.recovery;
 
-import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.health.model.PodUids;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.health.job.recovery;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.PodUids;
-import dev.fusebox.operator.facts.PodFact;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

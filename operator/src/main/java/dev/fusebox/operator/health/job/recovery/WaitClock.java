@@ -1,9 +1,9 @@
 package dev.fusebox.operator.health.job.recovery;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.epoch.GroupPhase;
 import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.health.model.PodUids;
-import dev.fusebox.operator.facts.PodFact;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.fusebox.operator.health.job.recovery;
 
-import dev.fusebox.operator.health.input.NodeState;
-import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.RunRules;
+import dev.fusebox.operator.health.input.NodeState;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.rules.Removal.Ground;
 import java.util.List;
 import java.util.Optional;

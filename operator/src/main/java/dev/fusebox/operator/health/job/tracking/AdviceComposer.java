@@ -1,14 +1,14 @@
 package dev.fusebox.operator.health.job.tracking;
 
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.Unattended;
 import dev.fusebox.operator.health.input.AgentStates;
-import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.job.recovery.Actions;
 import dev.fusebox.operator.health.job.recovery.Exits;
 import dev.fusebox.operator.health.job.recovery.Observation;
 import dev.fusebox.operator.health.job.recovery.WorkloadLimits;
-import dev.fusebox.operator.facts.GroupSpec;
-import dev.fusebox.operator.facts.PodFact;
-import dev.fusebox.operator.facts.Unattended;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.proto.v1.RunAdvice;
 import dev.fusebox.proto.v1.SupervisorReport;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.health.job.tracking;
 
+import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.health.epoch.CurrentEpoch;
 import dev.fusebox.operator.health.incident.IncidentTracker;
 import dev.fusebox.operator.health.input.AgentStates;
@@ -7,7 +8,6 @@ import dev.fusebox.operator.health.input.ProbeJudge;
 import dev.fusebox.operator.health.input.ReportedSupervisors;
 import dev.fusebox.operator.health.input.ReportedValues;
 import dev.fusebox.operator.health.job.recovery.Agents;
-import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.proto.v1.GroupReport;
 import java.util.List;
 import java.util.Optional;

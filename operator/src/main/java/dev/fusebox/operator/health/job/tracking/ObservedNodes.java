@@ -1,9 +1,9 @@
 package dev.fusebox.operator.health.job.tracking;
 
+import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.health.job.recovery.Nodes;
-import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.rules.Lease;
 import java.util.Collection;
 import java.util.Optional;

@@ -1,8 +1,5 @@
 package dev.fusebox.operator.health.job.tracking;
 
-import dev.fusebox.operator.health.job.barrier.AwaitedPod;
-import dev.fusebox.operator.health.job.barrier.CommandBarrier;
-import dev.fusebox.operator.health.job.barrier.Fence;
 import dev.fusebox.operator.health.epoch.CurrentEpoch;
 import dev.fusebox.operator.health.incident.AttemptRecorder;
 import dev.fusebox.operator.health.incident.IncidentTracker;
@@ -12,7 +9,9 @@ import dev.fusebox.operator.health.input.ClusterFacts;
 import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.health.input.OldAgents;
-import dev.fusebox.operator.health.model.Stalls;
+import dev.fusebox.operator.health.job.barrier.AwaitedPod;
+import dev.fusebox.operator.health.job.barrier.CommandBarrier;
+import dev.fusebox.operator.health.job.barrier.Fence;
 import dev.fusebox.operator.health.job.recovery.Actions;
 import dev.fusebox.operator.health.job.recovery.Agents;
 import dev.fusebox.operator.health.job.recovery.Attempts;
@@ -23,6 +22,7 @@ import dev.fusebox.operator.health.job.recovery.RecoveryStalls;
 import dev.fusebox.operator.health.job.recovery.RecoveryState;
 import dev.fusebox.operator.health.job.recovery.RecoveryTable;
 import dev.fusebox.operator.health.job.recovery.RepairResults;
+import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.proto.v1.ProgressReport;
 import dev.fusebox.proto.v1.RunAdvice;
 import java.util.List;

@@ -14,9 +14,9 @@ import static dev.fusebox.operator.health.job.barrier.TestingFence.running;
 import static dev.fusebox.operator.health.job.barrier.TestingFence.supervisor;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.facts.RemediationPolicy.Mode;
 import dev.fusebox.operator.health.job.barrier.AwaitedPod.Reason;
 import dev.fusebox.operator.health.model.StoredFence;
-import dev.fusebox.operator.facts.RemediationPolicy.Mode;
 import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.SupervisorReport.State;

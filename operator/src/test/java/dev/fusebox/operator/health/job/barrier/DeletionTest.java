@@ -6,8 +6,8 @@ import static dev.fusebox.operator.health.job.barrier.TestingFence.running;
 import static dev.fusebox.operator.health.job.barrier.TestingFence.supervisor;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.job.barrier.AwaitedPod.Reason;
 import dev.fusebox.operator.health.input.NodeState;
+import dev.fusebox.operator.health.job.barrier.AwaitedPod.Reason;
 import dev.fusebox.proto.v1.SupervisorReport.State;
 import dev.fusebox.proto.v1.VerdictKind;
 import java.util.Optional;

@@ -15,8 +15,8 @@ import static dev.fusebox.operator.health.job.barrier.TestingFence.successor;
 import static dev.fusebox.operator.health.job.barrier.TestingFence.supervisor;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.facts.RemediationPolicy.Mode;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.proto.v1.SupervisorReport.State;
 import java.util.List;
 import java.util.Optional;

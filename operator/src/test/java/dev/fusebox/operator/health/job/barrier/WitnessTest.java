@@ -10,8 +10,8 @@ import static dev.fusebox.operator.health.job.barrier.TestingFence.running;
 import static dev.fusebox.operator.health.job.barrier.TestingFence.supervisor;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.job.barrier.AwaitedPod.Reason;
 import dev.fusebox.operator.health.input.NodeState;
+import dev.fusebox.operator.health.job.barrier.AwaitedPod.Reason;
 import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.FuseState;

@@ -1,11 +1,11 @@
 package dev.fusebox.operator.health.job.recovery;
 
-import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.facts.NewPodRules.Placement;
 import dev.fusebox.operator.facts.NodeRecord;
 import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.facts.RunRules;
 import dev.fusebox.operator.facts.WorkloadState;
+import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.Lease;
 import dev.fusebox.operator.rules.Removal.Ground;

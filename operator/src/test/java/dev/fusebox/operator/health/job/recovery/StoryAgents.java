@@ -1,13 +1,13 @@
 package dev.fusebox.operator.health.job.recovery;
 
-import dev.fusebox.operator.health.job.barrier.Fence;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.WrappedCommand;
 import dev.fusebox.operator.health.input.ReportedSupervisors;
+import dev.fusebox.operator.health.job.barrier.Fence;
 import dev.fusebox.operator.health.model.Case;
 import dev.fusebox.operator.health.model.Fuse;
 import dev.fusebox.operator.health.model.PodUids;
 import dev.fusebox.operator.health.model.Vote;
-import dev.fusebox.operator.facts.PodFact;
-import dev.fusebox.operator.facts.WrappedCommand;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,11 +1,5 @@
 package dev.fusebox.operator.health.job.recovery;
 
-import dev.fusebox.operator.health.epoch.GroupPhase;
-import dev.fusebox.operator.health.input.GroupPods;
-import dev.fusebox.operator.health.model.Fuse;
-import dev.fusebox.operator.health.model.HealthEvent;
-import dev.fusebox.operator.health.model.PodUids;
-import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.facts.CommandFact;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.GroupType;
@@ -14,6 +8,12 @@ import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.facts.TestingPolicy;
 import dev.fusebox.operator.facts.TestingSpec;
+import dev.fusebox.operator.health.epoch.GroupPhase;
+import dev.fusebox.operator.health.input.GroupPods;
+import dev.fusebox.operator.health.model.Fuse;
+import dev.fusebox.operator.health.model.HealthEvent;
+import dev.fusebox.operator.health.model.PodUids;
+import dev.fusebox.operator.health.model.Stalls;
 import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.Removal;
 import dev.fusebox.operator.rules.RemovalId;

@@ -1,10 +1,10 @@
 package dev.fusebox.operator.health.job.recovery;
 
-import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.facts.ConditionStatus;
 import dev.fusebox.operator.facts.NodeFact;
 import dev.fusebox.operator.facts.NodeRecord;
 import dev.fusebox.operator.facts.NodeStanding;
+import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.rules.BadNodeMark;
 import dev.fusebox.operator.rules.Lease;
 import java.time.Instant;

@@ -1,6 +1,5 @@
 package dev.fusebox.operator.health.job.recovery;
 
-import dev.fusebox.operator.health.input.ReportedSupervisors;
 import dev.fusebox.operator.facts.CommandFact;
 import dev.fusebox.operator.facts.ContainerStart;
 import dev.fusebox.operator.facts.Owner;
@@ -12,6 +11,7 @@ import dev.fusebox.operator.facts.RunRules;
 import dev.fusebox.operator.facts.Scheduling;
 import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.operator.facts.WrappedCommand;
+import dev.fusebox.operator.health.input.ReportedSupervisors;
 import dev.fusebox.proto.v1.SupervisorReport;
 import java.time.Duration;
 import java.time.Instant;

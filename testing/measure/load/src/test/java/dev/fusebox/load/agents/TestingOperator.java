@@ -1,5 +1,13 @@
 package dev.fusebox.load.agents;
 
+import dev.fusebox.operator.facts.CommandFact;
+import dev.fusebox.operator.facts.ConditionStatus;
+import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.LabelRequirement;
+import dev.fusebox.operator.facts.Owner;
+import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RemediationPolicy;
+import dev.fusebox.operator.facts.Scheduling;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.model.EpochState;
@@ -11,14 +19,6 @@ import dev.fusebox.operator.ingest.AgentGateway;
 import dev.fusebox.operator.ingest.TransportCredentials;
 import dev.fusebox.operator.loop.HubLoop;
 import dev.fusebox.operator.repair.Result;
-import dev.fusebox.operator.facts.CommandFact;
-import dev.fusebox.operator.facts.ConditionStatus;
-import dev.fusebox.operator.facts.GroupSpec;
-import dev.fusebox.operator.facts.LabelRequirement;
-import dev.fusebox.operator.facts.Owner;
-import dev.fusebox.operator.facts.PodFact;
-import dev.fusebox.operator.facts.RemediationPolicy;
-import dev.fusebox.operator.facts.Scheduling;
 import dev.fusebox.operator.rules.Grants;
 import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.Fate;
