@@ -19,10 +19,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Turns the failures that the Fusebox agents in a group's pods report into the operator's own records. The agents
- * detect a failure and end the group's attempt to run (epoch) by themselves, which is called burning the fuse. This
- * class follows their reports, and lists each failed member as a case. When the group's spec has
- * {@code fate: RestartPods}, it also marks the surviving pods for replacement.
+ * Turns the failures that a group's agents report into the operator's own records. The agents detect a failure and burn
+ * the fuse by themselves. This class follows their reports, and lists each failed member as a case. When the group's
+ * spec has {@code fate: RestartPods}, it also marks the surviving pods for replacement.
  *
  * @param epoch the group's current epoch, which is marked as burnt
  * @param cases the list of failed members, from which repairs are decided

@@ -7,8 +7,8 @@ import dev.fusebox.proto.v1.RestartOrder;
 
 /**
  * Lets the repair worker restart a pod in place. The operator does not ask the API server for that. It sends an order
- * to the Fusebox agent in the pod, which then exits with a code that makes the kubelet restart all of the pod's
- * containers on the same node.
+ * to the pod's agent, which then exits with a code that makes the kubelet restart all of the pod's containers on the
+ * same node.
  */
 public interface Orders {
     /** How long {@link #restart} waits for the agent's answer. */

@@ -15,12 +15,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Decides which messages the operator sends to the Fusebox agents in a group's pods, and adds them to the output of the
- * current evaluation, which is one pass of the operator over the group.
+ * Decides which messages the operator sends to a group's agents, and adds them to the output of the current evaluation,
+ * which is one pass of the operator over the group.
  *
- * <p>There are four kinds. A roster lists the members and settings of the group's current attempt to run (epoch). A
- * fact tells the members what only Kubernetes knows, such as that a pod was deleted. A readiness rule says when the
- * agent's readiness probe passes. A dismissal tells an agent that it is no longer in the group. Not thread-safe.
+ * <p>There are four kinds. A roster lists the members and settings of the current epoch. A fact tells the members what
+ * only Kubernetes knows, such as that a pod was deleted. A readiness rule says when the agent's readiness probe passes.
+ * A dismissal tells an agent that it is no longer in the group. Not thread-safe.
  */
 public final class AgentNotifier {
     private final CurrentEpoch epoch;

@@ -13,10 +13,8 @@ import dev.fusebox.proto.v1.GroupEpoch;
 import java.util.List;
 
 /**
- * The operator's record of a group's current epoch, which is one attempt of the group's pods to run together. An epoch
- * has a number, members, and a state that is called its fuse: forming while the members connect, intact while they
- * watch each other, and burnt once a failure has ended it (a burn). Before the first epoch, and after the operator has
- * given one up, the fuse is none. The operator learns of that state from the Fusebox agent in each pod.
+ * The operator's record of a group's current epoch: its number, its members, and its fuse. Before the first epoch, and
+ * after the operator has given one up, the fuse is none. The operator learns of the fuse's state from the agents.
  *
  * <p>This class holds that state and offers its transitions. Other classes, such as {@link EpochFormation} and
  * {@link EpochTakeover}, decide when a transition happens. Not thread-safe; time is an argument.

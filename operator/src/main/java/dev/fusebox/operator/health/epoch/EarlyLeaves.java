@@ -10,9 +10,9 @@ import java.util.Set;
  * members of it in its next pass over the group (evaluation). While many pods of a large group change, that pass is put
  * off to save work, and the pod could stop before its peers know why.
  *
- * <p>So the pod's own Fusebox agent is told of the deletion at once. It announces its leave to the members that watch
- * it, which would otherwise take its end for a failure. The next evaluation tells all members, before it sends them a
- * member list without the pod. Not thread-safe.
+ * <p>So the pod's own agent is told of the deletion at once. It announces its leave to the members that watch it, which
+ * would otherwise take its end for a failure. The next evaluation tells all members, before it sends them a member list
+ * without the pod. Not thread-safe.
  */
 final class EarlyLeaves {
     private final CurrentEpoch epoch;

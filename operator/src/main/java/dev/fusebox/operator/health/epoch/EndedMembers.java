@@ -20,13 +20,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides when a member's pod has left the group's current attempt to run (epoch), and whether the others can go on
- * without it. Each end is kept, so that it can be repeated to an agent that reconnects.
+ * Decides when a member's pod has left the current epoch, and whether the others can go on without it. Each end is
+ * kept, so that it can be repeated to an agent that reconnects.
  *
  * <p>A member normally ends as soon as its pod terminates, finishes or disappears. The exception is a pod without which
  * the job cannot go on, here called a rank, as in distributed training. When such a pod terminates, it stays a member
- * for as long as its Fusebox agent says that its command, the job's process, runs, so that the job can save a
- * checkpoint. When that command has exited, the epoch ends for all members. Not thread-safe.
+ * for as long as its agent says that its command runs, so that the job can save a checkpoint. When that command has
+ * exited, the epoch ends for all members. Not thread-safe.
  */
 public final class EndedMembers {
     private final CurrentEpoch epoch;
@@ -169,8 +169,8 @@ public final class EndedMembers {
 
     /**
      * Returns whether the pod has unfinished work in a job that restarts when its members change, which its supervisor
-     * {@code fusebox-run} states by the option {@code --on-join burn}. When the pod's {@code fusebox-run} has not
-     * reported that option, because it has never reached this leader, the command line in the pod's spec decides.
+     * states by the option {@code --on-join burn}. When the supervisor has not reported that option, because it has
+     * never reached this leader, the command line in the pod's spec decides.
      */
     private boolean isRank(PodFact pod) {
         String group = epoch.spec().key();

@@ -30,8 +30,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The members of one epoch, a group's attempt to run, and the roster that tells them so. The roster is the message that
- * gives each pod's Fusebox agent the list of members and the group's settings.
+ * The members of one epoch, and the roster that tells them so.
  *
  * <p>Each change raises the roster's revision, because an agent ignores a roster that is not newer than its own. The
  * class remembers which revision each agent was sent. The members of revision 1, the first members, must all
@@ -247,7 +246,7 @@ public final class EpochMembers {
         }
     }
 
-    /** Sets the longest time that any member's supervisor, {@code fusebox-run}, allows between SIGTERM and SIGKILL. */
+    /** Sets the longest time that any member's supervisor allows between SIGTERM and SIGKILL. */
     void longestGrace(int milliseconds) {
         longestGraceMilliseconds = milliseconds;
     }

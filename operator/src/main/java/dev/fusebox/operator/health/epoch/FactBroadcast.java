@@ -21,8 +21,8 @@ import java.util.stream.IntStream;
  * Builds the messages that tell a group's members a fact that only Kubernetes knows, such as that a member's pod was
  * deleted or its container restarted. It chooses who gets each fact.
  *
- * @param groupEpoch the group and its current attempt to run (epoch)
- * @param fuse the state of that epoch: forming, intact, ended by a failure (burnt), or given up by the operator (none)
+ * @param groupEpoch the group and its current epoch
+ * @param fuse the fuse of that epoch; none if the operator has given the epoch up
  * @param members the pod UIDs of the receivers
  */
 record FactBroadcast(GroupEpoch groupEpoch, Fuse fuse, Set<String> members, AgentStates agentStates) {

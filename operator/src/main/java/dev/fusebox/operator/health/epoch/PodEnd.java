@@ -9,10 +9,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the end of a member's pod is reported to the other members of its group, and to the user. The Fusebox agents in
- * the members' pods cannot see the pod's object, but must know whether it left as planned, so that they go on, or
- * failed, so that they end the group's current attempt to run (epoch). When the job cannot go on without the pod, a
- * planned leave ends the epoch too, and is called a departure.
+ * How the end of a member's pod is reported to the other members of its group, and to the user. The members' agents
+ * cannot see the pod's object, but must know whether it left as planned, so that they go on, or failed, so that they
+ * end the epoch. When the job cannot go on without the pod, a planned leave ends the epoch too, and is called a
+ * departure.
  *
  * @param facts what the agents are told, in order
  * @param event the Kubernetes event to emit; empty if the pod is only known to be gone

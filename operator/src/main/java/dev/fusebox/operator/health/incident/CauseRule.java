@@ -15,10 +15,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the pod that caused a distributed job's failure, when the commands of several pods have failed in one epoch
- * (one attempt of the job to run). Users see the result as the cause of the incident, and only the pod at fault uses up
- * one of the restarts that its command is allowed ({@code fusebox-run --restarts}). Pure; the order of its input does
- * not matter.
+ * Finds the pod that caused a distributed job's failure, when the commands of several pods have failed in one epoch.
+ * Users see the result as the cause of the incident, and only the pod at fault uses up one of the restarts that its
+ * command is allowed ({@code fusebox-run --restarts}). Pure; the order of its input does not matter.
  *
  * <p>When one of the job's processes (ranks) dies, the others soon fail with errors such as "connection closed by
  * peer". They are called victims. The earliest error is often not the cause: a victim can end sooner than the rank that
@@ -29,7 +28,7 @@ import java.util.stream.Stream;
  *   <li>a process that was killed by a signal, at most 5 s after the first failure of a command, unless its pod had
  *       just been lost (deleted, evicted, failed, or declared failed by its peers);
  *   <li>a pod that was lost shortly before the first command failed;
- *   <li>a member that the Fusebox agents in the pods still reported as hung when a rank that waited for it failed;
+ *   <li>a member that the agents still reported as hung when a rank that waited for it failed;
  *   <li>a process that ended, and is no victim;
  *   <li>a pod whose loss the operator saw just after the first command failed;
  *   <li>the pod to which the addresses in the victims' errors lead;

@@ -8,8 +8,8 @@ import dev.fusebox.proto.v1.ErrorTraits;
 import java.util.Optional;
 
 /**
- * The failure of one pod's command, as reported by its supervisor {@code fusebox-run}, the wrapper that starts and
- * restarts the command. {@link CauseRule} compares the reports of all pods to find out which failure caused the others.
+ * The failure of one pod's command, as reported by its supervisor. {@link CauseRule} compares the reports of all pods
+ * to find out which failure caused the others.
  *
  * @param uid the pod's UID
  * @param name the pod's name

@@ -8,10 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Remembers the votes by which members were declared failed in one epoch (one attempt of the group to run), so that the
- * status's record of the failure (the incident) can show them. A vote is the statement of one pod's agent, the
- * observer, that it cannot reach another pod, the subject. The operator needs its own copy, because agents withdraw
- * votes, and forget them when the epoch is over. Not thread-safe.
+ * Remembers the votes by which members were declared failed in one epoch, so that the incident can show them. A vote is
+ * the statement of one pod's agent, the observer, that it cannot reach another pod, the subject. The operator needs its
+ * own copy, because agents withdraw votes, and forget them when the epoch is over. Not thread-safe.
  */
 final class EpochVotes {
     /** The most votes that the CustomResourceDefinition allows in an incident. No member has more observers. */

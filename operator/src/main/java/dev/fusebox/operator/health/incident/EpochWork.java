@@ -6,9 +6,9 @@ import dev.fusebox.proto.v1.ProgressReport;
 import java.util.Optional;
 
 /**
- * Works out from the reports of the Fusebox agents in its pods when a job began to work in one epoch (one attempt to
- * run), and when it last made progress. {@link TimeLostTracker} measures the time lost to a failure from the last
- * progress of one epoch to the first progress of a later one.
+ * Works out from the agents' reports when a job began to work in one epoch, and when it last made progress.
+ * {@link TimeLostTracker} measures the time lost to a failure from the last progress of one epoch to the first progress
+ * of a later one.
  *
  * <p>Progress shows in one of three ways: the program reports its training steps, Fusebox watches the collective
  * operations of its PyTorch processes (ranks), or the agents see network traffic between its pods. Times are on the

@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The record of a group's latest failure while late reports can still change it. A group of pods runs in numbered
- * attempts, called epochs, and the first failure ends, or burns, the epoch. This class holds the evidence about one
- * burn and its present {@link Explanation}, and turns both into the immutable {@link Incident} that the status shows.
+ * The record of a group's latest failure while late reports can still change it. This class holds the evidence about
+ * one burn and its present {@link Explanation}, and turns both into the immutable {@link Incident} that the status
+ * shows.
  *
  * <p>When another replica of the operator becomes the leader, it restores the incident from the status. It keeps the
  * stored text and details unless new evidence changes the cause, because the last leader had more reports. A change of
@@ -158,7 +158,7 @@ final class OpenIncident {
                 .ifPresent(found -> {
                     countedError = found.error().map(report -> FirstErrors.count(epoch, report, attempts));
                     // When the error has repeated too often, even a victim's error becomes the first error, because
-                    // that message also tells fusebox-run, the wrapper of each command, to end the job.
+                    // that message also tells the supervisors to end the job.
                     firstError = countedError.filter(first -> found.namesError() || first.getGivenUp());
                 });
     }

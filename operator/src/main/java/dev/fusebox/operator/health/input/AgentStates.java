@@ -22,14 +22,12 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The operator's memory of what each agent has reported, by pod UID. An agent is the Fusebox container in a pod. It
- * watches the other pods (members) of its FailureGroups, and reports over one stream to the operator; it is "attached"
- * while that stream is open.
+ * The operator's memory of what each agent has reported, by pod UID. An agent reports over one stream to the operator;
+ * it is "attached" while that stream is open.
  *
- * <p>Most reports are about one epoch, a group's attempt to run, which the first failure ends ("burns"). Newer reports
- * replace older ones. An agent sends its whole state in the first message of a stream, the hello, so a restarted
- * operator loses nothing. The state outlives the stream, and is kept until the pod is forgotten. Memory is bounded per
- * agent. Not thread-safe.
+ * <p>Most reports are about one epoch. Newer reports replace older ones. An agent sends its whole state in the first
+ * message of a stream, the hello, so a restarted operator loses nothing. The state outlives the stream, and is kept
+ * until the pod is forgotten. Memory is bounded per agent. Not thread-safe.
  */
 public final class AgentStates {
     /** An agent that restarts, or switches to TLS, attaches again within this time, so it is not gone yet. */
@@ -56,8 +54,8 @@ public final class AgentStates {
     private final Map<String, AgentState> agents = new HashMap<>();
 
     /**
-     * The last reports about the supervisors ({@code fusebox-run}, which starts and ends the job's command) of deleted
-     * pods. When a pod is deleted by force, its command outlives it, and the agent still reports the command's end.
+     * The last reports about the supervisors of deleted pods. When a pod is deleted by force, its command outlives it,
+     * and the agent still reports the command's end.
      */
     private final Map<String, ReportedSupervisors> ofDeletedPods = new BoundedMap<>(MAX_DELETED_PODS);
 
@@ -316,7 +314,7 @@ public final class AgentStates {
         return agent.isPresent();
     }
 
-    /** Stores the states of the supervisors ({@code fusebox-run}) in the agent's pod. Returns whether they changed. */
+    /** Stores the states of the supervisors in the agent's pod. Returns whether they changed. */
     public boolean supervisors(String uid, SupervisorReports reports) {
         ReportedSupervisors before = supervisors(uid);
         agent(uid).ifPresent(a -> a.supervisors = before.with(reports));

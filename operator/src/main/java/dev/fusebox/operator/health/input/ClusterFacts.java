@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 
 /**
  * The operator's cache of the pods, nodes and nodes' Leases that its watches deliver, reduced to the fields that
- * Fusebox uses. It is the evidence about a failure that does not depend on the Fusebox agents in the pods. A pod is
- * stored together with what its node adds: the zone, and a warning about a wrong clock. Not thread-safe.
+ * Fusebox uses. It is the evidence about a failure that does not depend on the agents. A pod is stored together with
+ * what its node adds: the zone, and a warning about a wrong clock. Not thread-safe.
  */
 public final class ClusterFacts {
     private final Map<String, PodFact> pods = new HashMap<>();
@@ -57,7 +57,7 @@ public final class ClusterFacts {
     /**
      * Carries over what a pod's object does not show, and an update from the watch would otherwise erase: what its
      * workload (such as its Job) allows Fusebox to do with its command, whether the command needs its rank, and whether
-     * it has stepped aside, which means that its wrapper {@code fusebox-run} no longer supervises it.
+     * it has stepped aside, which means that it is no longer supervised.
      */
     private static PodFact keepLearnt(PodFact known, PodFact read) {
         CommandFact ruled = read.command().with(known.command().rules());

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What the Fusebox agent in one pod has reported about the pod's supervisors and application checks. A supervisor is a
- * {@code fusebox-run} process, which starts and ends the job's command; the operator needs its state to know when a job
- * may restart. An application check is a health check that the agent runs against the application.
+ * What one pod's agent has reported about the pod's supervisors and application checks. The operator needs a
+ * supervisor's state to know when a job may restart. An application check is a health check that the agent runs against
+ * the application.
  *
  * @param reporting false if the agent has never connected, or the command has stepped aside and has no supervisor
  * @param current whether the reports come from the agent's current process; a restarted agent knows of no supervisor

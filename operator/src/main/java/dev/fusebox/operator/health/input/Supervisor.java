@@ -1,9 +1,8 @@
 package dev.fusebox.operator.health.input;
 
 /**
- * The state of a pod's supervisor, as far as the operator knows it. The supervisor is {@code fusebox-run}: it starts
- * the job's command for each of the group's attempts to run (epochs), and ends it after a failure. The operator begins
- * the next epoch only when the supervisors wait for it, so that old and new commands never run at once.
+ * The state of a pod's supervisor, as far as the operator knows it. The operator begins the next epoch only when the
+ * supervisors wait for it, so that old and new commands never run at once.
  *
  * <p>The order of the constants matters: when a pod has several supervisors for one group, the state that is declared
  * first counts, so that a running command is never overlooked.
@@ -17,7 +16,7 @@ public enum Supervisor {
     WAITING,
     /** The supervisor has ended, and so has its command. */
     ENDED,
-    /** The pod has a supervisor, which has not reported since the pod's Fusebox agent last started. */
+    /** The pod has a supervisor, which has not reported since the pod's agent last started. */
     EXPECTED,
     /** The pod has no supervisor, or its agent has never connected to this leader. */
     NONE

@@ -18,11 +18,10 @@ import java.util.stream.Collectors;
 /**
  * The list of a group's failed members, from which the operator decides about repairs. Each entry is a {@link Case}.
  *
- * <p>The Fusebox agent in each pod watches a few other members, as their observer, and votes against one that it cannot
- * reach, which is then suspected. A case opens when the agents declare a member failed, which is a verdict. The agents'
- * reports expire with the group's attempt to run (epoch), but a repair may come later, so the case keeps the evidence.
- * It closes when the member is back in a running epoch, or its pod is gone or ending. Not thread-safe; time is an
- * argument.
+ * <p>Each agent watches a few other members, as their observer, and votes against one that it cannot reach, which is
+ * then suspected. A case opens when the agents declare a member failed, which is a verdict. The agents' reports expire
+ * with the epoch, but a repair may come later, so the case keeps the evidence. It closes when the member is back in a
+ * running epoch, or its pod is gone or ending. Not thread-safe; time is an argument.
  */
 public final class OpenFailureCases {
 

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * comes from its supervisor's report instead. Pure.
  */
 final class WrappedCommandReader {
-    /** Admission and the plugin add this variable together with the wrapper. */
+    /** Admission and the plugin add this variable together with the supervisor. */
     private static final String OPTIONS_VARIABLE = "FUSEBOX_RUN_OPTIONS";
 
     private static final String PROFILE_LABEL = "fusebox.dev/group";

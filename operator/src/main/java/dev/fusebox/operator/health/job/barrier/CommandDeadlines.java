@@ -28,10 +28,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Works out until when each pod of a group may still run its command, the job's process, so that the job's next attempt
- * (epoch) never runs beside the last one. The pod's supervisor, {@code fusebox-run}, lets the command run only while
- * the pod's Fusebox agent hears the other members, which renews the command's lease. Once the epoch ends or the pod is
- * cut off, the command is killed within the fence time: a detection timeout plus the grace from SIGTERM to SIGKILL.
+ * Works out until when each pod of a group may still run its command, so that the next epoch never runs beside the last
+ * one. The supervisor lets the command run only while the pod's agent hears the other members, which renews the
+ * command's lease. Once the epoch ends or the pod is cut off, the command is killed within the fence time: a detection
+ * timeout plus the grace from SIGTERM to SIGKILL.
  *
  * <p>A command is tracked from the beginning of its epoch, because the report of its start can be lost, until its
  * kubelet or supervisor reports its end. Without that report the operator needs a witness, because pods that are cut
@@ -59,7 +59,7 @@ public final class CommandDeadlines implements Fence {
     private Detection detection = Detection.getDefaultInstance();
     /** The hard lease that the spec asks for; 0 for none. */
     private int hardLeaseMilliseconds;
-    /** The newest revision of the current epoch's roster (list of members) that a pod reports. */
+    /** The newest revision of the current epoch's roster that a pod reports. */
     private long reportedRevision;
 
     /** The longest fence time that the supervisors of this epoch have reported. */

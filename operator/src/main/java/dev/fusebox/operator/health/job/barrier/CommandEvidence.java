@@ -5,11 +5,11 @@ import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.Supervisor;
 
 /**
- * Judges whether a pod's command, the job's process, may have started and whether it has certainly ended. The operator
- * must know both, so that a job's next attempt (epoch) does not run beside a process of the last one.
+ * Judges whether a pod's command may have started and whether it has certainly ended. The operator must know both, so
+ * that the next epoch does not run beside a process of the last one.
  *
- * <p>There are two sources: the kubelet's container status, and the reports that the pod's Fusebox agent sends about
- * {@code fusebox-run}, the supervisor that starts and kills the command. Keeps no state.
+ * <p>There are two sources: the kubelet's container status, and the reports that the pod's agent sends about the
+ * supervisor. Keeps no state.
  *
  * @param group the FailureGroup's key, as namespace/name
  */

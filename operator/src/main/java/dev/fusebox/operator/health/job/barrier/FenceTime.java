@@ -6,9 +6,9 @@ import dev.fusebox.proto.v1.SupervisorReport;
 
 /**
  * The longest time for which a job's process can run on in a pod that has lost contact with its peers. The pod needs a
- * detection timeout to notice the loss. Its supervisor, {@code fusebox-run}, then sends SIGTERM, and SIGKILL after its
- * option {@code --grace}. The operator waits for this time, the fence time, before it restarts the job without the pod,
- * so that old and new processes never run together.
+ * detection timeout to notice the loss. Its supervisor then sends SIGTERM, and SIGKILL after its option
+ * {@code --grace}. The operator waits for this time, the fence time, before it restarts the job without the pod, so
+ * that old and new processes never run together.
  *
  * @param nanos the time from the last contact to SIGKILL: the longest detection timeout plus the longest grace
  *     among the group's pods

@@ -16,10 +16,9 @@ import java.util.stream.Collectors;
  * still run the job's command, but a new leader cannot see that pod in Kubernetes.
  *
  * <p>So each leader writes the pods that may run a command into the group's status, as a {@link StoredFence}. When the
- * next leader finds all of those pods, it waits for no other. When one is missing, or no record fits the job's current
- * attempt (epoch), it waits until the unknown pod's {@code fusebox-run} must have killed its command, which that
- * supervisor does by itself when the pod loses contact with the job. The times are in docs/develop/fence.md, "A new
- * leader". Not thread-safe; time is an argument.
+ * next leader finds all of those pods, it waits for no other. When one is missing, or no record fits the current epoch,
+ * it waits until the unknown pod's supervisor must have killed its command, which it does by itself when the pod loses
+ * contact with the job. The times are in docs/develop/fence.md, "A new leader". Not thread-safe; time is an argument.
  */
 final class Succession {
     /** Caches the hash under which the status stores each pod, by pod UID. */
@@ -76,8 +75,8 @@ final class Succession {
     }
 
     /**
-     * Returns whether a pod whose Fusebox agent has never connected to this leader may run a command that began under
-     * another leader.
+     * Returns whether a pod whose agent has never connected to this leader may run a command that began under another
+     * leader.
      */
     boolean mayHaveStarted(PodFact pod) {
         return takesOver

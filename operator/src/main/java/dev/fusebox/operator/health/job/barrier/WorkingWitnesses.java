@@ -15,11 +15,11 @@ import java.util.stream.Stream;
  * Finds proof that an unreachable pod will stop its part of a job, although the operator cannot tell it to. Silence
  * alone is no proof, because pods that are cut off together still hear each other and go on working.
  *
- * <p>A pod ends its part in the job's current attempt (epoch), and with it the job's process (its command), when
- * another member falls silent without having announced that it leaves. So the proof comes from a witness: a member that
- * has never left the epoch. Once a witness reports that it has ended the epoch (a burn) or dropped a pod, that pod
- * either learns of it or stops hearing the witness, and ends its command in both cases. One instance serves one epoch;
- * see docs/develop/fence.md, "The witness". Not thread-safe.
+ * <p>A pod ends its part in the epoch, and with it its command, when another member falls silent without having
+ * announced that it leaves. So the proof comes from a witness: a member that has never left the epoch. Once a witness
+ * reports that it has burnt the epoch or dropped a pod, that pod either learns of it or stops hearing the witness, and
+ * ends its command in both cases. One instance serves one epoch; see docs/develop/fence.md, "The witness". Not
+ * thread-safe.
  */
 final class WorkingWitnesses {
     private final GroupEpoch epoch;

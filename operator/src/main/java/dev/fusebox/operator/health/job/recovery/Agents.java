@@ -9,17 +9,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the Fusebox agents, one in each pod of a job, have told the operator, as far as the {@link RecoveryTable} needs
- * it to decide how the job recovers. It only reads.
+ * What a job's agents have told the operator, as far as the {@link RecoveryTable} needs it to decide how the job
+ * recovers. It only reads.
  *
- * <p>Each agent keeps a gRPC stream to the operator's leader. Within an epoch, which is one attempt of the pods to run
- * together, the agents also watch each other by heartbeats. A verdict is their conclusion that a pod (a member) has
- * failed, and ends the epoch. That end is called a burn.
+ * <p>Each agent keeps a gRPC stream to the operator's leader. Within an epoch, the agents also watch each other by
+ * heartbeats. A verdict is their conclusion that a pod (a member) has failed, and burns the epoch.
  */
 public interface Agents {
-    /**
-     * Returns the pod's reports about its supervisors, the {@code fusebox-run} processes that run the job's command.
-     */
+    /** Returns the pod's reports about its supervisors. */
     ReportedSupervisors supervisors(PodFact pod);
 
     /** Returns whether some pod of the job has an agent older than 0.6.0. */

@@ -8,12 +8,11 @@ import java.util.stream.Stream;
 
 /**
  * Tells the rules for a job's recovery what state the job's commands are in, and whether the operator can make them
- * exit. A pod's command runs under a supervisor, {@code fusebox-run}, which starts it once in each epoch (one attempt
- * of all pods to run together).
+ * exit.
  *
  * <p>If the label {@code fusebox.dev/run} has put the supervisor there, the command is <em>wrapped</em>, and the
- * operator can send it orders through the pod's Fusebox agent. A supervisor that the user has written into the pod's
- * command is <em>hand-written</em>, and takes no orders.
+ * operator can send it orders through the pod's agent. A supervisor that the user has written into the pod's command is
+ * <em>hand-written</em>, and takes no orders.
  */
 public record Commands(Observation seen) {
 

@@ -13,9 +13,8 @@ import java.util.stream.Collectors;
 
 /**
  * Carries out a {@link HandOver}, by which Fusebox stops restarting a job and leaves it to the workload's controller.
- * In each pod, the supervisor {@code fusebox-run} is waiting to start the command in the next epoch (attempt to run).
- * This record tells each supervisor to exit with a certain code, or to let its command run on as without Fusebox, until
- * all have followed.
+ * The supervisors are waiting to start the command in the next epoch. This record tells each to exit with a certain
+ * code, or to let its command run on as without Fusebox, until all have followed.
  *
  * <p>The <em>cause</em> is the pod whose command failed first. The other pods are its <em>victims</em>.
  *

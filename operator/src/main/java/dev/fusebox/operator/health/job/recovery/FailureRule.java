@@ -12,9 +12,6 @@ import java.util.Optional;
  * are asked after the first row and before the others. A row is skipped if its remedy is {@linkplain JobFailure#barred
  * barred}.
  *
- * <p>In a restart, the supervisor in each pod, {@code fusebox-run}, starts the command again in its container. When a
- * job is <em>handed over</em>, the commands exit, and the workload's controller acts as it would without Fusebox.
- *
  * <p>A step is a training step that the program reports. A run has <em>got further</em> if it passed the highest step
  * so far or, without steps, does not look like a repetition of the last failure.
  */

@@ -12,9 +12,8 @@ import java.util.Optional;
  * Each constant is one rule (row) of the {@link RecoveryTable}, and for each pod the first that matches wins.
  * {@link LostPodGuards} delay the replacement while the evidence is incomplete.
  *
- * <p>The job restarts in epochs, which are attempts of all its pods to run together. An epoch begins only when all
- * commands of the last one have ended. Each pod has a Fusebox agent, which reports to the operator and probes the other
- * pods, its peers.
+ * <p>An epoch begins only when all commands of the last one have ended. Each pod's agent reports to the operator and
+ * probes the other pods, its peers.
  */
 enum LostPodRule implements Rule<LostPodRule.Candidate, LostPodRule.Loss> {
     /**
@@ -124,9 +123,8 @@ enum LostPodRule implements Rule<LostPodRule.Candidate, LostPodRule.Loss> {
 
         /**
          * Returns whether the pod can be evicted or deleted. When it already terminates, only a deletion by force is
-         * left. That is safe only if its command has never started, if it is a server's, or if its supervisor,
-         * {@code fusebox-run}, will end the command. Under {@code spec.fate: None}, a failure is only reported, and no
-         * command is ended.
+         * left. That is safe only if its command has never started, if it is a server's, or if its supervisor will end
+         * the command. Under {@code spec.fate: None}, a failure is only reported, and no command is ended.
          */
         boolean canBeRemoved() {
             boolean neverStarted =

@@ -174,9 +174,9 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
     },
 
     /**
-     * When the group is too small because a pod has no Fusebox agent container, the commands step aside if they can.
-     * Otherwise they would wait for a member that cannot join. The pods of a StatefulSet do not count, because its
-     * rolling update brings their agents.
+     * When the group is too small because a pod has no agent container, the commands step aside if they can. Otherwise
+     * they would wait for a member that cannot join. The pods of a StatefulSet do not count, because its rolling update
+     * brings their agents.
      */
     MEMBER_WITHOUT_AGENT {
         @Override

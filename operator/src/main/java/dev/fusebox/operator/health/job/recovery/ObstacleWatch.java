@@ -10,10 +10,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Times the wait of a job whose commands cannot start. The label {@code fusebox.dev/run} makes them wait for an epoch,
- * which is a common start of all pods. An {@link Obstacle} is a reason why none can begin. It takes effect, and may end
- * the wait, only once it has lasted for some time, because pods that are just being created or deleted can look like
- * one.
+ * Times the wait of a job whose commands cannot start. The label {@code fusebox.dev/run} makes them wait for an epoch.
+ * An {@link Obstacle} is a reason why none can begin. It takes effect, and may end the wait, only once it has lasted
+ * for some time, because pods that are just being created or deleted can look like one.
  *
  * @param found the obstacle of the last decision
  * @param unchanged runs while that obstacle stays the same

@@ -16,10 +16,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Composes the {@link RunAdvice} for each pod whose command the label {@code fusebox.dev/run} has put under the
- * supervisor {@code fusebox-run}, which restarts it after failures. Such a command is called wrapped. The message tells
- * the supervisor how its workload ends and retries. When the rules for recovery have decided on an action for the pod,
- * such as to exit, the message also carries that action.
+ * Composes the {@link RunAdvice} for each pod whose command the label {@code fusebox.dev/run} has put under a
+ * supervisor. Such a command is called wrapped. The message tells the supervisor how its workload ends and retries.
+ * When the rules for recovery have decided on an action for the pod, such as to exit, the message also carries that
+ * action.
  */
 final class AdviceComposer {
     /**

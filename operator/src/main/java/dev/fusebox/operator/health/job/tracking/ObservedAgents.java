@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Gives the rules for a job's recovery their view of the Fusebox agents in the job's pods: which are connected to the
- * operator, and which can reach each other. It answers from the agents' latest reports, at one monotonic time.
+ * Gives the rules for a job's recovery their view of the job's agents: which are connected to the operator, and which
+ * can reach each other. It answers from the agents' latest reports, at one monotonic time.
  *
- * @param epoch the job's current attempt to run, with the agents' reports
- * @param incidents the failures that have ended such attempts
+ * @param epoch the job's current epoch, with the agents' reports
+ * @param incidents the failures that have ended the job's epochs
  * @param lastVerdicts which pods the agents had declared failed at the group's last evaluation
  */
 record ObservedAgents(

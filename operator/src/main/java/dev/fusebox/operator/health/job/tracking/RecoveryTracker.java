@@ -36,9 +36,6 @@ import java.util.function.Supplier;
  * facts, asks the {@link RecoveryTable} whether to restart the commands, replace a pod or give up, and keeps the
  * table's state and latest actions. The group's controller, the repair planner and the status read them here. Not
  * thread-safe.
- *
- * <p>An epoch is one attempt of the job's commands to run together, and an incident records the failure that ended one.
- * In each pod, a Fusebox agent reports to the operator, and a supervisor, {@code fusebox-run}, runs the command.
  */
 public final class RecoveryTracker {
     private final CurrentEpoch epoch;
