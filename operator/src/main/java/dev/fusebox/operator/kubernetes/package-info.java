@@ -1,4 +1,8 @@
-/** The reconciler, which writes the status. The packages below have the other adapters to Kubernetes. */
+/**
+ * The reconciler, which writes the status. The packages below have the other adapters to Kubernetes.
+ *
+ * <p>An <em>epoch</em> is one attempt of a group's pods to run together, and a <em>burn</em> is its end by a failure.
+ */
 @NullMarked
 package dev.fusebox.operator.kubernetes;
 
