@@ -40,7 +40,6 @@ public final class RemediationSpec {
             + " unhealthy. Evict and the Restart of a ready pod respect PodDisruptionBudgets; Delete does not.")
     public PodAction podAction = PodAction.Restart;
 
-    // Has no default, because operators up to 0.2.0 exit when they read a field that they do not know.
     @JsonPropertyDescription(
             "If true, a pod that terminates on a dead node is deleted by force, so that its controller replaces it. The peers must confirm the failure, which takes a group of more than two pods, and the fence time must pass. For clusters without fencing: if the node is only cut off, the program can then run twice, in some cases even under fusebox-run. Has no effect with podAction None. Off if absent.")
     public Boolean forceDelete;

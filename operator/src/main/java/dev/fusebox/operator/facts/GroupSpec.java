@@ -61,10 +61,7 @@ public record GroupSpec(
     /** With the value {@code group}, this annotation sets {@link #groupReadiness}. */
     public static final String READINESS = "fusebox.dev/readiness";
 
-    /**
-     * With the value {@code connections}, this annotation sets {@link #readinessByConnections}. It is not a value of
-     * {@link #READINESS}, because an older operator would then apply no readiness.
-     */
+    /** With the value {@code connections}, this annotation sets {@link #readinessByConnections}. */
     public static final String READINESS_BY = "fusebox.dev/readiness-by";
 
     public GroupSpec {
