@@ -25,9 +25,9 @@ func statedOptions(t *testing.T, annotation string) string {
 
 func TestStatedOptionsAreThoseInEffectAndThoseIgnored(t *testing.T) {
 	for annotation, want := range map[string]string{
-		"--save-within=90s":                `"watchRanks":true,"saveWithinMilliseconds":90000,"restarts":true}`,
-		"--watch-ranks=false --restarts 0": `"watchRanks":false,"saveWithinMilliseconds":0,"restarts":false}`,
-		"--save-within=90":                 `Milliseconds":0,"restarts":true,"ignoredOptions":"\"--save-within=90\": `,
+		"--save-within=90s":                `"watchRanks":true,"saveWithinMilliseconds":90000,"restarts":true,"needsRank":false}`,
+		"--watch-ranks=false --restarts 0": `"watchRanks":false,"saveWithinMilliseconds":0,"restarts":false,"needsRank":false}`,
+		"--save-within=90":                 `Milliseconds":0,"restarts":true,"needsRank":false,"ignoredOptions":"\"--save-within=90\": `,
 	} {
 		if got := statedOptions(t, annotation); !strings.Contains(got, want) {
 			t.Errorf("%s: %s", annotation, got)

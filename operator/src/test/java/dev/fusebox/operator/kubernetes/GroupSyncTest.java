@@ -112,7 +112,8 @@ class GroupSyncTest {
         }
         FailureGroupStatus status = sync.sync(group, 0, Instant.EPOCH).orElseThrow();
         assertThat(status.protection.profile).isEqualTo("serving");
-        assertThat(status.protection.faults.getFirst().outcome).isEqualTo("Notify");
+        assertThat(status.type).isEqualTo("ClusteredService");
+        assertThat(status.protection.faults.getFirst().outcome).isEqualTo("Unnoticed");
         assertThat(status.problems)
                 .extracting(problem -> problem.reason)
                 .containsExactly("TooFewMembers", "ReadinessNotApplied");
