@@ -262,8 +262,7 @@ public final class Hub {
             }
             case HubInput.GroupInvalid(String key) ->
                 groups.get(key).ifPresent(group -> {
-                    GroupController controller = group.controller();
-                    controller.spec(controller.storedSpec().withoutRemediation());
+                    group.onInvalidSpec();
                     groups.markDirty(group);
                 });
             case HubInput.GroupDeleted(String key, String uid) ->

@@ -78,6 +78,11 @@ final class ManagedGroup {
         inNamespace.forEach(this::concerns);
     }
 
+    /** Goes on with the last valid spec, but without its repairs. */
+    void onInvalidSpec() {
+        controller.spec(controller.storedSpec().withoutRemediation());
+    }
+
     /** Tracks the pod if the group selects it. Returns whether the pod is tracked. */
     boolean concerns(PodFact pod) {
         if (spec().selects(pod)) {
