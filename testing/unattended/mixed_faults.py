@@ -11,6 +11,7 @@ from contextlib import AbstractContextManager, contextmanager
 from enum import Enum
 
 import lasting_faults as faults
+from driver import node_marks
 from driver.host import send
 from testbed import Testbed
 from unattended_job import UnattendedJob, assert_told, jobset_restarts
@@ -98,7 +99,8 @@ class MixedFaults:
         elif fault is Fault.CONDEMNED_NODE:
             assert node not in closed, title
         elif fault is not Fault.LOST_NODE:
-            assert closed <= ({node} if had_record and fault not in _ANNOUNCED else set()), title
+            allowed = {node} if had_record and fault not in _ANNOUNCED else set()
+            assert closed <= allowed, (title, {name: node_marks.read(name)["metadata"] for name in closed})
         if fault is Fault.CRASH and not had_record:
             assert not replaced, title
         if fault is Fault.EVICTION:
