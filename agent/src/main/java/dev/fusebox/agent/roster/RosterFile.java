@@ -8,10 +8,6 @@ import com.fasterxml.jackson.core.io.JsonEOFException;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -33,7 +29,7 @@ public final class RosterFile {
      * @throws RosterFileException one line that names file, line and reason
      */
     public static Roster read(Path file, MemberId self) throws RosterFileException {
-        String content = content(file);
+        byte[] content = content(file);
         RosterFields fields = new RosterFields();
         try (JsonParser json = JSON.createParser(content)) {
             json.nextToken();
@@ -66,36 +62,27 @@ public final class RosterFile {
         return roster;
     }
 
-    private static String content(Path file) throws RosterFileException {
+    private static byte[] content(Path file) throws RosterFileException {
         try {
             if (Files.size(file) > MAX_BYTES) {
                 throw at(file, 1, "larger than 1 MiB");
             }
-            return decode(Files.readAllBytes(file));
+            return Files.readAllBytes(file);
         } catch (NoSuchFileException missing) {
             throw new RosterFileException(file + ": no such file");
         } catch (AccessDeniedException denied) {
             throw new RosterFileException(file + ": permission denied");
-        } catch (CharacterCodingException notText) {
-            throw at(file, 1, "not UTF-8 text");
         } catch (IOException failure) {
             throw new RosterFileException(file + ": cannot be read: " + failure.getMessage());
         }
-    }
-
-    /** Editors on Windows begin UTF-8 with a byte-order mark, and PowerShell writes UTF-16 with one. */
-    private static String decode(byte[] bytes) throws CharacterCodingException {
-        boolean utf16 = bytes.length > 0 && (bytes[0] == (byte) 0xFF || bytes[0] == (byte) 0xFE);
-        Charset charset = utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-        String text = charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-        return text.startsWith("\uFEFF") ? text.substring(1) : text;
     }
 
     private static RosterFileException at(Path file, int line, String reason) {
         return new RosterFileException(file + ":" + line + ": " + reason);
     }
 
+    /** Jackson's advice to enable one of its features is cut off, because a user cannot follow it. */
     private static String firstLine(String message) {
-        return message.lines().findFirst().orElse("not JSON");
+        return message.lines().findFirst().orElse("not JSON").replaceFirst("(: enable `| \\(not recognized as ).*", "");
     }
 }

@@ -12,6 +12,7 @@ import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -55,6 +56,9 @@ class RosterFileTest {
                     {                                       | 1 | unexpected end of file
                     []                                      | 1 | the roster must be an object
                     {"group":"g","epoch":1,"members":[]} x | 1 | Unrecognized token
+                    {"epoch":NaN}                           | 1 | Non-standard token 'NaN'
+                    {"epoch":+1}                            | 1 | plus signs
+                    {@// the job@}                          | 2 | comment
                     {"group":"g"}                           | 1 | the roster has no "epoch"
                     {"epoch":1,@"grp":"g"}                  | 2 | unknown key "grp" in the roster
                     {"epoch":1,@"epoch":2}                  | 2 | Duplicate
@@ -84,7 +88,7 @@ class RosterFileTest {
                 .isInstanceOf(RosterFileException.class)
                 .hasMessageStartingWith(file + ":" + line + ": ")
                 .hasMessageContaining(reason)
-                .satisfies(e -> assertThat(e.getMessage()).doesNotContain("\n"));
+                .satisfies(e -> assertThat(e.getMessage()).doesNotContain("\n", "Feature"));
     }
 
     @ParameterizedTest
@@ -92,6 +96,7 @@ class RosterFileTest {
                     UTF-8    | \uFEFF{"group":"g","epoch":1
                     UTF-16LE | \uFEFF{"group":"g","epoch":1
                     UTF-16BE | \uFEFF{"group":"g","epoch":1
+                    UTF-16LE | {"group":"g","epoch":1
                     UTF-8    | {"group":" g ","epoch":1
                     UTF-8    | {"group":"g","epoch":1.0
                     UTF-8    | {"group":"g","epoch":1,"revision":null,"fate":null,"detection":null
@@ -120,6 +125,14 @@ class RosterFileTest {
 
         assertThat(roster.detection().refusedTimeoutMilliseconds()).isEqualTo(expected);
         assertThat(RosterCodec.decode(RosterCodec.encode(roster)).detection()).isEqualTo(roster.detection());
+    }
+
+    @Test
+    void rosterFileInALegacyEncodingIsRefusedWithTheCause() throws IOException {
+        Path file =
+                Files.writeString(folder.resolve("roster.json"), "{\n\"group\":\"müde\"}", StandardCharsets.ISO_8859_1);
+
+        assertThatThrownBy(() -> RosterFile.read(file, M0)).hasMessageStartingWith(file + ":2: Invalid UTF-8");
     }
 
     @Test
