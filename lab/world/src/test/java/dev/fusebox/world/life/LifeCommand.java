@@ -16,8 +16,9 @@ public final class LifeCommand {
         Settings settings;
         List<Fault> faults;
         try {
-            settings = Settings.parse(String.join(" ", List.of(words).subList(1, words.length)));
+            settings = Settings.parse(List.of(words).subList(1, words.length));
             faults = DrawnTrace.all(settings);
+            settings.trace().flatMap(TraceFile::unknownClasses).ifPresent(System.out::println);
         } catch (IllegalArgumentException wrong) {
             System.err.println("lab/world/run: " + wrong.getMessage());
             System.exit(2);

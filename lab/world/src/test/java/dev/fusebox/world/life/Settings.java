@@ -36,10 +36,15 @@ record Settings(
         DRAINS
     }
 
+    /** Reads a line whose values have no spaces. */
+    static Settings parse(String line) {
+        return parse(List.of(line.strip().split("\\s+", -1)));
+    }
+
     /** Reads words such as {@code days=30}. Throws an IllegalArgumentException that names the wrong one. */
-    static Settings parse(String words) {
+    static Settings parse(List<String> words) {
         Map<String, String> given = new HashMap<>();
-        for (String word : words.strip().split("\\s+", -1)) {
+        for (String word : words) {
             int sign = word.indexOf('=');
             if (sign > 0) {
                 given.put(word.substring(0, sign), word.substring(sign + 1));

@@ -1,8 +1,12 @@
 package dev.fusebox.world.life;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.fusebox.world.life.Fault.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,7 +18,9 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 
 /**
  * Reads a trace in the format of InfiniteHBD (Shou et al., arXiv 2502.03885). It says why a server was out of service,
@@ -50,9 +56,9 @@ final class TraceFile {
             if (server >= settings.allServers()) {
                 continue;
             }
-            if (event.path("event_type").asText().equals("fault_start")) {
+            if (isStart(event)) {
                 begun.add(faults.size());
-                Kind kind = kind(type.path("Class").asText(), type.path("Desc").asText());
+                Kind kind = kind(type).orElse(Kind.DRAIN);
                 faults.add(new Fault(kind, server, at, Math.max(at, settings.seconds()), random.nextBoolean()));
             } else if (!begun.isEmpty()) {
                 int index = begun.remove();
@@ -91,19 +97,49 @@ final class TraceFile {
                 && event.path("event_type").asText().matches("fault_(start|end)");
     }
 
+    /** Returns a line that counts the faults whose class is not known, if there are any. They are played as drains. */
+    static Optional<String> unknownClasses(Path path) {
+        Map<String, Long> counts = events(path).stream()
+                .filter(TraceFile::isStart)
+                .map(event -> event.path("fault_type"))
+                .filter(type -> kind(type).isEmpty())
+                .collect(groupingBy(
+                        type -> TextNode.valueOf(type.path("Class").asText()).toString(), TreeMap::new, counting()));
+        long faults = counts.values().stream().mapToLong(Long::longValue).sum();
+        return faults == 0
+                ? Optional.empty()
+                : Optional.of(path + ": faults of an unknown class are played as drains, the mildest fault: " + faults
+                        + " in all, " + counts);
+    }
+
+    private static boolean isStart(JsonNode event) {
+        return event.path("event_type").asText().equals("fault_start");
+    }
+
     /** A fault that a program would not notice, such as that of a fan, is a drain. One of unknown cause crashes a rank once. */
-    static Kind kind(String part, String description) {
+    private static Optional<Kind> kind(JsonNode type) {
+        String description = type.path("Desc").asText();
         if (description.matches(".*([Ww]idth|Speed) low|.*Bandwidth Low|GPU Temperature High")) {
-            return Kind.SLOW_NODE;
+            return Optional.of(Kind.SLOW_NODE);
         }
-        return switch (part) {
-            case "GPU" -> ofGpu(description);
-            case "NIC", "Parameter Plane Cable" -> Kind.DEAD_LINK;
-            case "File System" -> Kind.GPU_RAISES;
+        return switch (type.path("Class").asText()) {
+            case "GPU" -> Optional.of(ofGpu(description));
+            case "NIC", "Parameter Plane Cable" -> Optional.of(Kind.DEAD_LINK);
+            case "File System" -> Optional.of(Kind.GPU_RAISES);
             case "Motherboard", "CPU", "System Crash", "Operating System", "Riser Card", "Software Tool" ->
-                Kind.LOST_NODE;
-            case "Unknown Error", "Other Failures" -> Kind.CRASH;
-            default -> description.equals("Remote Optical Module Failure") ? Kind.DEAD_LINK : Kind.DRAIN;
+                Optional.of(Kind.LOST_NODE);
+            case "Unknown Error", "Other Failures" -> Optional.of(Kind.CRASH);
+            case "Power Supply",
+                    "Fan",
+                    "Motherboard Battery",
+                    "RAID Card",
+                    "Firmware",
+                    "Change",
+                    "Test",
+                    "Stress Test Failure",
+                    "Training Task Troubleshooting" ->
+                Optional.of(description.equals("Remote Optical Module Failure") ? Kind.DEAD_LINK : Kind.DRAIN);
+            default -> Optional.empty();
         };
     }
 

@@ -44,6 +44,25 @@ class TraceTest {
                 .containsExactly(tuple(Kind.GPU_LOST, 1, 3), tuple(Kind.DRAIN, 2, 10));
     }
 
+    @Test
+    void faultsOfAnUnknownClassAreCountedByClass() throws IOException {
+        read(List.of(
+                        event("a", 1, "start", "gpu", "GPU Lost"),
+                        event("a", 2, "end", "gpu", "GPU Lost"),
+                        event("b", 3, "start", "GPU ", "GPU Lost"),
+                        event("c", 4, "start", "gpu", "GPU Lost"),
+                        event("d", 5, "start", "Fan", "Redundancy Lost"))
+                .toString());
+
+        assertThat(TraceFile.unknownClasses(folder.resolve("trace.json")))
+                .hasValueSatisfying(line -> assertThat(line).endsWith("3 in all, {\"GPU \"=1, \"gpu\"=2}"));
+    }
+
+    @Test
+    void pathOfATraceMayHaveSpaces() {
+        assertThat(Settings.parse(List.of("trace=my traces/a.json")).trace()).contains(Path.of("my traces/a.json"));
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             [                 | is not JSON
