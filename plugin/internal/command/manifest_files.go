@@ -7,8 +7,8 @@ import (
 	"io"
 	"io/fs"
 	"os"
-	"slices"
 
+	"fusebox.dev/plugin/internal/inject"
 	"fusebox.dev/plugin/internal/manifest"
 )
 
@@ -24,8 +24,8 @@ func (s *session) readManifest(ctx context.Context, file string) ([]*manifest.Do
 		if err == nil {
 			documents, err = manifest.Parse(data)
 		}
-		if err == nil && len(manifest.Objects(documents...)) == 0 {
-			err = errors.New("it holds no object")
+		if err == nil {
+			err = checkObjects(manifest.Objects(documents...))
 		}
 		done <- err
 	}()
@@ -33,18 +33,27 @@ func (s *session) readManifest(ctx context.Context, file string) ([]*manifest.Do
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	case err := <-done:
-		name := displayName(file)
 		if err == nil {
-			if slices.ContainsFunc(documents, (*manifest.Document).HidesDocuments) {
-				s.note("documents of %s are left out, because its lines end only with CR; save it with LF", name)
-			}
 			return documents, nil
 		}
 		if withPath, ok := errors.AsType[*fs.PathError](err); ok {
 			err = withPath.Err
 		}
-		return nil, fmt.Errorf("cannot read %s: %w", name, err)
+		return nil, fmt.Errorf("cannot read %s: %w", displayName(file), err)
 	}
+}
+
+// checkObjects refuses a mistyped kind, because the commands would pass over that object and still succeed.
+func checkObjects(objects []manifest.Object) error {
+	if len(objects) == 0 {
+		return errors.New("it holds no object")
+	}
+	for _, object := range objects {
+		if mistake := inject.MistypedKind(object); mistake.Exists() {
+			return fmt.Errorf("%s: %s", inject.Name(object), mistake)
+		}
+	}
+	return nil
 }
 
 func displayName(file string) string {

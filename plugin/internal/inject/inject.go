@@ -43,8 +43,8 @@ func (in *Injector) Inject(workload manifest.Object) ([]string, error) {
 	switch {
 	case workload["kind"] == "TrainJob":
 		return []string{name + ": " + aboutTrainJob(workload)}, nil
-	case len(templates) == 0 && IsWorkload(workload):
-		return []string{name + ": unchanged: found no pod template with spec.containers; check its indentation"}, nil
+	case LacksTemplate(workload):
+		return nil, errors.New(name + ": found no pod template with spec.containers; check its indentation")
 	case len(templates) == 0:
 		return []string{name + ": unchanged: found no pod template"}, nil
 	}
@@ -106,6 +106,9 @@ func (in *Injector) injectTemplate(workload object, p *pod) (string, error) {
 		} else if size := unreadableSize(workload, kind); size.Exists() {
 			p.remarks = append(p.remarks, "its size is not checked: "+size.Why)
 		}
+	} else if size := unreadableSize(workload, kind); size.Exists() && !isInitializer(p.role) {
+		// Without the size, it is unknown whether the workload can have a group.
+		return "", errors.New(size.String())
 	} else if asks {
 		p.remarks = append(p.remarks, "it gets no labels: "+reason)
 	} else {

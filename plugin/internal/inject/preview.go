@@ -132,6 +132,11 @@ func IsWorkload(candidate manifest.Object) bool {
 	return known
 }
 
+// LacksTemplate says whether a workload that needs a pod template has none. A RayJob can use a cluster that exists.
+func LacksTemplate(candidate manifest.Object) bool {
+	return IsWorkload(candidate) && candidate["kind"] != "RayJob" && len(findTemplates(candidate)) == 0
+}
+
 // Name returns the kind and name of an object, such as "Job train".
 func Name(of manifest.Object) string {
 	metadata := field[object](of, "metadata")

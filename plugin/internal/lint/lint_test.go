@@ -231,7 +231,7 @@ func TestWorkloadThatGetsNoWholeGroupIsFound(t *testing.T) {
 		{workload("batch/v1 Job", "template: "+labelled), "Error GroupNotCreated"},
 		{workload("batch/v1 Job", "parallelism: 2, completions: 9, template: "+labelled), "Error GroupNotCreated"},
 		{workload("batch/v1 Job", "parallelism: '${N}', template: "+labelled), "Warning Unreadable"},
-		{workload("batch/v1 Job", "template: {"+app+"}"), "Warning Unreadable"},
+		{workload("batch/v1 Job", "template: {"+app+"}"), "Error Unreadable"},
 		{workload("kubeflow.org/v1 TFJob", "tfReplicaSpecs: {Worker: {template: "+labelled+"}}"), "Error CommandNotWrapped"},
 		{jobSet(role("a", "", both), role("b", "dependsOn: [{name: a}]", both)), "Error PodsLeftOut"},
 		{jobSet(role("a", "", both), role("b", "dependsOn: [{name: a}]", "")), ""},

@@ -9,8 +9,8 @@ import (
 
 // checkWorkload judges the templates together. A pod with an owner is left to that owner's check.
 func (l *linter) checkWorkload() {
-	if len(l.pods) == 0 && inject.IsWorkload(l.object) {
-		l.add(nil, Warning, Unreadable, "The "+l.kind()+" is not checked, because it has no pod template with spec.containers.",
+	if inject.LacksTemplate(l.object) {
+		l.add(nil, Error, Unreadable, "The "+l.kind()+" is not checked, because it has no pod template with spec.containers.",
 			"Check its indentation. If it is a patch, check the patched manifest.")
 	}
 	var members []*inject.Preview

@@ -15,6 +15,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	yamlv3 "go.yaml.in/yaml/v3"
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -56,6 +57,10 @@ func Parse(data []byte) ([]*Document, error) {
 			// With the lines before it, the error counts from the start of the file.
 			_, err = decode(strings.Repeat("\n", lines) + text)
 			return nil, fmt.Errorf("it is not valid YAML: %s", strings.TrimPrefix(fmt.Sprint(err), libraryPrefix))
+		}
+		if hidesDocuments(text) {
+			return nil, fmt.Errorf("kubectl would leave out what follows the document at line %d; "+
+				"save the file with LF or CRLF at the end of each line, and begin each document with ---", lines+1)
 		}
 		object, _ := value.(Object)
 		if kind, _ := object["kind"].(string); value != nil && kind == "" {
@@ -135,6 +140,13 @@ func decode(text string) (any, error) {
 	return value, err
 }
 
+// hidesDocuments says whether more follows the first document, as when lines end only with CR. decode ignores that.
+func hidesDocuments(text string) bool {
+	decoder := yamlv3.NewDecoder(strings.NewReader(text))
+	var node yamlv3.Node
+	return decoder.Decode(&node) == nil && decoder.Decode(&node) != io.EOF
+}
+
 func withNewline(text string) string {
 	return strings.TrimSuffix(text, "\n") + "\n"
 }
@@ -158,10 +170,6 @@ func (d *Document) Text() (string, error) {
 	}
 	return text, err
 }
-
-// HidesDocuments says whether further documents follow on lines that end only with a carriage return. kubectl reads
-// none of them either.
-func (d *Document) HidesDocuments() bool { return strings.Contains(strings.TrimSpace(d.text), "\r---") }
 
 // Separated returns a document's text in a form that can follow the documents of another file.
 func Separated(text string) string {

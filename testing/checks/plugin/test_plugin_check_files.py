@@ -200,10 +200,12 @@ def test_folder_file_and_standard_input_are_checked_together(plugin, tmp_path):
         (["-f", "-"], "", 1, "it holds no object"),
         (["-f", "-"], "kind: Job\n\tspec: 1\n", 1, "not valid YAML: line 2"),
         (["-f", "-"], "{kind: List, items: [{spec: {}}]}", 1, "an item of the List at line 1 has no kind"),
+        (["-f", "-"], f"kind: Service\n---\n{SOUND}".replace("\n", "\r"), 1, "save the file with LF or CRLF"),
+        (["-f", "-"], "{apiVersion: fusebox.dev/v1alpha1, kind: Failuregroup}", 1, "write the kind FailureGroup"),
         (["-f", ROOT / "plugin/cmd"], "", 1, "has no file that ends with .yaml"),
         (["-f", "-", "job/train"], SOUND, 2, "-f"),
     ],
-    ids=range(6),
+    ids=range(8),
 )
 def test_bad_input_gets_one_line_and_no_report(plugin, words, text, code, reason):
     done = plugin("check", *words, stdin=text)

@@ -101,6 +101,13 @@ def test_list_and_further_file_are_injected_like_single_objects(program, tmp_pat
         (JOB + "---\nreplicas: 2\n", [], "line 11 has no kind"),
         (JOB + "---\n" + JOB.replace("[work]", "work"), [], 'spec.containers[0].command has the value "work"'),
         (JOB + "      -\n", [], "containers with names"),
+        (JOB + "---\n" + JOB.replace("containers", "container"), [], "Job train: found no pod template with spec."),
+        (f"kind: Service\n---\n{JOB}".replace("\n", "\r"), [], "save the file with LF or CRLF"),
+        (f"kind: Service\n...\n{JOB}", [], "begin each document with ---"),
+        (JOB.replace("kind: Job", "kind: JOB"), [], "write the kind Job and the apiVersion batch/v1"),
+        (JOB.replace("batch/v1", "v1"), [], "write the kind Job and the apiVersion batch/v1"),
+        (JOB.replace("kind: Job", "kind: Jobs"), [], 'apiVersion "batch/v1" has no kind "Jobs"'),
+        (JOB.replace("parallelism: 2", "parallelism: ${N}"), LABELS, 'spec.parallelism has the value "${N}"'),
         ("\0\1", [], "not text"),
         (JOB, ["-f", "absent.yaml"], "absent.yaml: no such file"),
         (JOB, ["-f", "."], "is a directory"),
@@ -110,7 +117,7 @@ def test_list_and_further_file_are_injected_like_single_objects(program, tmp_pat
         (JOB, ["--release=fusebox"], "NAMESPACE/NAME"),
         (JOB, ["--settings", SAMPLES / "jobset.yaml"], "lacks the chart's ConfigMap"),
     ],
-    ids=range(13),
+    ids=range(20),
 )
 def test_bad_input_gets_one_line_and_no_manifest(program, text, options, reason):
     assert reason in refusal(program.run(*OFFLINE, "-", *options, stdin=text))
@@ -126,29 +133,20 @@ def test_quantity_that_cannot_be_read_is_named_with_its_field(program, value, ad
     assert advice in line
 
 
-@pytest.mark.parametrize(("options", "changed"), [([], True), (LABELS, False)])
-def test_size_that_is_no_number_is_named_and_is_no_failure(program, options, changed):
-    text = JOB.replace("parallelism: 2", "parallelism: ${N}")
-    done = program.run(*OFFLINE, "-", *options, stdin=text)
-    assert (done.returncode, done.stdout != text) == (0, changed)
-    assert 'spec.parallelism has the value "${N}"' in done.stderr
-    assert "two pods" not in done.stderr
-
-
-def test_documents_behind_a_bare_carriage_return_are_named_as_left_out(program):
-    done = program.run(*OFFLINE, "-", stdin=f"kind: Service\n---\n{JOB}".replace("\n", "\r"))
+def test_size_that_is_no_number_is_named_and_is_no_failure_where_nothing_depends_on_it(program):
+    done = program.run(*OFFLINE, "-", stdin=JOB.replace("parallelism: 2", "parallelism: ${N}"))
     assert done.returncode == 0
-    assert "are left out, because its lines end only with CR" in done.stderr
+    assert 'added the agent; its size is not checked: spec.parallelism has the value "${N}"' in done.stderr
 
 
 def test_each_object_that_is_left_out_gets_a_line(program):
-    others = "---\nkind: Service\nmetadata: {name: peers}\n---\n" + JOB.replace("containers", "container")
+    others = "---\nkind: Service\nmetadata: {name: peers}\n---\n" + JOB.replace("batch/v1", "a.example/v1")
     done = program.run(*OFFLINE, "-", stdin=JOB + others)
     assert (done.returncode, done.stdout.endswith(others)) == (0, True)
     assert done.stderr.splitlines() == [
         "Job train: added the agent",
         "Service peers: unchanged: found no pod template",
-        "Job train: unchanged: found no pod template with spec.containers; check its indentation",
+        "Job train: unchanged: this kind is not known; to add the agent, label its pod template fusebox.dev/inject=true",
     ]
 
 
