@@ -1,12 +1,18 @@
 """./fusebox install, on a PATH with neither a JDK nor Go, where fakes record its calls to docker, kind and helm."""
 
+import re
 import shutil
 import subprocess
 
 import pytest
 
 FAKES = {
-    "docker": 'echo "docker $*" >>"$CALLS"; [ "$1" != "${FAILING-}" ]',
+    "docker": """
+        echo "docker $*" >>"$CALLS"
+        case $* in
+          *"--output target/images"*) for name in agent operator; do echo "$BUILT" >target/images/$name-image.tar; done ;;
+        esac
+        [ "$1" != "${FAILING-}" ]""",
     "kind": 'echo "kind $*" >>"$CALLS"',
     "helm": """
         case $* in
@@ -24,10 +30,19 @@ FAKES = {
 CHART = "helm upgrade --install fusebox helm/fusebox --kube-context {} --namespace fusebox-system --create-namespace"
 
 
+def values_of(call):
+    return dict(pair.split("=") for pair in re.search(r"--set=(\S+)", call)[1].split(","))
+
+
 @pytest.fixture
 def install(root, tmp_path):
     """Returns the finished process, and the calls that would have built or changed something."""
-    for name in ("date", "dirname", "grep", "paste", "sed", "sort", "tail"):
+    checkout = tmp_path / "checkout"
+    shutil.copytree(root / "tools/launch", checkout / "tools/launch")
+    for name in ("fusebox", "pom.xml", "tools/version"):
+        shutil.copy(root / name, checkout / name)
+    (checkout / "target/images").mkdir(parents=True)
+    for name in ("cat", "cksum", "date", "dirname", "grep", "paste", "sed", "sort", "tail"):
         (tmp_path / name).symlink_to(shutil.which(name))
     for name, body in FAKES.items():
         (tmp_path / name).write_text(f"#!/bin/sh\n{body}\n")
@@ -37,8 +52,9 @@ def install(root, tmp_path):
     usual = {"PATH": tmp_path, "CALLS": calls, "CONTEXT": "kind-try", "NODES": "amd64 amd64", "MACHINE": "Linux x86_64"}
 
     def run(line="", **variables):
-        command = [root / "fusebox", "install", *line.split()]
-        done = subprocess.run(command, cwd=tmp_path, env=usual | variables, capture_output=True, text=True, timeout=120)
+        command = [checkout / "fusebox", "install", *line.split()]
+        environment = usual | {"BUILT": "programs"} | variables
+        done = subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, text=True, timeout=120)
         return done, calls.read_text().splitlines()
 
     return run
@@ -59,28 +75,40 @@ def test_images_are_built_for_the_nodes_and_the_plugin_for_this_machine(install,
     assert f"--build-arg PLUGIN_OS={system} --build-arg PLUGIN_ARCH={architecture} " in calls[1]
 
 
-def test_images_are_loaded_into_the_kind_of_the_context_before_the_chart_is_installed(install):
+def test_images_are_loaded_into_the_kind_of_the_context_before_the_chart_is_installed(install, version):
     done, calls = install()
     assert done.returncode == 0
-    assert calls[2:] == [
-        *(
-            f"kind load image-archive target/images/{name}-image.tar --name try"
-            for name in ("agent", "operator", "sample")
-        ),
-        f"{CHART.format('kind-try')} --reset-then-reuse-values --wait",
+    tags = (version, values_of(calls[-1])["image.tag"])
+    assert [call for call in calls if call.startswith("kind")] == [
+        *(f"kind load docker-image fusebox/{name}:{tag} --name try" for name in ("agent", "operator") for tag in tags),
+        "kind load image-archive target/images/sample-image.tar --name try",
     ]
+    assert re.fullmatch(rf"{CHART.format('kind-try')} --reset-then-reuse-values --set=\S+ --wait", calls[-1])
 
 
-def test_chart_gets_the_registry_to_which_the_images_were_pushed_and_the_given_values(install, version, tmp_path):
+def test_chart_gets_the_images_that_were_pushed_and_the_given_values(install, version, tmp_path):
     (tmp_path / "kind").unlink()
     done, calls = install("--registry registry.example:5000/team/ --set imagePullSecrets[0].name=key", CONTEXT="cloud")
-    registry = "registry.example:5000/team"
+    registry, values = "registry.example:5000/team", values_of(calls[-1])
     assert done.returncode == 0
+    assert calls[-1].startswith(CHART.format("cloud"))
+    assert values["imagePullSecrets[0].name"] == "key"
     assert [call for call in calls if "push" in call] == [
-        f"docker push {registry}/fusebox/{name}:{version}" for name in ("agent", "operator")
+        f"docker push {registry}/fusebox/{name}:{tag}"
+        for name, key in (("agent", "agentImage"), ("operator", "image"))
+        for tag in (version, values[f"{key}.tag"])
     ]
-    values = f"image.registry={registry},agentImage.registry={registry},imagePullSecrets[0].name=key"
-    assert calls[-1] == f"{CHART.format('cloud')} --reset-then-reuse-values --set={values} --wait"
+    assert values["image.registry"] == values["agentImage.registry"] == registry
+
+
+def test_second_run_changes_the_tags_only_if_the_programs_have_changed(install, version):
+    first, same, changed = (values_of(install(BUILT=built)[1][-1]) for built in ("old", "old", "new"))
+    assert first == same
+    for key in ("image", "agentImage"):
+        assert changed[f"{key}.tag"].startswith(f"{version}-")
+        assert changed[f"{key}.tag"] != first[f"{key}.tag"]
+        # A digest or registry of an earlier installation would take the place of the new image.
+        assert changed[f"{key}.digest"] == changed[f"{key}.registry"] == ""
 
 
 @pytest.mark.parametrize(

@@ -1,6 +1,7 @@
-{{/* The version of the agent's image; empty for a digest without a tag. */}}
+{{/* The version of the agent's image, without the checksum that an installation from source adds; empty for a digest without a tag. */}}
 {{- define "fusebox.agentVersion" -}}
-{{- .Values.agentImage.tag | default (ternary .Chart.AppVersion "" (empty .Values.agentImage.digest)) }}
+{{- $tag := .Values.agentImage.tag | default (ternary .Chart.AppVersion "" (empty .Values.agentImage.digest)) }}
+{{- regexReplaceAll "-[0-9]+$" (toString $tag) "" }}
 {{- end }}
 
 {{/*

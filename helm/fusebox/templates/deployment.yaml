@@ -9,7 +9,8 @@ spec:
   strategy:
     {{- if .Values.leaderElection }}
     type: RollingUpdate
-    rollingUpdate: {maxSurge: 1, maxUnavailable: 1}
+    {{- /* When the only replica may be unavailable, helm --wait returns before the operator runs. */}}
+    rollingUpdate: {maxSurge: 1, maxUnavailable: {{ ternary 0 1 (eq (int .Values.replicas) 1) }}}
     {{- else }}
     # Without an election, an old and a new pod would both lead.
     type: Recreate

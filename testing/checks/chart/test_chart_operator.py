@@ -36,6 +36,10 @@ def test_operator_defaults_to_two_replicas_with_leader_election_and_rolling_upda
     assert "--no-leader-election" not in chart.operator["args"]
 
 
+def test_single_replica_must_be_available_so_that_helm_waits_for_it(render):
+    assert render("--set=replicas=1").one("Deployment")["spec"]["strategy"]["rollingUpdate"]["maxUnavailable"] == 0
+
+
 def test_replicas_are_spread_over_nodes(render):
     (constraint,) = render().operator_pod["topologySpreadConstraints"]
     assert constraint["topologyKey"] == "kubernetes.io/hostname"

@@ -138,7 +138,9 @@ def test_policy_for_warnings_is_left_out_without_cluster_wide_rights_or_groups_b
     assert render("--kube-version=1.36.0", f"--set={values}").all("ValidatingAdmissionPolicy") == []
 
 
-@pytest.mark.parametrize("values", ["agentImage.registry=r.example", f"agentImage.digest={DIGEST},agentImage.tag=%s"])
+@pytest.mark.parametrize(
+    "values", ["agentImage.registry=r.example", f"agentImage.digest={DIGEST},agentImage.tag=%s", "agentImage.tag=%s-1234"]
+)
 def test_injection_can_install_fusebox_run_by_a_hook_with_an_agent_of_the_charts_version(render, version, values):
     chart = render("--kube-version=1.36.0", "--set=" + values.replace("%s", version))
     assert "/lifecycle/postStart" in chart.injection
