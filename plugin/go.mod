@@ -2,6 +2,9 @@ module fusebox.dev/plugin
 
 go 1.26.0
 
+// Without this line, an older Go would fetch 1.26.0 itself, which lacks all later security fixes.
+toolchain go1.27.3
+
 replace fusebox.dev/run => ../run
 
 // Raise these together with those of the embedded cluster, so that the tests compile each package only once.
