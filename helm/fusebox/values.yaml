@@ -107,9 +107,6 @@ agent:
   # Set false while nodes are older than that, or if beta features are off: such nodes accept no pod with this rule. To
   # switch it off for one pod or namespace, use the label fusebox.dev/restart-in-place=false.
   restartInPlace: auto
-  # Whether the agent refuses requests of the application that lack the header Fusebox-Client. fusebox-run and the
-  # clients send it; a request for a URL that the application is made to fetch does not.
-  requireClientHeader: false
   # No CPU limit: a throttled agent cannot tell its own stall from a silent peer.
   resources:
     requests:

@@ -1,7 +1,7 @@
 """Programs that follow the manual of the last release, run against today's agent.
 
-They stand for the programs of users, so they are never adapted to today's code. Each worker holds a lifeline, prints
-its rank, waits for a burn, prints it, and leaves. testing/upgrade runs the manifests and the reports.
+They stand for the programs of users, so only a step of the changelog may adapt them. Each worker holds a lifeline,
+prints its rank, waits for a burn, prints it, and leaves. testing/upgrade runs the manifests and the reports.
 """
 
 import subprocess
@@ -53,9 +53,19 @@ def assert_hears_a_burn_and_leaves(pair, command):
     assert own.get("/v1/groups")["leaving"]
 
 
-@pytest.mark.parametrize(("interpreter", "worker"), [("sh", "worker.sh"), ("node", "worker.mjs")])
-def test_worker_without_a_client_hears_a_burn_and_leaves(pair, interpreter, worker):
-    assert_hears_a_burn_and_leaves(pair, [interpreter, PROGRAMS / worker])
+def test_worker_without_a_client_hears_a_burn_and_leaves(pair):
+    assert_hears_a_burn_and_leaves(pair, ["sh", PROGRAMS / "worker.sh"])
+
+
+def test_worker_that_sends_no_header_is_refused_until_it_follows_the_changelog(pair, tmp_path):
+    released, changed = PROGRAMS / "worker.mjs", tmp_path / "worker.mjs"
+    refused = pair[0].start(["sh", "-c", 'node "$0" 2>&1', released])
+    assert refused.wait() != 0
+    assert "without the header Fusebox-Client" in refused.output()
+
+    with_header = ', { ...options, headers: { "Fusebox-Client": "x" } });'
+    changed.write_text(released.read_text().replace(", options);", with_header))
+    assert_hears_a_burn_and_leaves(pair, ["node", changed])
 
 
 @pytest.mark.parametrize("client", ["released", "today"])

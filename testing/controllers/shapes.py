@@ -2,7 +2,7 @@
 
 from driver import Job
 from driver.host_pods import field_variable
-from driver.manifests import GROUP, IMAGE, RUN
+from driver.manifests import CALL_AGENT, GROUP, IMAGE, RUN
 from shape import Shape
 from shape_manifests import (
     IGNORES_DISRUPTIONS,
@@ -45,11 +45,8 @@ def rank_1(fails: str, then: str = "once end") -> str:
 
 
 CRASHES_ONCE = rank_1("once crash && exit 1")
-SIGNAL = "wget -qO/dev/null --post-data= http://127.0.0.1:7117/v1/groups/${FUSEBOX_GROUP#*/}/signal"
-REPORTS_STEP = (
-    "let 'step = 999 + FUSEBOX_EPOCH % 2'; "
-    """wget -qO/dev/null --post-data='{"step":'$step'}' http://127.0.0.1:7117/v1/progress"""
-)
+SIGNAL = CALL_AGENT + "/groups/${FUSEBOX_GROUP#*/}/signal --post-data="
+REPORTS_STEP = f"""let 'step = 999 + FUSEBOX_EPOCH % 2'; {CALL_AGENT}/progress --post-data='{{"step":'$step'}}'"""
 PINGS_RANK_0 = "busybox ping -qc1 -W2 w-w-0-0.w >/dev/null"
 
 

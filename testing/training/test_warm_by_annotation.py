@@ -6,10 +6,9 @@ import signal
 import pytest
 from driver import ROOT
 from driver.host_pods import host_spec
-from driver.manifests import TRAINING, batch_job
+from driver.manifests import CALL_AGENT, TRAINING, batch_job
 
 RANKS = 4
-SIGNAL = "busybox wget -qO/dev/null --post-data= http://127.0.0.1:7117/v1/groups"
 TORCHRUN = ["torchrun", f"--nproc-per-node={RANKS // 2}", "/job/many_ranks.py", "save"]
 COMMANDS = {"torchrun": TORCHRUN, "script": ["sh", "-c", 'set -e; "$@"; echo finished', "start", *TORCHRUN]}
 
@@ -44,6 +43,7 @@ def test_all_ranks_restart_warm_and_keep_their_saves_and_the_first_error(command
 
     # Only a burn without a broken rank leaves every rank able to save.
     before = len(job.logs.lines("has saved"))
-    job.shell(job.logs.lines(" trains ")[-1].pod, f"{SIGNAL}/{job.group()['metadata']['name']}/signal")
+    burn = f"busybox {CALL_AGENT}/groups/{job.group()['metadata']['name']}/signal --post-data="
+    job.shell(job.logs.lines(" trains ")[-1].pod, burn)
     await_start(4)
     assert len(job.logs.lines("has saved")) == before + RANKS

@@ -65,9 +65,6 @@ spec:
         {{- end }}
         # The preStop hook below calls the agent on loopback, so no other pod can claim that this one terminates.
         - --local-prestop
-        {{- if $agent.requireClientHeader }}
-        - --require-client-header
-        {{- end }}
         env:
         - {name: FUSEBOX_POD_UID, valueFrom: {fieldRef: {fieldPath: metadata.uid}}}
         - {name: FUSEBOX_POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}

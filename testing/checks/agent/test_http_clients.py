@@ -1,4 +1,4 @@
-"""Common HTTP clients, with their default options, against the real agent."""
+"""Common HTTP clients, with their default options and the header Fusebox-Client, against the real agent."""
 
 import json
 import sys
@@ -10,6 +10,7 @@ from driver import ROOT
 from driver.agents import GROUP
 
 SOURCES = Path(__file__).resolve().parent / "http_clients"
+HEADER = "Fusebox-Client: test"
 PYTHON_LIBRARIES = ["urllib", "requests", "httpx"]
 JAVA_CLASSES = ["HttpClient", "HttpURLConnection"]
 
@@ -19,9 +20,9 @@ def command(request, tmp_path):
     """Returns the command for a GET, or with a body a POST. It prints the response, and fails on an error status."""
     name = request.param
     if name == "curl":
-        return lambda url, *body: ["curl", "-fsSN", url, *(f"-d{text}" for text in body)]
+        return lambda url, *body: ["curl", "-fsSN", f"-H{HEADER}", url, *(f"-d{text}" for text in body)]
     if name == "wget":
-        return lambda url, *body: ["wget", "-qO-", url, *(f"--post-data={text}" for text in body)]
+        return lambda url, *body: ["wget", "-qO-", f"--header={HEADER}", url, *(f"--post-data={text}" for text in body)]
     if name in PYTHON_LIBRARIES:
         start = [sys.executable, "-u", SOURCES / "fetch.py", name]
     elif name in JAVA_CLASSES:
@@ -36,7 +37,7 @@ def command(request, tmp_path):
     return lambda url, *body: [*start, url, *body]
 
 
-def test_http_client_with_default_options_works_on_reading_and_changing_routes(command, agent):
+def test_http_client_with_the_client_header_works_on_reading_and_changing_routes(command, agent):
     def start(route, *body):
         return agent.start(command(f"{agent.endpoint}/v1/{route}", *body))
 

@@ -62,7 +62,7 @@ def test_leave_that_names_no_process_covers_the_crash_of_another(clients, agent)
 
 
 def test_lifeline_held_by_curl_may_close_after_a_python_process_has_left(clients, agent):
-    curl = hold(agent, ["curl", "-sN", f"{agent.endpoint}/v1/lifeline"])
+    curl = hold(agent, ["curl", "-sN", "-HFusebox-Client: test", f"{agent.endpoint}/v1/lifeline"])
     end(hold(agent, [*clients.command(PYTHON), "block"]), "leave")
     curl.kill()
     assert agent.outcome() == "Left"

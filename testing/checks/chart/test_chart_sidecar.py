@@ -61,11 +61,6 @@ def test_agent_accepts_the_prestop_call_only_from_the_hook_in_its_own_container(
     assert "--local-prestop" in agent["args"]
 
 
-def test_agent_requires_the_client_header_only_when_the_value_is_set(render):
-    assert "--require-client-header" not in " ".join(render().agent["args"]) + render().injection
-    assert "--require-client-header" in render("--set=agent.requireClientHeader=true").agent["args"]
-
-
 def test_empty_mount_hides_the_api_token_of_the_application_from_the_agent(render):
     mounts = {mount["mountPath"]: mount for mount in render().agent["volumeMounts"]}
     mount = mounts["/var/run/secrets/kubernetes.io/serviceaccount"]

@@ -76,8 +76,19 @@ def test_disabling_both_identity_and_plain_text_is_refused(refusal):
     assert "set identity.enabled or insecure" in refusal("--set=identity.enabled=false,insecure=false")
 
 
+@pytest.mark.parametrize(("name", "value"), [("agent.requireClientHeader", "false")])
+def test_removed_value_that_asks_for_the_old_behaviour_is_refused_with_a_remedy_that_works(render, refusal, name, value):
+    assert f"--reset-then-reuse-values --set {name}=null" in refusal(f"--set={name}={value}")
+    assert render(f"--set={name}={value}", f"--set={name}=null").objects == render().objects
+
+
+@pytest.mark.parametrize("setting", ["agent.requireClientHeader=true"])
+def test_removed_value_that_asks_for_the_new_behaviour_changes_nothing(render, setting):
+    assert render(f"--set={setting}").objects == render().objects
+
+
 def test_chart_renders_with_only_the_values_that_version_0_1_0_had(render):
-    added_later = ["agent.cpuLimit", "agent.requireClientHeader", "flowSchema", "nodeActions.namespaces", "openShift"]
+    added_later = ["agent.cpuLimit", "flowSchema", "nodeActions.namespaces", "openShift"]
     removals = (f"--set={name}=null" for name in added_later)
     assert render(*removals, "--set=nodeActions.enabled=true,podActions.enabled=true").operator["name"] == "operator"
 

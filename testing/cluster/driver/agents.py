@@ -15,6 +15,7 @@ from .process import Process
 from .waiting import WAIT_SECONDS, T
 
 GROUP = "trainer"
+CLIENT: Json = {"Fusebox-Client": "test"}
 # A busy machine must not make a member look unreachable.
 PATIENT = {"suspicionTimeoutMilliseconds": 60_000, "startupGraceSeconds": 600}
 
@@ -29,10 +30,10 @@ class Agent:
         """Starts a program of this agent's pod."""
         return self._owner.spawn(command, name, FUSEBOX_ENDPOINT=self.endpoint, **variables)
 
-    def request(self, method: str, path: str, body: object = None, headers: Json | None = None) -> Any:
+    def request(self, method: str, path: str, body: object = None, headers: Json = CLIENT) -> Any:
         """Returns the response with its body unread. Closing it closes the connection."""
         connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=WAIT_SECONDS)
-        connection.request(method, path, json.dumps(body) if body else None, headers or {})
+        connection.request(method, path, json.dumps(body) if body else None, headers)
         with connection.sock:  # The response holds the socket open until it is closed itself.
             return self._owner.enter_context(connection.getresponse())
 
@@ -40,7 +41,7 @@ class Agent:
         with self.request("GET", path) as response:
             return dict(json.load(response))
 
-    def post(self, path: str, body: object = None, headers: Json | None = None) -> int:
+    def post(self, path: str, body: object = None, headers: Json = CLIENT) -> int:
         """Returns the status."""
         with self.request("POST", path, body, headers) as response:
             return int(response.status)
@@ -52,7 +53,7 @@ class Agent:
         return {}
 
     def burn(self, group: str = GROUP) -> None:
-        assert self.post(f"/v1/groups/{group}/signal", headers={"Fusebox-Client": "test"}) == 200
+        assert self.post(f"/v1/groups/{group}/signal") == 200
 
     def outcome(self) -> str:
         """Waits until the first member has left or the fuse has burnt. Returns "Left", or the cause of the burn."""

@@ -17,6 +17,8 @@ PATIENT = {
     "unresponsiveTimeoutMilliseconds": 60_000,
     "refusedTimeoutMilliseconds": 0,
 }
+# A pod's call of its agent. The route follows without a space, as in f"{CALL_AGENT}/progress --post-data=".
+CALL_AGENT = "wget -qO/dev/null --header=Fusebox-Client:test http://127.0.0.1:7117/v1"
 STAY = "trap exit TERM; sleep 3600 & wait"
 
 

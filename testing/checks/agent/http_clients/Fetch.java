@@ -17,7 +17,7 @@ public final class Fetch {
     }
 
     private static InputStream withClient(URI url, String body) throws Exception {
-        HttpRequest.Builder request = HttpRequest.newBuilder(url);
+        HttpRequest.Builder request = HttpRequest.newBuilder(url).header("Fusebox-Client", "test");
         if (!body.isEmpty()) {
             request.POST(HttpRequest.BodyPublishers.ofString(body));
         }
@@ -31,6 +31,7 @@ public final class Fetch {
 
     private static InputStream withConnection(URI url, String body) throws IOException {
         HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
+        connection.setRequestProperty("Fusebox-Client", "test");
         if (!body.isEmpty()) {
             connection.setDoOutput(true);
             connection.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));

@@ -10,10 +10,16 @@ import (
 )
 
 func send() (*http.Response, error) {
+	method, body := http.MethodGet, ""
 	if len(os.Args) > 2 {
-		return http.Post(os.Args[1], "application/json", strings.NewReader(os.Args[2]))
+		method, body = http.MethodPost, os.Args[2]
 	}
-	return http.Get(os.Args[1])
+	request, err := http.NewRequest(method, os.Args[1], strings.NewReader(body))
+	if err != nil {
+		return nil, err
+	}
+	request.Header.Set("Fusebox-Client", "test")
+	return http.DefaultClient.Do(request)
 }
 
 func main() {

@@ -124,7 +124,7 @@ final class Agent {
         PodLifecycle pod = new PodLifecycle(
                 self,
                 options.restartInPlace(),
-                options.localApi().localPrestop() && options.source() instanceof AgentOptions.FromOperator,
+                options.localPrestop() && options.source() instanceof AgentOptions.FromOperator,
                 loop,
                 new PodLifecycle.Host(
                         scheduler,
@@ -195,7 +195,6 @@ final class Agent {
                 : Optional.empty();
         LocalApi local = new LocalApi(
                 self,
-                options.localApi(),
                 InstantSource.system().millis(),
                 loop::views,
                 loop::rosters,
@@ -240,7 +239,7 @@ final class Agent {
                         operator,
                         store,
                         pod.application(),
-                        !options.localApi().localPrestop(),
+                        !options.localPrestop(),
                         pod.restarts(),
                         pod.checks(),
                         pod.readiness(),
@@ -349,8 +348,7 @@ final class Agent {
         int port = listen("--health-port", options.bind(), options.healthPort(), binder)
                 .address()
                 .getPort();
-        boolean httpHook = options.source() instanceof AgentOptions.FromOperator
-                && !options.localApi().localPrestop();
+        boolean httpHook = options.source() instanceof AgentOptions.FromOperator && !options.localPrestop();
         if (httpHook && options.bind().isPresent()) {
             try {
                 Optional<InetAddress> other =

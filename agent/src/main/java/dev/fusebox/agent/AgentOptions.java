@@ -1,6 +1,5 @@
 package dev.fusebox.agent;
 
-import dev.fusebox.agent.local.LocalApi;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import java.net.InetAddress;
@@ -18,7 +17,8 @@ import java.util.Optional;
  * @param filesFolder where the group files are written; if empty, none are written
  * @param restartInPlace whether the pod has a rule that restarts all its containers on the agent's restart exit code
  * @param events whether notices are printed to standard output
- * @param localApi which requests and callers the local API accepts
+ * @param localPrestop whether the pod's preStop hook uses the local API, so that {@code /prestop} on the network is
+ *     closed
  */
 record AgentOptions(
         MemberId self,
@@ -31,7 +31,7 @@ record AgentOptions(
         Optional<Path> filesFolder,
         boolean restartInPlace,
         boolean events,
-        LocalApi.Settings localApi) {
+        boolean localPrestop) {
 
     /** Where rosters come from. */
     sealed interface Source {}

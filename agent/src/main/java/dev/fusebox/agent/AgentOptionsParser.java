@@ -3,7 +3,6 @@ package dev.fusebox.agent;
 import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
 import com.google.common.primitives.Ints;
-import dev.fusebox.agent.local.LocalApi;
 import dev.fusebox.agent.roster.RosterFile;
 import dev.fusebox.agent.roster.RosterFileException;
 import dev.fusebox.agent.wire.PeerAddress;
@@ -80,7 +79,7 @@ final class AgentOptionsParser {
                 folder("files-dir", Optional.empty()),
                 arguments.has("restart-in-place"),
                 arguments.has("events"),
-                localApi());
+                arguments.has("local-prestop"));
     }
 
     private AgentOptions fromOperator(String operator, Map<String, String> environment) throws UsageException {
@@ -112,11 +111,7 @@ final class AgentOptionsParser {
                 folder("files-dir", Optional.of("/var/run/fusebox")),
                 arguments.has("restart-in-place"),
                 arguments.has("events"),
-                localApi());
-    }
-
-    private LocalApi.Settings localApi() {
-        return new LocalApi.Settings(arguments.has("local-prestop"), arguments.has("require-client-header"));
+                arguments.has("local-prestop"));
     }
 
     private static Optional<InetAddress> podAddress(String address) throws UsageException {

@@ -2,6 +2,7 @@ package dev.fusebox.agent;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -17,6 +18,9 @@ import org.apache.commons.cli.help.TextHelpAppendable;
 final class CommandLineArguments {
     private static final int HELP_WIDTH = 100;
     private static final String SEE_HELP = " (see --help)";
+
+    /** Asks for what the agent always does. Workloads that were patched or injected under 0.6.0 can still pass it. */
+    private static final String WITHOUT_EFFECT = "--require-client-header";
 
     private static final Options OPTIONS = new Options()
             .addOption(withValue("operator", "HOST:PORT", "Get rosters from the operator."))
@@ -40,9 +44,6 @@ final class CommandLineArguments {
                     "local-prestop",
                     "The pod's preStop hook runs \"fusebox-run --prestop\". Ignore /prestop on the health port, which any"
                             + " pod can reach."))
-            .addOption(flag(
-                    "require-client-header",
-                    "Require the header Fusebox-Client on local API requests that change something."))
             .addOption(withValue(
                     "state-dir",
                     "DIR",
@@ -77,12 +78,15 @@ final class CommandLineArguments {
     private final CommandLine line;
 
     CommandLineArguments(String... arguments) throws UsageException {
+        String[] effective = Arrays.stream(arguments)
+                .filter(argument -> !argument.equals(WITHOUT_EFFECT))
+                .toArray(String[]::new);
         try {
             line = DefaultParser.builder()
                     .setAllowPartialMatching(false)
                     .setStripLeadingAndTrailingQuotes(false)
                     .get()
-                    .parse(OPTIONS, arguments);
+                    .parse(OPTIONS, effective);
         } catch (ParseException wrong) {
             throw new UsageException(wrong.getMessage() + SEE_HELP);
         }

@@ -3,7 +3,6 @@ package dev.fusebox.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fusebox.agent.local.LocalApi;
 import dev.fusebox.core.roster.MemberId;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -44,7 +43,7 @@ class AgentOptionsParserTest {
         assertThat(options.stateFolder()).isEqualTo(Optional.empty());
         assertThat(options.events()).isTrue();
         assertThat(options.restartInPlace()).isFalse();
-        assertThat(options.localApi()).isEqualTo(new LocalApi.Settings(false, false));
+        assertThat(options.localPrestop()).isFalse();
     }
 
     @Test
@@ -59,7 +58,14 @@ class AgentOptionsParserTest {
         assertThat(options.filesFolder()).contains(folder.resolve("f"));
         assertThat(options.restartInPlace()).isTrue();
         assertThat(options.events()).isFalse();
-        assertThat(options.localApi()).isEqualTo(new LocalApi.Settings(true, false));
+        assertThat(options.localPrestop()).isTrue();
+    }
+
+    @Test
+    void agentIgnoresTheOptionThatOnceDemandedTheClientHeader() throws UsageException {
+        String line = "--operator h:1 --insecure --state-dir %1$s/s --files-dir %1$s/f".formatted(folder);
+
+        assertThat(options(line + " --require-client-header")).isEqualTo(options(line));
     }
 
     @ParameterizedTest

@@ -3,7 +3,6 @@ package dev.fusebox.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.agent.count.AgentCounters;
-import dev.fusebox.agent.local.LocalApi;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.identity.Pem;
 import dev.fusebox.identity.authority.CertificateAuthority;
@@ -52,7 +51,7 @@ class FalseOperatorTest {
                     Optional.empty(),
                     true,
                     false,
-                    new LocalApi.Settings(true, true));
+                    true);
             Agent.start(options, counts, new BackgroundWriter("files", counts), () -> {});
             for (int number = 0; number < CONNECTIONS; number++) {
                 try (Socket connection = operator.accept()) {

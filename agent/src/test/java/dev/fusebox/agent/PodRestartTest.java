@@ -3,7 +3,6 @@ package dev.fusebox.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.agent.count.AgentCounters;
-import dev.fusebox.agent.local.LocalApi;
 import dev.fusebox.agent.operator.TestOperator;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.proto.v1.AgentMessage;
@@ -66,7 +65,7 @@ class PodRestartTest {
                 Optional.empty(),
                 true,
                 false,
-                new LocalApi.Settings(true, true));
+                true);
         Agent.start(options, counts, new BackgroundWriter("files", counts), ended::countDown);
         return operator.awaitAttached();
     }

@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** A whole agent in this process, as its application sees it. */
 final class RunningAgent {
@@ -54,7 +55,10 @@ final class RunningAgent {
     }
 
     Response open(String request, String... headers) throws IOException {
-        return new Response(localPort, request, headers);
+        boolean namesClient = Stream.of(headers).anyMatch(header -> header.startsWith("Fusebox-Client:"));
+        Stream<String> client = namesClient ? Stream.empty() : Stream.of("Fusebox-Client: test");
+        return new Response(
+                localPort, request, Stream.concat(client, Stream.of(headers)).toArray(String[]::new));
     }
 
     Response lifeline(String... headers) throws IOException {

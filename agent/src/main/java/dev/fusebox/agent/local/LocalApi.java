@@ -39,7 +39,6 @@ public final class LocalApi implements RequestHandler, NoticeListener {
     private static final Map<String, Integer> BODY_LIMITS = Map.of("/v1/ranks", 32 * 1024);
 
     private final MemberId self;
-    private final Settings settings;
     private final Supplier<List<GroupView>> views;
     private final Supplier<List<Roster>> rosters;
     private final Consumer<Input> inputs;
@@ -56,18 +55,8 @@ public final class LocalApi implements RequestHandler, NoticeListener {
     private final SequencedMap<String, Notice.RemovedFromGroup> removals = new LinkedHashMap<>();
 
     /**
-     * Settings from the command line.
-     *
-     * @param localPrestop whether the pod's preStop hook uses this API, so that {@code /prestop} on the network is
-     *     closed
-     * @param requireClientHeader whether requests with effects need the header {@code Fusebox-Client}
-     */
-    public record Settings(boolean localPrestop, boolean requireClientHeader) {}
-
-    /**
      * Creates the API, without subscribers.
      *
-     * @param settings from the command line
      * @param startMillis the wall clock time of this session's start, for event ids
      * @param views the current groups; the cost grows with their size, so this is called only on demand
      * @param rosters the current rosters, for member names
@@ -77,7 +66,6 @@ public final class LocalApi implements RequestHandler, NoticeListener {
      */
     public LocalApi(
             MemberId self,
-            Settings settings,
             long startMillis,
             Supplier<List<GroupView>> views,
             Supplier<List<Roster>> rosters,
@@ -89,7 +77,6 @@ public final class LocalApi implements RequestHandler, NoticeListener {
             DelayScheduler scheduler,
             AgentCounters counts) {
         this.self = self;
-        this.settings = settings;
         this.views = views;
         this.rosters = rosters;
         this.inputs = inputs;
@@ -137,7 +124,7 @@ public final class LocalApi implements RequestHandler, NoticeListener {
 
     @Override
     public void handle(Request request, HttpResponder responder) {
-        Optional<String> refusal = RequestOriginCheck.refusal(request, settings.requireClientHeader());
+        Optional<String> refusal = RequestOriginCheck.refusal(request);
         if (refusal.isPresent()) {
             responder.error(403, refusal.get());
         } else {

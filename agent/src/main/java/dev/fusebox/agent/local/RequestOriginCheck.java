@@ -15,12 +15,8 @@ final class RequestOriginCheck {
 
     private RequestOriginCheck() {}
 
-    /**
-     * Returns a one-line reason to refuse the request; empty if the request is allowed.
-     *
-     * @param clientHeaderNeeded whether a request with effects needs the client's header
-     */
-    static Optional<String> refusal(Request request, boolean clientHeaderNeeded) {
+    /** Returns a one-line reason to refuse the request; empty if the request is allowed. */
+    static Optional<String> refusal(Request request) {
         Optional<String> browserHeader = request.headers().keySet().stream()
                 .filter(RequestOriginCheck::isBrowserHeader)
                 .min(String::compareTo);
@@ -32,9 +28,9 @@ final class RequestOriginCheck {
             return Optional.of("the header Host names neither localhost nor a loopback address:"
                     + " call the agent at http://127.0.0.1 and its port");
         }
-        if (clientHeaderNeeded && hasEffects(request) && !hasClientHeader(request)) {
-            return Optional.of("this agent runs with --require-client-header: send the header " + CLIENT_HEADER
-                    + ", with any value");
+        if (hasEffects(request) && !hasClientHeader(request)) {
+            return Optional.of("the agent refuses a POST or a lifeline without the header " + CLIENT_HEADER
+                    + ": send it, with any value");
         }
         return Optional.empty();
     }

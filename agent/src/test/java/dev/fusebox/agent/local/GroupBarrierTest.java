@@ -51,7 +51,6 @@ class GroupBarrierTest {
     private final BlockingQueue<Deadline> cancelled = new LinkedBlockingQueue<>();
     private final LocalApi api = new LocalApi(
             SELF,
-            new LocalApi.Settings(false, false),
             1,
             () -> List.copyOf(views),
             List::of,

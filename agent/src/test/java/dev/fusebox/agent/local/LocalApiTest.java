@@ -72,16 +72,15 @@ class LocalApiTest {
             new ApplicationHealth(new TestingEnvironment(inputs::add).withTimersOf(loop.eventLoop()));
     private final BlockingQueue<CommandFailure> reported = new LinkedBlockingQueue<>();
     private final CommandFailures failures = new CommandFailures(reported::add);
-    private final LocalApi api = api(false);
+    private final LocalApi api = api();
     private final int port = listen(api);
     private final HttpClient client = HttpClient.newHttpClient();
 
     LocalApiTest() throws IOException {}
 
-    private LocalApi api(boolean requireClientHeader) {
+    private LocalApi api() {
         return new LocalApi(
                 SELF,
-                new LocalApi.Settings(false, requireClientHeader),
                 START_MILLIS,
                 this::views,
                 this::rosters,
@@ -155,6 +154,10 @@ class LocalApiTest {
     }
 
     private HttpRequest.Builder request(String path) {
+        return withoutHeader(path).header("Fusebox-Client", "test");
+    }
+
+    private HttpRequest.Builder withoutHeader(String path) {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path));
     }
 
@@ -236,19 +239,17 @@ class LocalApiTest {
     }
 
     @Test
-    void requiredClientHeaderGuardsTheLifelineButNotReadingGroups() throws Exception {
-        int strict = listen(api(true));
-        HttpRequest.Builder lifeline =
-                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + strict + "/v1/lifeline"));
-        HttpRequest groups = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + strict + "/v1/groups"))
-                .build();
+    void clientHeaderIsNeededForALifelineButNotForReadingGroups() throws Exception {
+        HttpResponse<String> lifeline =
+                client.send(withoutHeader("/v1/lifeline").build(), BodyHandlers.ofString());
+        HttpResponse<String> groups = client.send(withoutHeader("/v1/groups").build(), BodyHandlers.ofString());
 
-        assertThat(client.send(lifeline.build(), BodyHandlers.ofString()).statusCode())
-                .isEqualTo(403);
-        assertThat(client.send(groups, BodyHandlers.ofString()).statusCode()).isEqualTo(200);
+        assertThat(lifeline.statusCode()).isEqualTo(403);
+        assertThat(lifeline.body()).contains("Fusebox-Client");
+        assertThat(groups.statusCode()).isEqualTo(200);
         assertThat(inputs).isEmpty();
 
-        client.send(lifeline.header("Fusebox-Client", "test").build(), BodyHandlers.ofInputStream())
+        client.send(request("/v1/lifeline").build(), BodyHandlers.ofInputStream())
                 .body()
                 .close();
         assertThat(nextInput()).isEqualTo(new Input.ApplicationHealthy());
@@ -296,7 +297,7 @@ class LocalApiTest {
     void terminatingPodLeavesOnlyOnceItsApplicationsLifelineCloses() throws Exception {
         assertThat(get("/v1/terminating").statusCode()).isEqualTo(405);
         assertThat(post("/v1/terminating", "now").statusCode()).isEqualTo(400);
-        try (Socket socket = open("GET /v1/lifeline HTTP/1.1\r\nHost: localhost\r\n\r\n")) {
+        try (Socket socket = open(LifelineHolder.REQUEST)) {
             assertThat(nextInput()).isEqualTo(new Input.ApplicationHealthy());
             assertThat(post("/v1/terminating", "{}").statusCode()).isEqualTo(204);
             assertThat(inputs).isEmpty();
@@ -307,7 +308,7 @@ class LocalApiTest {
         loop.run(application::terminated);
         assertThat(nextInput()).isEqualTo(new Input.Leaving("the pod terminates"));
 
-        try (Socket another = open("GET /v1/lifeline HTTP/1.1\r\nHost: localhost\r\n\r\n")) {
+        try (Socket another = open(LifelineHolder.REQUEST)) {
             assertThat(nextInput()).isEqualTo(new Input.ApplicationHealthy());
         }
         assertThat(nextInput()).as("the hook is final").isEqualTo(new Input.Leaving("the pod terminates"));
@@ -326,7 +327,7 @@ class LocalApiTest {
     void seventeenthLifelineIsRefusedWith429() throws Exception {
         List<Socket> held = new ArrayList<>();
         for (int i = 0; i < LifelineConnections.MAX_HELD; i++) {
-            held.add(open("GET /v1/lifeline HTTP/1.1\r\nHost: localhost\r\n\r\n"));
+            held.add(open(LifelineHolder.REQUEST));
             assertThat(nextInput()).isEqualTo(new Input.ApplicationHealthy());
         }
         assertThat(get("/v1/lifeline").statusCode()).isEqualTo(429);

@@ -12,23 +12,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RequestOriginCheckTest {
     private static final Map<String, String> NONE = Map.of();
 
-    private static boolean refuses(String method, String path, Map<String, String> headers, boolean headerNeeded) {
+    private static boolean refuses(String method, String path, Map<String, String> headers) {
         Request request = new Request(method, List.of(path.split("/")), Map.of(), headers, "");
-        return RequestOriginCheck.refusal(request, headerNeeded).isPresent();
+        return RequestOriginCheck.refusal(request).isPresent();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"origin", "referer", "sec-fetch-site", "sec-fetch-dest", "sec-websocket-key", "sec-ch-ua"})
     void requestWithABrowserHeaderIsAlwaysRefused(String header) {
-        assertThat(refuses("GET", "v1/groups", Map.of(header, "x"), false)).isTrue();
-        assertThat(refuses("GET", "v1/groups", Map.of(header, "x", "fusebox-client", "x"), true))
+        assertThat(refuses("GET", "v1/groups", Map.of(header, "x"))).isTrue();
+        assertThat(refuses("GET", "v1/groups", Map.of(header, "x", "fusebox-client", "x")))
                 .isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1:7117", "127.0.0.1", "127.1.2.3:80", "localhost:7117", "LOCALHOST", "[::1]:7117"})
     void requestWithALoopbackHostHeaderIsAccepted(String host) {
-        assertThat(refuses("GET", "v1/lifeline", Map.of("host", host), false)).isFalse();
+        assertThat(refuses("GET", "v1/groups", Map.of("host", host))).isFalse();
     }
 
     @ParameterizedTest
@@ -44,7 +44,7 @@ class RequestOriginCheckTest {
                 "",
             })
     void requestWithANonLoopbackHostHeaderIsRefused(String host) {
-        assertThat(refuses("GET", "v1/groups", Map.of("host", host), false)).isTrue();
+        assertThat(refuses("GET", "v1/groups", Map.of("host", host))).isTrue();
     }
 
     @ParameterizedTest
@@ -66,9 +66,8 @@ class RequestOriginCheckTest {
         "GET,  v1/groups/g/await, false",
         "GET,  v1/events, false",
     })
-    void requiredClientHeaderAppliesOnlyToRoutesWithSideEffects(String method, String path, boolean effects) {
-        assertThat(refuses(method, path, NONE, true)).isEqualTo(effects);
-        assertThat(refuses(method, path, Map.of("fusebox-client", ""), true)).isFalse();
-        assertThat(refuses(method, path, NONE, false)).isFalse();
+    void clientHeaderIsNeededOnlyForRoutesWithSideEffects(String method, String path, boolean effects) {
+        assertThat(refuses(method, path, NONE)).isEqualTo(effects);
+        assertThat(refuses(method, path, Map.of("fusebox-client", ""))).isFalse();
     }
 }

@@ -18,6 +18,7 @@ record AgentClient(HttpClient http, String address) {
     Optional<JsonNode> call(String method, String path) throws InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + address + path))
                 .method(method, HttpRequest.BodyPublishers.noBody())
+                .header("Fusebox-Client", "demo")
                 .timeout(TIMEOUT)
                 .build();
         try {

@@ -19,7 +19,7 @@ final class ShellWorker {
     /** The script removes the file, because a restarted container would find it again. */
     private static final String SCRIPT = """
             trap 'exit 0' TERM
-            while :; do wget -q -O /dev/null http://127.0.0.1:7117/v1/lifeline; sleep 1; done &
+            while :; do wget -qO/dev/null --header=Fusebox-Client:soak http://127.0.0.1:7117/v1/lifeline; sleep 1; done &
             until [ -s /tmp/end ]; do sleep 1 & wait $!; done
             read -r status </tmp/end
             rm /tmp/end
