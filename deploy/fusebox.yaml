@@ -2927,7 +2927,7 @@ spec:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
   ports:
-  # This port serves both TLS and plain text, so a service mesh must treat it as opaque TCP.
+  # With identity, this port has its own TLS, so a service mesh must treat it as opaque TCP.
   - {name: agents, port: 7443, targetPort: agents}
   - {name: metrics, port: 9090, targetPort: metrics, appProtocol: http}
 ---
@@ -2971,7 +2971,6 @@ spec:
         imagePullPolicy: Never
         args:
         - --trust-domain=cluster.local
-        - --insecure
         env:
         - name: POD_NAMESPACE
           valueFrom: {fieldRef: {fieldPath: metadata.namespace}}

@@ -64,17 +64,12 @@ nodeActions:
   avoidBadNodes: true
 
 identity:
-  # Whether agents get certificates from the operator, which verifies their tokens, and use TLS with all peers that have
-  # one. The operator then keeps its keys in the Secret fusebox-authorities, and writes a ConfigMap of that name to each
-  # namespace with groups. With watchNamespaces and without nodeFacts, the operator has no cluster-wide right, and
-  # agents get no certificates.
+  # Whether agents get certificates from the operator, which verifies their tokens and accepts only TLS. The operator
+  # then keeps its keys in the Secret fusebox-authorities, and writes a ConfigMap of that name to each namespace with
+  # groups. With false, or with watchNamespaces and without nodeFacts, all connections are in plain text.
   enabled: true
   # The domain of the SPIFFE IDs in the certificates.
   trustDomain: cluster.local
-
-# Whether the operator accepts plain text from agents whose pods cannot have a certificate, without verifying their
-# identity. Such pods have no token for the audience fusebox.dev, or run their agent with --insecure.
-insecure: true
 
 # The operator's image.
 image:

@@ -40,10 +40,7 @@ spec:
         args:
         {{- if include "fusebox.identity" . }}
         - --trust-domain={{ .Values.identity.trustDomain }}
-        {{- else if not .Values.insecure }}
-        {{- fail "no agent could connect to the operator: set identity.enabled or insecure to true. With watchNamespaces, identity also needs nodeFacts.enabled" }}
-        {{- end }}
-        {{- if .Values.insecure }}
+        {{- else }}
         - --insecure
         {{- end }}
         {{- if .Values.metrics.authorization }}

@@ -6,3 +6,9 @@ the old chart's defaults as if the user had set them.
 {{- if eq (toString (.Values.agent).requireClientHeader) "false" }}
 {{- fail (print "the value agent.requireClientHeader has gone: agents always demand the header Fusebox-Client for a POST or a lifeline. " (printf $remedy "agent.requireClientHeader")) }}
 {{- end }}
+{{- if and (eq (toString .Values.insecure) "true") (include "fusebox.identity" .) }}
+{{- fail (print "the value insecure has gone: an operator that issues certificates accepts no plain text. " (printf $remedy "insecure")) }}
+{{- end }}
+{{- if and (eq (toString .Values.insecure) "false") (not (include "fusebox.identity" .)) }}
+{{- fail "the value insecure has gone, and without identity all connections are in plain text. Remove the value, or set identity.enabled=true; with watchNamespaces, also nodeFacts.enabled=true" }}
+{{- end }}

@@ -7,7 +7,7 @@ metadata:
 spec:
   selector: {{- include "fusebox.selector" . | nindent 4 }}
   ports:
-  # This port serves both TLS and plain text, so a service mesh must treat it as opaque TCP.
+  # With identity, this port has its own TLS, so a service mesh must treat it as opaque TCP.
   - {name: agents, port: 7443, targetPort: agents{{ if not (include "fusebox.identity" .) }}, appProtocol: kubernetes.io/h2c{{ end }}}
   {{- if .Values.metrics.enabled }}
   - {name: metrics, port: 9090, targetPort: metrics, appProtocol: http}

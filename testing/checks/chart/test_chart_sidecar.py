@@ -96,9 +96,15 @@ def test_agent_gets_a_token_for_the_audience_of_fusebox(render):
     ]
 
 
-def test_neither_agent_nor_operator_accepts_plain_text_when_insecure_is_false(render):
-    chart = render("--set=insecure=false")
-    assert "--insecure" not in chart.agent["args"] + chart.operator["args"]
+def test_neither_agent_nor_operator_uses_plain_text_by_default(render):
+    assert "--insecure" not in render().agent["args"] + render().operator["args"]
+
+
+@pytest.mark.parametrize("values", ["identity.enabled=false", "watchNamespaces={a},nodeFacts.enabled=false"])
+def test_agent_and_operator_use_plain_text_without_identity(render, values):
+    chart = render(f"--set={values}")
+    assert "--insecure" in set(chart.agent["args"]) & set(chart.operator["args"])
+    assert render(f"--set={values},insecure=true").objects == chart.objects
 
 
 def test_injection_policy_exists_from_kubernetes_1_36(render):
@@ -134,7 +140,8 @@ def test_policy_for_warnings_is_left_out_without_cluster_wide_rights_or_groups_b
 
 
 @pytest.mark.parametrize(
-    "values", ["agentImage.registry=r.example", f"agentImage.digest={DIGEST},agentImage.tag=%s", "agentImage.tag=%s-1234"]
+    "values",
+    ["agentImage.registry=r.example", f"agentImage.digest={DIGEST},agentImage.tag=%s", "agentImage.tag=%s-1234"],
 )
 def test_injection_can_install_fusebox_run_by_a_hook_with_an_agent_of_the_charts_version(render, version, values):
     chart = render("--kube-version=1.36.0", "--set=" + values.replace("%s", version))

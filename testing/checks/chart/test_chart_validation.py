@@ -73,16 +73,18 @@ def test_extra_object_without_a_kind_is_refused(refusal):
 
 
 def test_disabling_both_identity_and_plain_text_is_refused(refusal):
-    assert "set identity.enabled or insecure" in refusal("--set=identity.enabled=false,insecure=false")
+    assert "set identity.enabled=true" in refusal("--set=identity.enabled=false,insecure=false")
 
 
-@pytest.mark.parametrize(("name", "value"), [("agent.requireClientHeader", "false")])
-def test_removed_value_that_asks_for_the_old_behaviour_is_refused_with_a_remedy_that_works(render, refusal, name, value):
+@pytest.mark.parametrize(("name", "value"), [("agent.requireClientHeader", "false"), ("insecure", "true")])
+def test_removed_value_that_asks_for_the_old_behaviour_is_refused_with_a_remedy_that_works(
+    render, refusal, name, value
+):
     assert f"--reset-then-reuse-values --set {name}=null" in refusal(f"--set={name}={value}")
     assert render(f"--set={name}={value}", f"--set={name}=null").objects == render().objects
 
 
-@pytest.mark.parametrize("setting", ["agent.requireClientHeader=true"])
+@pytest.mark.parametrize("setting", ["agent.requireClientHeader=true", "insecure=false"])
 def test_removed_value_that_asks_for_the_new_behaviour_changes_nothing(render, setting):
     assert render(f"--set={setting}").objects == render().objects
 

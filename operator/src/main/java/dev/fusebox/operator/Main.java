@@ -71,12 +71,14 @@ public final class Main implements Callable<Integer> {
     /** Time allowed for shutdown; shorter than the pod's grace period. */
     private static final long SHUTDOWN_MILLISECONDS = 10_000;
 
-    @Option(names = "--insecure", description = "Accept agents over plain text, without verifying their identity.")
+    @Option(
+            names = "--insecure",
+            description = "Without --trust-domain: accept agents over plain text, without verifying their identity.")
     private boolean insecure;
 
     @Option(
             names = "--trust-domain",
-            description = "Give agents certificates of this domain, such as cluster.local, and accept them over TLS.")
+            description = "Give agents certificates of this domain, such as cluster.local, and accept only TLS.")
     private Optional<String> trustDomain = Optional.empty();
 
     @Option(names = "--agents-port", defaultValue = "7443", description = "Port for agents (default ${DEFAULT-VALUE}).")
@@ -161,8 +163,7 @@ public final class Main implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (!insecure && trustDomain.isEmpty()) {
-            System.err.println(
-                    "fusebox-operator: pass --trust-domain DOMAIN for TLS, --insecure for plain text, or both");
+            System.err.println("fusebox-operator: pass --trust-domain DOMAIN for TLS, or --insecure for plain text");
             return 2;
         }
         CountDownLatch stop = new CountDownLatch(1);
@@ -247,14 +248,14 @@ public final class Main implements Callable<Integer> {
             loop = Optional.of(hub);
             gateway = Optional.of(agents);
             GroupReconciler groups =
-                    new GroupReconciler(leadership::isLeader, leadership::hasTerm, hub, pods, events, rights, wall);
+                    new GroupReconciler(leadership::isLeader, leadership::hasTerm, hub, pods, events, rights, trustDomain.isPresent(), wall);
             reconciler = Optional.of(groups);
             monitoring.watch(hub, groups, leadership);
             LOG.info(
                     "fusebox-operator {} accepts agents on port {} ({})",
                     version(),
                     agents.port(),
-                    trustDomain.isEmpty() ? "plain text" : insecure ? "TLS and plain text" : "TLS");
+                    trustDomain.isEmpty() ? "plain text" : "only TLS");
             LeaderHandover handover = new LeaderHandover(redirects, hub, agents, groups, events);
             ReplicaIdentity replica = ReplicaIdentity.of(System.getenv(), agents.port());
             Thread workloads = workloadThread(
@@ -278,7 +279,7 @@ public final class Main implements Callable<Integer> {
                 if (noLeaderElection) {
                     handover.leading(leadership.term());
                 } else {
-                    TakeoverCalls calls = new TakeoverCalls(() -> security.toReplicas(wall));
+                    TakeoverCalls calls = new TakeoverCalls(() -> security.toReplica(wall));
                     candidacy.start(replica.candidate(client, rights, calls, leadership, handover, clock, wall));
                 }
                 stop.await();
@@ -333,17 +334,12 @@ public final class Main implements Callable<Integer> {
                 reported -> pods.reported(reported.uid(), reported.report()));
     }
 
-    /** Returns the admission rules. An agent that can get a certificate from this operator must attach with it. */
+    /** Returns the admission rules. */
     private AgentAttachGate admission(Redirects redirects, Hub hub) {
         return new AgentAttachGate() {
             @Override
             public Optional<Refusal> refusal() {
                 return redirects.onAttach();
-            }
-
-            @Override
-            public boolean acceptsPlainText(String uid) {
-                return trustDomain.isEmpty() || hub.isWithoutCertificate(uid);
             }
 
             @Override
@@ -363,7 +359,6 @@ public final class Main implements Callable<Integer> {
         return trustDomain
                 .map(domain -> new TransportSecurity(
                         domain,
-                        insecure,
                         client,
                         ReplicaIdentity.of(System.getenv(), agentsPort).namespace(),
                         instance,

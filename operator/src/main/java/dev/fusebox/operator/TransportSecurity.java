@@ -11,7 +11,6 @@ import io.grpc.InsecureChannelCredentials;
 import io.grpc.ServerCredentials;
 import io.grpc.ServerServiceDefinition;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,10 +19,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Sets up how agents connect: over TLS with certificates that this operator issues, in plain text, or both. */
+/** Sets up how agents connect: over TLS with certificates that this operator issues, or else in plain text. */
 final class TransportSecurity implements AutoCloseable {
     private final ServerCredentials credentials;
-    private final boolean plain;
     private final Optional<IdentityService> service;
     private final Optional<CertificateIssuer> issuer;
     private final Optional<PublishingLoop> notice;
@@ -35,22 +33,19 @@ final class TransportSecurity implements AutoCloseable {
      */
     TransportSecurity(KubernetesClient client, Supplier<Map<String, Long>> namespaces, Clock wall) {
         this.credentials = TransportCredentials.insecure();
-        this.plain = true;
         this.service = Optional.empty();
         this.issuer = Optional.empty();
         this.notice = Optional.of(PublishingLoop.ofPlainTextNotice(client, namespaces, wall));
     }
 
     /**
-     * Sets up TLS and the issuing of certificates.
+     * Sets up TLS only, and the issuing of certificates.
      *
-     * @param plain whether plain text is accepted as well
      * @param namespaces namespaces in which to publish the certificate authorities
      * @param refused counts refused agent certificates
      */
     TransportSecurity(
             String trustDomain,
-            boolean plain,
             KubernetesClient client,
             String namespace,
             String instance,
@@ -59,8 +54,7 @@ final class TransportSecurity implements AutoCloseable {
             LongSupplier clock,
             Clock wall) {
         CertificateIssuer issuing = new CertificateIssuer(client, namespace, instance, trustDomain, namespaces, wall);
-        this.credentials = TransportCredentials.tls(issuing::own, plain, wall, refused);
-        this.plain = plain;
+        this.credentials = TransportCredentials.tls(issuing::own, wall, refused);
         this.service = Optional.of(new IdentityService(client, issuing, clock));
         this.issuer = Optional.of(issuing);
         this.notice = Optional.empty();
@@ -70,14 +64,11 @@ final class TransportSecurity implements AutoCloseable {
         return credentials;
     }
 
-    /** Returns the transports on which to call another replica, TLS first. */
-    List<ChannelCredentials> toReplicas(Clock wall) {
-        List<ChannelCredentials> all = new ArrayList<>();
-        issuer.flatMap(CertificateIssuer::own).ifPresent(own -> all.add(TransportCredentials.toReplica(own, wall)));
-        if (plain) {
-            all.add(InsecureChannelCredentials.create());
-        }
-        return all;
+    /** Returns the transport on which to call another replica; empty while this one waits for its certificate. */
+    Optional<ChannelCredentials> toReplica(Clock wall) {
+        return issuer.isEmpty()
+                ? Optional.of(InsecureChannelCredentials.create())
+                : issuer.get().own().map(own -> TransportCredentials.toReplica(own, wall));
     }
 
     /**

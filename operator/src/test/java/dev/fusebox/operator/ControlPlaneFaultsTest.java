@@ -57,6 +57,7 @@ class ControlPlaneFaultsTest {
             new PodIndex(),
             events,
             new DeniedPermissions(missing -> {}),
+            false,
             Clock.systemUTC());
     private final ControllerManager cluster = new ControllerManager(to.client, Set.of("shop"), groups);
 

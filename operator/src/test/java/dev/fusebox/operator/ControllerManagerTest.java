@@ -97,6 +97,7 @@ class ControllerManagerTest {
                 new PodIndex(),
                 events,
                 new DeniedPermissions(missing -> {}),
+                false,
                 Clock.systemUTC());
         reconciler = Optional.of(groups);
         cluster = new ControllerManager(client, Set.of("shop"), groups);

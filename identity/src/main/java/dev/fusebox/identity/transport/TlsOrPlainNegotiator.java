@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Accepts TLS and plain text on one port, choosing by the caller's first bytes, so that agents with and without a
- * certificate reach each other and the operator at the same address.
+ * Tells TLS from plain text by the caller's first bytes, and lets the policy admit or refuse the connection. An agent
+ * accepts both on one port, and the operator only one of them.
  *
  * @param tls asked for each connection; empty while there is no certificate
  */

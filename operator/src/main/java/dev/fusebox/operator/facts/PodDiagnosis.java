@@ -14,6 +14,8 @@ public record PodDiagnosis(Kind kind, String text) {
         NEEDS_AGENT,
         /** The pod is on a node, but its agent's container does not run. */
         AGENT_NOT_RUNNING,
+        /** The operator issues certificates, but the pod's agent cannot get one, and so cannot attach. */
+        NO_CERTIFICATE,
         /** The pod takes no part in its group's intact epoch. */
         NOT_PRESENT,
         /** The latest end of one container. Its text differs from that of the end before. */

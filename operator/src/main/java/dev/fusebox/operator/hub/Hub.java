@@ -181,11 +181,6 @@ public final class Hub {
         return groups.get(key).map(ManagedGroup::lifelessPauses).orElse(0L);
     }
 
-    /** Returns whether the pod's agent cannot get a certificate and so must use plain text. */
-    public boolean isWithoutCertificate(String uid) {
-        return agentPods.isWithoutCertificate(uid);
-    }
-
     /**
      * Returns the namespaces with agents that can get a certificate, each with a number that grows with every new
      * agent. Empty on a follower.

@@ -13,15 +13,6 @@ public interface AgentAttachGate {
     Optional<Refusal> refusal();
 
     /**
-     * Returns whether the agent of the pod with this UID may attach without a certificate. Called once per stream.
-     * False if the agent can get a certificate, or if the pod is not known yet; the agent then retries after a few
-     * seconds.
-     */
-    default boolean acceptsPlainText(String uid) {
-        return true;
-    }
-
-    /**
      * Returns the agents that a job needs, by pod UID, each with {@code namespace/group}. The group is empty for a
      * command that still waits for one. May be empty until an agent has been refused at the limit. A returned map never
      * changes, and is returned again until there is a newer one.

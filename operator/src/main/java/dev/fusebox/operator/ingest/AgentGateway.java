@@ -220,7 +220,7 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
             return closed;
         }
         // Checked first, because the quarantine and any open stream belong to the agent that has the certificate.
-        if (!session.isCertified() && !admission.acceptsPlainText(uid)) {
+        if (session.lacksCertificate()) {
             dropped.dropped(uid, DropReason.STRANGER);
             return Optional.of(certificateNeeded());
         }
@@ -271,7 +271,7 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
 
     private static Refusal certificateNeeded() {
         return Refusal.newBuilder()
-                .setReason("this pod's agent can get a certificate, so the operator refuses it in plain text")
+                .setReason("the operator refuses this agent until it shows a certificate")
                 .setRetryAfterMilliseconds(
                         ThreadLocalRandom.current().nextInt(MIN_CERTIFICATE_MILLISECONDS, MAX_CERTIFICATE_MILLISECONDS))
                 .build();

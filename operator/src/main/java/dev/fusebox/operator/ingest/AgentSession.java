@@ -47,9 +47,9 @@ final class AgentSession implements StreamObserver<AgentGrpcMethods.Incoming> {
         this.rateLimit = new MessageRateLimit(clock.getAsLong());
     }
 
-    /** Returns whether the agent presented a certificate. */
-    boolean isCertified() {
-        return caller.certified().isPresent();
+    /** Returns whether the caller uses TLS without a certificate, which is allowed only for requesting one. */
+    boolean lacksCertificate() {
+        return caller.tls() && caller.certified().isEmpty();
     }
 
     void push(OperatorMessage message) {
@@ -144,7 +144,7 @@ final class AgentSession implements StreamObserver<AgentGrpcMethods.Incoming> {
         String address = message.getHello().getPeerAddress();
         AgentHello hello = message.getHello().toBuilder()
                 .setPeerAddress(address.equals(caller.address()) ? address : "")
-                .setPeerTls(isCertified() && message.getHello().getPeerTls())
+                .setPeerTls(caller.certified().isPresent() && message.getHello().getPeerTls())
                 .build();
         String claimed = hello.getMember();
         if (caller.certified()

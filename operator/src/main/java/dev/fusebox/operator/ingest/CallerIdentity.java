@@ -6,17 +6,22 @@ import io.grpc.ServerCall;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import javax.net.ssl.SSLSession;
 
 /**
  * What the transport knows about the other end of a call.
  *
+ * @param tls whether the connection uses TLS, as all do while the operator issues certificates
  * @param certified the identity in the caller's certificate; empty without one
  * @param address the caller's IP address
  */
-record CallerIdentity(Optional<SpiffeId> certified, String address, ConnectionLimits.Connection connection) {
+record CallerIdentity(
+        boolean tls, Optional<SpiffeId> certified, String address, ConnectionLimits.Connection connection) {
     static CallerIdentity of(ServerCall<?, ?> call) {
+        SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
         return new CallerIdentity(
-                SpiffeId.of(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION)),
+                session != null,
+                SpiffeId.of(session),
                 call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress remote
                         ? NetUtil.toAddressString(remote.getAddress())
                         : "",

@@ -45,18 +45,14 @@ public final class TransportCredentials {
     }
 
     /**
-     * Returns credentials for TLS. Agents without a certificate may connect in order to request one.
+     * Returns credentials for TLS only. Agents without a certificate may connect in order to request one.
      *
      * @param own the operator's credential; called for each connection
-     * @param acceptsPlain whether plain text is accepted as well
      * @param refused counts refused agent certificates
      */
     public static ServerCredentials tls(
-            Supplier<Optional<Credential>> own,
-            boolean acceptsPlain,
-            InstantSource clock,
-            Consumer<CertificateRejection> refused) {
-        return credentials(new TransportCredentials(own, clock, refused)::context, acceptsPlain);
+            Supplier<Optional<Credential>> own, InstantSource clock, Consumer<CertificateRejection> refused) {
+        return credentials(new TransportCredentials(own, clock, refused)::context, false);
     }
 
     /** Returns credentials for a call to another replica, which must show the operator's certificate. */

@@ -63,6 +63,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
     private final GroupSync groups;
     private final DeniedPermissions rights;
     private final StatusTrigger trigger;
+    private final boolean issuesCertificates;
     private final Clock wall;
     private volatile Optional<EventSourceContext<FailureGroup>> watched = Optional.empty();
     private volatile Optional<Thread> migration = Optional.empty();
@@ -73,6 +74,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
      *
      * @param leads whether this replica may write
      * @param hasTerm whether it may write, or waits for the renewal of its Lease
+     * @param issuesCertificates whether agents need a certificate to attach
      */
     public GroupReconciler(
             BooleanSupplier leads,
@@ -81,6 +83,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
             PodListener podListener,
             EventQueue events,
             DeniedPermissions rights,
+            boolean issuesCertificates,
             Clock wall) {
         this.leads = leads;
         this.hasTerm = hasTerm;
@@ -89,6 +92,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
         this.groups = new GroupSync(loop.hub(), loop::submit);
         this.rights = rights;
         this.trigger = new StatusTrigger(groups, hasTerm, events);
+        this.issuesCertificates = issuesCertificates;
         this.wall = wall;
     }
 
@@ -130,7 +134,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
         watched = Optional.of(context);
         return Stream.concat(
                         Stream.of(trigger),
-                        new Watches(context.getClient(), rights, loop, podListener, wall)
+                        new Watches(context.getClient(), rights, loop, podListener, issuesCertificates, wall)
                                 .sources(context.getControllerConfiguration().getEffectiveNamespaces()).stream())
                 .toList();
     }

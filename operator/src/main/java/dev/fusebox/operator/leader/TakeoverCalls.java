@@ -9,7 +9,7 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
-import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -19,9 +19,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Announces takeovers over gRPC, each on a thread and a connection of its own.
  *
- * @param credentials the transports to try, in order: the predecessor may have other settings than this replica
+ * @param credentials the transport to use; while it is empty, an announcement counts as unanswered
  */
-public record TakeoverCalls(Supplier<List<ChannelCredentials>> credentials) implements TakeoverSender {
+public record TakeoverCalls(Supplier<Optional<ChannelCredentials>> credentials) implements TakeoverSender {
     private static final Logger LOG = LoggerFactory.getLogger(TakeoverCalls.class);
     private static final long DEADLINE_SECONDS = 5;
 
@@ -47,17 +47,18 @@ public record TakeoverCalls(Supplier<List<ChannelCredentials>> credentials) impl
 
     /** Returns whether the call need not be repeated. */
     boolean call(String address, Takeover takeover) {
-        for (ChannelCredentials transport : credentials.get()) {
-            try {
-                return !call(address, takeover, transport).getRepeat();
-            } catch (StatusRuntimeException failed) {
-                LOG.debug("address={} the previous leader does not answer: {}", address, failed.getMessage());
-            } catch (IllegalArgumentException malformed) {
-                LOG.warn("address={} the previous leader is not called: the Lease names no valid address", address);
-                return true;
-            }
+        try {
+            return credentials
+                    .get()
+                    .filter(transport -> !call(address, takeover, transport).getRepeat())
+                    .isPresent();
+        } catch (StatusRuntimeException failed) {
+            LOG.debug("address={} the previous leader does not answer: {}", address, failed.getMessage());
+            return false;
+        } catch (IllegalArgumentException malformed) {
+            LOG.warn("address={} the previous leader is not called: the Lease names no valid address", address);
+            return true;
         }
-        return false;
     }
 
     private static TakeoverReply call(String address, Takeover takeover, ChannelCredentials transport) {

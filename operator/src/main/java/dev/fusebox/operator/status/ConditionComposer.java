@@ -115,6 +115,13 @@ final class ConditionComposer {
                                     withoutAgent.stream().map(PodFact::name).toList())
                             + DiagnosisText.of(withoutAgent, Kind.NEEDS_AGENT, Kind.NO_AGENT) + ".");
         }
+        String refused = DiagnosisText.of(state.selected(), Kind.NO_CERTIFICATE);
+        if (!refused.isEmpty()) {
+            return ConditionDraft.no(
+                    ConditionReason.MEMBERS_INJECTED,
+                    ConditionReason.MEMBERS_MISSING,
+                    "Some agents cannot reach the operator" + refused + ".");
+        }
         if (!state.missing().isEmpty()) {
             return ConditionDraft.no(
                     ConditionReason.MEMBERS_INJECTED,
@@ -128,20 +135,9 @@ final class ConditionComposer {
                 : ConditionDraft.yes(
                         ConditionReason.MEMBERS_INJECTED,
                         ConditionReason.ALL_INJECTED,
-                        "Every pod has an agent" + withoutCertificate(state)
+                        "Every pod has an agent"
                                 + DiagnosisText.of(state.selected(), Kind.NOT_WRAPPED, Kind.NO_READINESS_PROBE)
                                 + DiagnosisText.of(state.selected(), Kind.LIVENESS_PROBE, Kind.LOWER_QOS_CLASS) + ".");
-    }
-
-    /** Names the pods that lack a certificate during a migration to TLS. Empty if all pods or none have one. */
-    private static String withoutCertificate(GroupState state) {
-        List<String> plain = state.selected().stream()
-                .filter(pod -> !pod.peerTls())
-                .map(PodFact::name)
-                .toList();
-        return plain.isEmpty() || plain.size() == state.selected().size()
-                ? ""
-                : ". These have no certificate, and use plain text: " + NameList.of(plain);
     }
 
     private static ConditionDraft fuse(GroupState state) {

@@ -12,19 +12,6 @@ class AgentPodsTest {
     private final AgentPods pods = new AgentPods();
 
     @Test
-    void plainTextIsAllowedOnlyForAgentsOfKnownPodsThatCannotGetACertificate() {
-        pods.put(new TestingPod("old").fact());
-        pods.put(new TestingPod("new").certifiable(true).fact());
-        pods.put(new TestingPod("bare").injected(false).fact());
-        assertThat(pods.isWithoutCertificate("old")).isTrue();
-        assertThat(pods.isWithoutCertificate("new")).isFalse();
-        assertThat(pods.isWithoutCertificate("bare")).isFalse();
-        assertThat(pods.isWithoutCertificate("stranger")).isFalse();
-        pods.remove(new TestingPod("old").fact());
-        assertThat(pods.isWithoutCertificate("old")).isFalse();
-    }
-
-    @Test
     void namespaceIsTrackedWhileItHasAnAgentThatNeedsACertificate() {
         pods.put(new TestingPod("c").in("bank").fact());
         long first = put("a");

@@ -10,9 +10,11 @@ import dev.fusebox.identity.authority.CertificateAuthority;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.FuseState;
 import io.grpc.ChannelCredentials;
+import io.grpc.ServerCredentials;
 import io.grpc.Status;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettySslContextChannelCredentials;
+import io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
 import java.security.KeyPair;
 import java.time.Duration;
@@ -37,26 +39,17 @@ class CertifiedAgentsTest {
     private final RecordingListener listener = new RecordingListener();
     private final BlockingQueue<CertificateRejection> refused = new LinkedBlockingQueue<>();
 
-    /** Pod "old" has no token for a certificate; all others have one. */
-    private static final AgentAttachGate DOOR = new AgentAttachGate() {
-        @Override
-        public Optional<dev.fusebox.proto.v1.Refusal> refusal() {
-            return Optional.empty();
-        }
-
-        @Override
-        public boolean acceptsPlainText(String uid) {
-            return uid.equals("old");
-        }
-    };
-
-    private AgentGateway gateway(boolean acceptsPlain) throws IOException {
+    private AgentGateway gateway() throws IOException {
         Credential own = certificate(authority, SpiffeId.ofOperator(DOMAIN));
+        return gateway(TransportCredentials.tls(() -> Optional.of(own), CLOCK, refused::add));
+    }
+
+    private AgentGateway gateway(ServerCredentials credentials) throws IOException {
         return new AgentGateway(
                 0,
-                TransportCredentials.tls(() -> Optional.of(own), acceptsPlain, CLOCK, refused::add),
+                credentials,
                 listener,
-                DOOR,
+                AgentAttachGate.OPEN,
                 listener::drops,
                 listener::quarantined,
                 List.of(),
@@ -71,11 +64,14 @@ class CertifiedAgentsTest {
 
     private ChannelCredentials pod(CertificateAuthority by, String uid) throws SSLException {
         Credential own = certificate(by, SpiffeId.of(DOMAIN, new SpiffeId.Pod("shop", "default", uid)));
-        return NettySslContextChannelCredentials.create(GrpcSslContexts.forClient()
-                .keyManager(own.key(), own.certificate())
+        return NettySslContextChannelCredentials.create(
+                trustingTheOperator().keyManager(own.key(), own.certificate()).build());
+    }
+
+    private SslContextBuilder trustingTheOperator() {
+        return GrpcSslContexts.forClient()
                 .trustManager(new CertificateCheck(
-                        List.of(authority.certificate()), SpiffeId::isOperator, CLOCK, refusal -> {}))
-                .build());
+                        List.of(authority.certificate()), SpiffeId::isOperator, CLOCK, refusal -> {}));
     }
 
     private static AgentMessage helloWithTls(String member) {
@@ -87,7 +83,7 @@ class CertifiedAgentsTest {
 
     @Test
     void agentWhoseCertificateMatchesItsMemberIdAttachesWithTls() throws Exception {
-        try (AgentGateway gateway = gateway(true);
+        try (AgentGateway gateway = gateway();
                 FakeAgent agent = new FakeAgent(gateway.port(), true, pod(authority, "a"))) {
             agent.send(helloWithTls("a"));
 
@@ -97,7 +93,7 @@ class CertifiedAgentsTest {
 
     @Test
     void agentWhoseCertificateNamesAnotherPodIsRefused() throws Exception {
-        try (AgentGateway gateway = gateway(true);
+        try (AgentGateway gateway = gateway();
                 FakeAgent agent = new FakeAgent(gateway.port(), true, pod(authority, "mallory"))) {
             agent.send(FakeAgent.hello("a"));
 
@@ -108,7 +104,7 @@ class CertifiedAgentsTest {
 
     @Test
     void plainTextAgentThatClaimsTlsIsAttachedWithoutTls() throws Exception {
-        try (AgentGateway gateway = gateway(true);
+        try (AgentGateway gateway = gateway(TransportCredentials.insecure());
                 FakeAgent agent = new FakeAgent(gateway.port(), true)) {
             agent.send(helloWithTls("old"));
 
@@ -117,8 +113,8 @@ class CertifiedAgentsTest {
     }
 
     @Test
-    void plainTextCallerCannotImpersonateOrQuarantineACertifiedAgent() throws Exception {
-        try (AgentGateway gateway = gateway(true)) {
+    void callerWithoutACertificateCannotImpersonateOrQuarantineACertifiedAgent() throws Exception {
+        try (AgentGateway gateway = gateway()) {
             try (FakeAgent agent = new FakeAgent(gateway.port(), true, pod(authority, "a"))) {
                 agent.send(helloWithTls("a"));
                 assertThat(listener.next()).isEqualTo("attached a with TLS");
@@ -139,9 +135,12 @@ class CertifiedAgentsTest {
         }
     }
 
-    /** A caller in plain text says that it is agent "a", and then enough rubbish for a quarantine. */
+    /** A caller without a certificate says that it is agent "a", and then enough rubbish for a quarantine. */
     private void isSentAway(AgentGateway gateway) throws Exception {
-        try (FakeAgent pretender = new FakeAgent(gateway.port(), true)) {
+        try (FakeAgent pretender = new FakeAgent(
+                gateway.port(),
+                true,
+                NettySslContextChannelCredentials.create(trustingTheOperator().build()))) {
             pretender.send(FakeAgent.hello("a"));
             for (int i = 0; i < AgentQuarantine.LIMIT; i++) {
                 pretender.send(new byte[] {1, 2, 3});
@@ -156,8 +155,8 @@ class CertifiedAgentsTest {
     }
 
     @Test
-    void tlsOnlyGatewayRefusesPlainTextAgents() throws Exception {
-        try (AgentGateway gateway = gateway(false);
+    void gatewayWithACertificateRefusesPlainText() throws Exception {
+        try (AgentGateway gateway = gateway();
                 FakeAgent agent = new FakeAgent(gateway.port(), true)) {
             agent.send(FakeAgent.hello("a"));
 
@@ -167,7 +166,7 @@ class CertifiedAgentsTest {
 
     @Test
     void gatewayRefusesAndCountsACertificateFromAForeignAuthority() throws Exception {
-        try (AgentGateway gateway = gateway(true);
+        try (AgentGateway gateway = gateway();
                 FakeAgent agent = new FakeAgent(
                         gateway.port(), true, pod(CertificateAuthority.create(DOMAIN, CLOCK.instant(), DAY), "a"))) {
             assertThat(agent.isClosed().getCode()).isEqualTo(Status.Code.UNAVAILABLE);

@@ -49,7 +49,7 @@ class TakeoverCallsTest {
 
     private ServerCredentials onlyTls(SpiffeId name) {
         Credential own = credential(name);
-        return TransportCredentials.tls(() -> Optional.of(own), false, CLOCK, refusal -> {});
+        return TransportCredentials.tls(() -> Optional.of(own), CLOCK, refusal -> {});
     }
 
     private List<ServerServiceDefinition> service(boolean repeat) {
@@ -61,14 +61,14 @@ class TakeoverCallsTest {
 
     /** Returns whether the call is settled. */
     private static boolean call(
-            ServerCredentials predecessor, List<ServerServiceDefinition> services, ChannelCredentials... transports)
+            ServerCredentials predecessor, List<ServerServiceDefinition> services, ChannelCredentials transport)
             throws IOException {
         Server server = NettyServerBuilder.forPort(0, predecessor)
                 .addServices(services)
                 .build()
                 .start();
         try {
-            return new TakeoverCalls(() -> List.of(transports)).call("127.0.0.1:" + server.getPort(), TAKEOVER);
+            return new TakeoverCalls(() -> Optional.of(transport)).call("127.0.0.1:" + server.getPort(), TAKEOVER);
         } finally {
             server.shutdownNow();
         }
@@ -81,9 +81,8 @@ class TakeoverCallsTest {
     }
 
     @Test
-    void announcementFallsBackToPlainTextForAPredecessorWithoutTls() throws IOException {
-        assertThat(call(TransportCredentials.insecure(), service(false), tls, plain))
-                .isTrue();
+    void announcementReachesAPredecessorInPlainTextWhereNoCertificatesAreIssued() throws IOException {
+        assertThat(call(TransportCredentials.insecure(), service(false), plain)).isTrue();
         assertThat(received).containsExactly(TAKEOVER);
     }
 

@@ -119,17 +119,11 @@ class StatusTest {
     }
 
     @Test
-    void statusNamesPodsWithoutACertificateOnlyIfOtherPodsHaveOne() {
-        PodFact certified = A.listening(A.address(), 7946, true);
-        assertThat(message(List.of(A, B))).isEqualTo("Every pod has an agent.");
-        assertThat(message(List.of(certified, B)))
-                .isEqualTo("Every pod has an agent. These have no certificate, and use plain text: pod-b.");
-        assertThat(message(List.of(certified))).isEqualTo("Every pod has an agent.");
-    }
-
-    private static String message(List<PodFact> pods) {
-        return condition(first(state(1, Fuse.INTACT, pods, List.of())), "MembersInjected")
-                .getMessage();
+    void membersInjectedIsFalseAndNamesThePodsWhoseAgentsCannotGetACertificate() {
+        List<PodFact> pods = List.of(A, B.withDiagnosis(Kind.NO_CERTIFICATE, Optional.of("why")));
+        Condition injected = condition(first(state(1, Fuse.INTACT, pods, List.of())), "MembersInjected");
+        assertThat(injected.getStatus()).isEqualTo("False");
+        assertThat(injected.getMessage()).isEqualTo("Some agents cannot reach the operator. pod-b: why.");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.fusebox.operator.kubernetes.readers;
 
 import dev.fusebox.operator.facts.ConditionStatus;
 import dev.fusebox.operator.facts.Owner;
+import dev.fusebox.operator.facts.PodDiagnosis;
 import dev.fusebox.operator.facts.PodFact;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
@@ -69,6 +70,16 @@ public final class PodReader {
                 agent.filter(PodReader::restartsInPlace).isPresent(),
                 SchedulingReader.read(pod),
                 PodDiagnoses.of(pod, agent));
+    }
+
+    /** Returns the pod as an operator that issues certificates sees it: an agent that cannot get one is at fault. */
+    public static PodFact demandingCertificate(PodFact pod) {
+        return pod.withDiagnosis(
+                PodDiagnosis.Kind.NO_CERTIFICATE,
+                Optional.of("its agent has --insecure or no token for a certificate, and the operator accepts only TLS;"
+                                + " add the agent again from the chart's ConfigMap RELEASE-sidecar, or replace an"
+                                + " injected pod")
+                        .filter(text -> pod.injected() && !pod.peerTls()));
     }
 
     /** Returns whether the agent has a RestartAllContainers rule. */

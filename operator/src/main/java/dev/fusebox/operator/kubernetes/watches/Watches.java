@@ -25,7 +25,12 @@ import java.util.concurrent.TimeUnit;
 
 /** The watches that feed the hub with pods, nodes and node Leases. */
 public record Watches(
-        KubernetesClient client, DeniedPermissions rights, HubLoop loop, PodListener podListener, Clock wall) {
+        KubernetesClient client,
+        DeniedPermissions rights,
+        HubLoop loop,
+        PodListener podListener,
+        boolean issuesCertificates,
+        Clock wall) {
     private static final String LEASES = "kube-node-lease";
 
     /** The kubelet's default Lease duration. */
@@ -63,7 +68,8 @@ public record Watches(
     }
 
     private void podChanged(Pod pod) {
-        PodFact fact = PodReader.fact(pod);
+        PodFact read = PodReader.fact(pod);
+        PodFact fact = issuesCertificates ? PodReader.demandingCertificate(read) : read;
         loop.submit(new HubInput.PodChanged(fact));
         podListener.changed(pod, fact);
     }

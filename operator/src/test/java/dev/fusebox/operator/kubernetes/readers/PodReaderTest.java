@@ -6,6 +6,7 @@ import dev.fusebox.operator.facts.CommandFact;
 import dev.fusebox.operator.facts.ConditionStatus;
 import dev.fusebox.operator.facts.ContainerStart;
 import dev.fusebox.operator.facts.Owner;
+import dev.fusebox.operator.facts.PodDiagnosis;
 import dev.fusebox.operator.facts.PodFact;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -128,6 +129,9 @@ class PodReaderTest {
                       - serviceAccountToken: {audience: %s, path: token}
                 """.formatted(arguments, mounted, audience), Pod.class);
         assertThat(PodReader.fact(pod).peerTls()).as(what).isEqualTo(can);
+        assertThat(PodReader.demandingCertificate(PodReader.fact(pod)).diagnosis(PodDiagnosis.Kind.NO_CERTIFICATE))
+                .as(what)
+                .matches(diagnosis -> diagnosis.isEmpty() == can);
     }
 
     @Test

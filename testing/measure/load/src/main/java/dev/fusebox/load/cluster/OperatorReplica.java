@@ -49,10 +49,8 @@ public final class OperatorReplica implements AutoCloseable {
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         words.addAll(options);
         words.addAll(memory.javaOptions());
-        words.addAll(List.of("-cp", libraries + "/*", "dev.fusebox.operator.Main", "--insecure"));
-        if (tls) {
-            words.add("--trust-domain=" + Certificates.TRUST_DOMAIN);
-        }
+        words.addAll(List.of("-cp", libraries + "/*", "dev.fusebox.operator.Main"));
+        words.add(tls ? "--trust-domain=" + Certificates.TRUST_DOMAIN : "--insecure");
         words.add("--agents-port=" + agentsPort);
         words.add("--metrics-port=" + metricsPort);
         words.add("--probes-port=" + probesPort);
