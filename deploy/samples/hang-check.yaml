@@ -38,7 +38,7 @@ spec:
       containers:
       - name: check
         image: pytorch/pytorch:2.9.1-cuda12.8-cudnn9-runtime
-        # The label fusebox.dev/run would repeat a failed check three times.
+        # The check needs one restart, which this Job gets only because --restarts asks for it.
         command: [/var/run/fusebox/bin/fusebox-run, --torchrun, --watch-ranks, --restarts=1, --wait-for-all, --wait=20m, --]
         args: [python3, -u, /program/check.py]
         resources:

@@ -18,8 +18,8 @@ func BuiltInProfiles() []string {
 
 // Reading is the effect of a command line.
 type Reading struct {
-	// Restarts says whether a command that has failed starts again.
-	Restarts bool
+	// HasOwnLimit says whether the annotation of a command that the label wraps limits its restarts.
+	HasOwnLimit bool
 	// FailsWithRank says whether a rank that dies behind a script fails the command.
 	FailsWithRank bool
 	// ProfileDecides says whether the profile may still turn FailsWithRank on.
@@ -58,7 +58,7 @@ func Read(words []string, byLabel bool, annotation string) (Reading, error) {
 	conventions := o.Conventions
 	conventions.WrappedLine = showSlashes.Replace(conventions.WrappedLine)
 	return Reading{
-		Restarts:       o.Restarts > 0,
+		HasOwnLimit:    o.FailureLimit > 0,
 		FailsWithRank:  o.FailWithRank == options.AnyRank,
 		ProfileDecides: o.FailWithRank == options.DirectRank,
 		Server:         o.Server,

@@ -26,6 +26,7 @@ ALONE = 'echo "process $$$$ has $(busybox env | busybox grep -c ^FUSEBOX) variab
 UNTOUCHED = "process 1 has 0 variables"
 ASIDE = "stepping aside: the command runs as without the labels"
 RESTARTS = {"maxRestarts": 1}
+OWN_LIMIT = "--restarts=3"
 READY = {"exec": {"command": ["sh", "-c", "[ -e /ready ]"]}, "periodSeconds": 1, "timeoutSeconds": 10}
 PROBED = container("serve", readinessProbe=READY)
 ALWAYS_READY = container("serve", readinessProbe=READY | {"exec": {"command": ["sh", "-c", ":"]}})
@@ -70,6 +71,7 @@ JOBS = {
     "evicted rank that saves and exits with 0": Shape(
         job(
             pod("trap 'once saved; exit 0' TERM; echo trains; [ -e /shared/saved ] || { after saved; pause 15; }"),
+            backoffLimit=1,
             podFailurePolicy=IGNORES_DISRUPTIONS,
         ),
         "Completes",
@@ -78,7 +80,11 @@ JOBS = {
         fault=evict_rank_1,
     ),
     "program that fails at two steps in turn": Shape(
-        job(pod(rank_1(f"{REPORTS_STEP}; exit 1"))), "Fails", {"tries": 1}, {"tries": 5}, says=("failed 5 times",)
+        job(pod(rank_1(f"{REPORTS_STEP}; exit 1")), backoffLimit=1),
+        "Fails",
+        {"tries": 2},
+        {"tries": 6},
+        says=("failed 5 times",),
     ),
     "launcher that fails until its worker listens": Shape(
         job(
@@ -96,8 +102,9 @@ JOBS = {
     "job of one pod that fails": Shape(job(pod("echo tries; exit 1"), 1, backoffLimit=1), "Fails", {"tries": 2}),
     "work queue": Shape(job(pod(ALONE), completions=3), "Completes", {UNTOUCHED: 3}),
     "job that crashes once": Shape(job(pod(CRASHES_ONCE), backoffLimit=1), "Completes", {"tries": 2}),
-    "job without retries": Shape(
-        job(pod(CRASHES_ONCE)), "Fails", {"tries": 1}, {"tries": 2}, "Completes", ("RestartsWithoutRetry",)
+    "job without retries": Shape(job(pod(CRASHES_ONCE)), "Fails", {"tries": 1}, says=("allows no retry",)),
+    "job without retries that asks for restarts": Shape(
+        job(pod(CRASHES_ONCE, options=OWN_LIMIT)), "Fails", {"tries": 1}, {"tries": 2}, "Completes"
     ),
     "job with restarts switched off": Shape(
         job(pod(CRASHES_ONCE, options="--restarts=0 --typo")), "Fails", {"tries": 1}, says=('ignoring "--typo"',)
@@ -114,19 +121,20 @@ JOBS = {
         {"tries": 2},
     ),
     "program that signals and fails": Shape(
-        job(pod(rank_1(f"{SIGNAL}; exit 1"))),
+        job(pod(rank_1(f"{SIGNAL}; exit 1")), backoffLimit=1),
         "Fails",
-        {"tries": 1},
+        {"tries": 2},
         {"tries": 5},
         says=("failed 5 times in a row", "pausing before the next"),
     ),
     "job that succeeds with its leader": Shape(
-        job(pod("[ $me = 0 ] || serve"), successPolicy={"rules": [{"succeededIndexes": "0"}]}), "Completes"
+        job(pod("[ $me = 0 ] || serve"), backoffLimit=1, successPolicy={"rules": [{"succeededIndexes": "0"}]}),
+        "Completes",
     ),
     "shard that fails for good": Shape(
         job(
             pod("if [ $me = 1 ]; then pause 3; once failed; exit 42; fi; after failed; pause 5; echo done", PLAIN),
-            backoffLimitPerIndex=0,
+            backoffLimitPerIndex=1,
             podFailurePolicy=on_exit(42, "FailIndex"),
         ),
         "Fails",
@@ -166,14 +174,17 @@ JOB_SETS = {
                     f"while {PINGS_RANK_0}; do pause 1; done",
                     PLAIN,
                 )
-            )
+            ),
+            failurePolicy=RESTARTS,
         ),
         "Completes",
         says=("may wait for rank 0 to go",),
     ),
     "jobset of one node": Shape(roles(job(pod(ALONE), 1)), "Completes", {UNTOUCHED: 1}),
     "driver and servers": Shape(
-        roles(job(pod("after up"), 1, "driver"), job(pod("once up; serve"), 1), ends_with="driver"),
+        roles(
+            job(pod("after up"), 1, "driver"), job(pod("once up; serve"), 1), ends_with="driver", failurePolicy=RESTARTS
+        ),
         "Completes",
         {"serves": 1},
     ),
@@ -293,7 +304,7 @@ KUBEFLOW_AND_VOLCANO = {
         volcano_job(
             task(
                 "master",
-                pod("after up; echo rank $RANK"),
+                pod("after up; echo rank $RANK", options=OWN_LIMIT),
                 policies=[{"event": "TaskCompleted", "action": "CompleteJob"}],
             ),
             task("worker", pod("echo rank $RANK; once up; serve")),
@@ -304,7 +315,10 @@ KUBEFLOW_AND_VOLCANO = {
         says=("GroupCreated",),
     ),
     "volcano job with a fatal code": Shape(
-        volcano_job(task("rank", pod(rank_1("exit 42")), 2), policies=[{"exitCode": 42, "action": "TerminateJob"}]),
+        volcano_job(
+            task("rank", pod(rank_1("exit 42"), options=OWN_LIMIT), 2),
+            policies=[{"exitCode": 42, "action": "TerminateJob"}],
+        ),
         "Fails",
         {"tries": 1},
     ),

@@ -68,7 +68,8 @@ class TestGroupsByLabel:
         for number in range(1, JOBS + 1):
             job.until("room for a Job", lambda: unfinished() < JOBS_AT_ONCE)
             size = 2 if number % 10 else 3
-            made = batch_job("run-", size, "echo rank $RANK of $WORLD_SIZE", TRAINING, ttlSecondsAfterFinished=10)
+            script = "echo rank $RANK of $WORLD_SIZE"
+            made = batch_job("run-", size, script, TRAINING, backoffLimit=1, ttlSecondsAfterFinished=10)
             sizes[job.kubectl("create", "-f-", "-o=jsonpath={.metadata.name}", stdin=json.dumps(made))] = size
             if number % 10 == 0:
                 bench.report(job, f"{number} Jobs are submitted", time.time() - since)
@@ -122,7 +123,7 @@ class TestGroupsByLabel:
     def test_group_of_a_deleted_job_stays_while_its_programs_save(self, bench):
         job = bench.job("jobset")
         script = "trap 'sleep 20; echo rank $RANK has saved; exit' TERM; echo rank $RANK runs; sleep 3600 & wait"
-        job.apply([batch_job("saves", 2, script, TRAINING)])
+        job.apply([batch_job("saves", 2, script, TRAINING, backoffLimit=1)])
         job.until("both programs", lambda: len(printed(job)) == 2)
         job.kubectl("delete", "job", "saves")
         job.until("the group to go", lambda: not job.groups())

@@ -9,10 +9,23 @@ spec:
 ---
 apiVersion: batch/v1
 kind: Job
-metadata: {name: no-retry, annotations: {expected: "Error EndsAtReplacement, Warning RestartsWithoutRetry"}}
+metadata: {name: no-retry, annotations: {expected: "Error PodsNotReplaceable"}}
 spec:
   parallelism: 2
   backoffLimit: 0
+  template:
+    metadata: {labels: {fusebox.dev/group: unattended, fusebox.dev/run: torchrun}}
+    spec: {restartPolicy: Never, containers: [{name: app, command: [train]}]}
+---
+apiVersion: batch/v1
+kind: Job
+metadata: {name: every-code-is-fatal, annotations: {expected: "Error PodsNotReplaceable"}}
+spec:
+  parallelism: 2
+  podFailurePolicy:
+    rules:
+    - {action: Ignore, onPodConditions: [{type: DisruptionTarget}]}
+    - {action: FailJob, onExitCodes: {operator: NotIn, values: [0]}}
   template:
     metadata: {labels: {fusebox.dev/group: unattended, fusebox.dev/run: torchrun}}
     spec: {restartPolicy: Never, containers: [{name: app, command: [train]}]}
@@ -39,24 +52,24 @@ spec:
 ---
 apiVersion: batch/v1
 kind: Job
-metadata: {name: total-is-lower, annotations: {expected: "Error EndsAtReplacement, Warning RestartsWithoutRetry"}}
+metadata: {name: total-is-lower, annotations: {expected: "Error EndsAtReplacement"}}
 spec:
   parallelism: 2
   backoffLimit: 0
   backoffLimitPerIndex: 3
   template:
-    metadata: {labels: {fusebox.dev/group: unattended, fusebox.dev/run: torchrun}}
+    metadata: {annotations: {fusebox.dev/run-options: --restarts=3}, labels: {fusebox.dev/group: unattended, fusebox.dev/run: torchrun}}
     spec: {restartPolicy: Never, containers: [{name: app, command: [train]}]}
 ---
 apiVersion: batch/v1
 kind: Job
-metadata: {name: index-is-lower, annotations: {expected: "Error EndsAtReplacement, Warning RestartsWithoutRetry"}}
+metadata: {name: index-is-lower, annotations: {expected: "Error EndsAtReplacement"}}
 spec:
   parallelism: 2
   backoffLimit: 3
   backoffLimitPerIndex: 0
   template:
-    metadata: {labels: {fusebox.dev/group: unattended, fusebox.dev/run: torchrun}}
+    metadata: {annotations: {fusebox.dev/run-options: --restarts=3}, labels: {fusebox.dev/group: unattended, fusebox.dev/run: torchrun}}
     spec: {restartPolicy: Never, containers: [{name: app, command: [train]}]}
 ---
 apiVersion: batch/v1
@@ -71,7 +84,7 @@ spec:
 ---
 apiVersion: batch/v1
 kind: Job
-metadata: {name: ignored-disruption, annotations: {expected: "Warning RestartsWithoutRetry"}}
+metadata: {name: ignored-disruption}
 spec:
   parallelism: 2
   backoffLimit: 0
@@ -80,7 +93,7 @@ spec:
     - {action: Ignore, onPodConditions: [{type: DisruptionTarget}]}
     - {action: FailJob, onExitCodes: {operator: NotIn, values: [1]}}
   template:
-    metadata: {labels: {fusebox.dev/group: unattended, fusebox.dev/run: torchrun}}
+    metadata: {annotations: {fusebox.dev/run-options: --restarts=3}, labels: {fusebox.dev/group: unattended, fusebox.dev/run: torchrun}}
     spec: {restartPolicy: Never, containers: [{name: app, command: [train]}]}
 ---
 apiVersion: batch/v1
@@ -166,7 +179,7 @@ spec:
 ---
 apiVersion: batch/v1
 kind: Job
-metadata: {name: training-replaces-nothing, annotations: {expected: "Warning RestartsWithoutRetry"}}
+metadata: {name: training-replaces-nothing}
 spec:
   parallelism: 2
   backoffLimit: 0

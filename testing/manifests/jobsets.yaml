@@ -1,6 +1,6 @@
 apiVersion: jobset.x-k8s.io/v1alpha2
 kind: JobSet
-metadata: {name: no-restart, annotations: {expected: "Error EndsAtReplacement, Warning RestartsWithoutRetry"}}
+metadata: {name: no-restart, annotations: {expected: "Error PodsNotReplaceable"}}
 spec:
   replicatedJobs:
   - name: worker
@@ -90,7 +90,7 @@ spec:
 ---
 apiVersion: jobset.x-k8s.io/v1alpha2
 kind: JobSet
-metadata: {name: rule-fails-the-set, annotations: {expected: "Error EndsAtReplacement"}}
+metadata: {name: rule-fails-the-set, annotations: {expected: "Error PodsNotReplaceable"}}
 spec:
   failurePolicy: {maxRestarts: 30, rules: [{action: FailJobSet}]}
   replicatedJobs:

@@ -1,6 +1,6 @@
 apiVersion: kubeflow.org/v1
 kind: PyTorchJob
-metadata: {name: never, annotations: {expected: "Error EndsAtReplacement, Warning RestartsWithoutRetry"}}
+metadata: {name: never, annotations: {expected: "Error PodsNotReplaceable"}}
 spec:
   pytorchReplicaSpecs:
     Worker:
@@ -38,7 +38,7 @@ spec:
 ---
 apiVersion: kubeflow.org/v1
 kind: PyTorchJob
-metadata: {name: no-failed-pod, annotations: {expected: "Error EndsAtReplacement, Warning RestartsWithoutRetry"}}
+metadata: {name: no-failed-pod, annotations: {expected: "Error PodsNotReplaceable"}}
 spec:
   runPolicy: {backoffLimit: 0}
   pytorchReplicaSpecs:

@@ -12,7 +12,7 @@ from running_job import SOURCES
 @pytest.mark.long
 def test_script_that_loses_the_exit_code_restarts_with_the_ranks_own_error(job, injection, torch_environment):
     script = "torchrun --nproc-per-node=$RANKS $PROGRAM; echo finished"
-    workload = batch_job("train", 2, "", TRAINING)
+    workload = batch_job("train", 2, "", TRAINING, backoffLimit=1)
     template = workload["spec"]["template"]
     template["metadata"]["annotations"] = {"fusebox.dev/run-options": "--fail-with-rank"}
     variables = {"RANKS": 2, "PROGRAM": "/job/blocking_ranks.py"}
@@ -33,7 +33,10 @@ def test_incident_names_the_memory_limit_whether_a_process_or_the_container_is_k
     grow = "exec busybox dd if=/dev/zero of=/dev/null bs=200M count=1"
     script = f"until rm /grow 2>/dev/null; do sleep 1; done; {grow}"
     watched = {"fusebox.dev/group": "training"}
-    workloads = [batch_job("process", 2, script, TRAINING), batch_job("container", 2, script, watched, backoffLimit=1)]
+    workloads = [
+        batch_job("process", 2, script, TRAINING, backoffLimit=1),
+        batch_job("container", 2, script, watched, backoffLimit=1),
+    ]
     for each in workloads:
         each["spec"]["template"]["spec"]["containers"][0]["resources"] = {"limits": {"memory": "64Mi"}}
     job.apply(workloads)

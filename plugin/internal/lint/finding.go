@@ -47,7 +47,6 @@ const (
 	QuickTimeouts             Reason = "QuickTimeouts"
 	ReadinessNotApplied       Reason = "ReadinessNotApplied"
 	RepairNotApplied          Reason = "RepairNotApplied"
-	RestartsWithoutRetry      Reason = "RestartsWithoutRetry"
 	SteppedAside              Reason = "SteppedAside"
 )
 

@@ -1,6 +1,7 @@
 package lint
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strings"
@@ -46,14 +47,39 @@ func (r jobRules) policy(path string) policy {
 	}
 	found.survived = r.survived(slices.Concat(r.limits(noExitCode, true), r.limits(killed, true), r.limits(terminated, true)))
 	found.giveUpRemedy = r.giveUpRemedy(path)
-	key, reason := "backoffLimit", "BackoffLimitExceeded"
-	if r.job[key] != int64(0) {
-		key, reason = "backoffLimitPerIndex", r.reasonOfFailedIndex()
-	}
-	if r.job[key] == int64(0) && r.maxRestarts() == 0 && !slices.ContainsFunc(r.actionsAfter(reason), isFreeRestart) {
-		found.retryChange = path + "." + key + " to 3"
+	if reason := r.reasonWithoutRetry(); reason != "" {
+		found.forbidsRetry = !slices.ContainsFunc(r.actionsAfter(reason), func(action string) bool {
+			return isFreeRestart(action) || r.maxRestarts() > 0 && strings.HasPrefix(action, "Restart")
+		})
 	}
 	return found
+}
+
+// reasonWithoutRetry returns the reason with which the Job fails, at once or in the end, if it retries no failed pod.
+func (r jobRules) reasonWithoutRetry() string {
+	allAreFatal := true
+	for code := int64(1); code <= 255; code++ {
+		allAreFatal = allAreFatal && strings.HasPrefix(r.actionFor(code, false), "Fail")
+	}
+	switch {
+	case allAreFatal && r.actionFor(1, false) == "FailJob":
+		return "PodFailurePolicy"
+	case r.job["backoffLimit"] == int64(0):
+		return "BackoffLimitExceeded"
+	case allAreFatal || r.job["backoffLimitPerIndex"] == int64(0):
+		return cmp.Or(r.reasonOfFailedIndex(), "FailedIndexes")
+	}
+	return ""
+}
+
+// actionFor returns the action of the podFailurePolicy for a pod with this exit code; empty if no rule matches.
+func (r jobRules) actionFor(exitCode int64, disrupted bool) string {
+	for _, rule := range mappings(r.job, "podFailurePolicy", "rules") {
+		if r.matches(rule, exitCode, disrupted) {
+			return field[string](rule, "action")
+		}
+	}
+	return ""
 }
 
 // giveUpRemedy returns the missing rules, if a pod that exits with givenUp is followed by many retries. Only a Job with
@@ -90,16 +116,13 @@ func (r jobRules) survived(limits []jobLimit) int64 {
 
 // limits returns those against which a pod with this exit code counts. An evicted pod is disrupted.
 func (r jobRules) limits(exitCode int64, disrupted bool) (found []jobLimit) {
-	rules := mappings(r.job, "podFailurePolicy", "rules")
-	if i := slices.IndexFunc(rules, func(rule manifest.Object) bool { return r.matches(rule, exitCode, disrupted) }); i >= 0 {
-		switch rules[i]["action"] {
-		case "Ignore":
-			return nil
-		case "FailJob":
-			return []jobLimit{{0, "PodFailurePolicy"}}
-		case "FailIndex":
-			return []jobLimit{{0, r.reasonOfFailedIndex()}}
-		}
+	switch r.actionFor(exitCode, disrupted) {
+	case "Ignore":
+		return nil
+	case "FailJob":
+		return []jobLimit{{0, "PodFailurePolicy"}}
+	case "FailIndex":
+		return []jobLimit{{0, r.reasonOfFailedIndex()}}
 	}
 	if perIndex, isSet := r.job["backoffLimitPerIndex"].(int64); isSet {
 		found = append(found, jobLimit{perIndex, r.reasonOfFailedIndex()})

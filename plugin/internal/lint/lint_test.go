@@ -252,9 +252,9 @@ func TestPolicyThatForbidsARestartOrAReplacementIsFound(t *testing.T) {
 		return with(job(with(both, "training", profile), spec), "parallelism", policy+", parallelism")
 	}
 	for _, c := range []struct{ text, want string }{
-		{limited("training", "backoffLimit: 0", app), "Warning RestartsWithoutRetry"},
-		{annotated(limited("training", "backoffLimit: 0", app), "fusebox.dev/run-options: --restarts=0"), ""},
-		{limited("unattended", "backoffLimit: 0", app), "Error EndsAtReplacement, Warning RestartsWithoutRetry"},
+		{limited("training", "backoffLimit: 0", app), ""},
+		{annotated(limited("unattended", "backoffLimit: 0", app), "fusebox.dev/run-options: --restarts=3"), "Error EndsAtReplacement"},
+		{limited("unattended", "backoffLimit: 0", app), "Error PodsNotReplaceable"},
 		{limited("unattended", "backoffLimit: 24", app), "Warning EndsAtReplacement"},
 		{limited("unattended", "backoffLimit: 25", app), ""},
 		{limited("unattended", "podFailurePolicy: {}", app), "Warning EndsAtReplacement"},

@@ -19,8 +19,8 @@ const enoughReplacements = 25
 
 // policy is what a workload allows for the pods of one template.
 type policy struct {
-	// retryChange is the setting that would allow a retry, and is empty if the workload allows one.
-	retryChange string
+	// forbidsRetry is whether the workload ends at the first failure of its program.
+	forbidsRetry bool
 	// survived counts the replaced pods that the workload survives in the worst case, and remedy lifts that limit.
 	survived int64
 	remedy   string
@@ -33,17 +33,16 @@ func (l *linter) checkPolicy(pod *inject.Preview) {
 		return
 	}
 	allowed := l.policyOf(pod)
-	if options, _ := optionsOf(pod); pod.ByLabel && options.Restarts && allowed.retryChange != "" {
-		l.add(pod, Warning, RestartsWithoutRetry, "The workload allows no retry, but "+runLabel+" starts its command again after a failure. "+
-			"A program that does not resume can overwrite its checkpoints.",
-			"If it resumes, set "+allowed.retryChange+". Otherwise annotate the pod template "+runOptions+": --restarts=0.")
-	}
+	options, _ := optionsOf(pod)
 	if pod.ByLabel && allowed.giveUpRemedy != "" {
 		l.add(pod, Warning, EndsLate, fmt.Sprintf("The workload allows more than %d failures, and has no rule that ends it at exit code %d, "+
 			"by which Fusebox gives a job up. A job with a bug holds its nodes through all those retries.", manyFailures, givenUp), allowed.giveUpRemedy)
 	}
 	switch {
 	case !l.asksForReplacements(pod):
+	case pod.ByLabel && allowed.forbidsRetry && !options.HasOwnLimit:
+		l.add(pod, Error, PodsNotReplaceable, "Fusebox only watches a workload that allows no retry, and replaces none of its pods.",
+			"If the program resumes, allow retries, or annotate the pod template "+runOptions+": --restarts=3.")
 	case allowed.survived == 0:
 		l.add(pod, Error, EndsAtReplacement, "The workload's own policy ends it the first time that Fusebox replaces a pod.", allowed.remedy)
 	case allowed.survived < enoughReplacements:
@@ -96,11 +95,7 @@ func pyTorchPolicy(spec, replica manifest.Object, path string) policy {
 	default:
 		return policy{survived: enoughReplacements}
 	}
-	found := policy{remedy: "Set " + change + "."}
-	if field[int64](spec, "elasticPolicy", "maxRestarts") <= 0 {
-		found.retryChange = change
-	}
-	return found
+	return policy{remedy: "Set " + change + ".", forbidsRetry: field[int64](spec, "elasticPolicy", "maxRestarts") <= 0}
 }
 
 // checkReplacement finds what in a pod template defeats the replacement of lost pods.

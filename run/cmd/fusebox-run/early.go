@@ -3,7 +3,6 @@ package main
 import (
 	"errors"
 	"fmt"
-	"os"
 
 	"fusebox.dev/run/internal/options"
 	"fusebox.dev/run/internal/process"
@@ -25,10 +24,10 @@ func runBeforeAgent(o options.Options, file string) int {
 	}
 	signals := process.ForwardedSignals()
 	group, err := findGroup(o, signals)
-	if errors.As(err, new(rendezvous.AsideError)) {
+	if aside := (rendezvous.AsideError{}); errors.As(err, &aside) {
 		log(err.Error())
 		cmd.close()
-		return become(file, o.Command, os.Environ())
+		return becomeMember(o, file, aside.World)
 	}
 	if noAgent := (rendezvous.NoAgentError{}); errors.As(err, &noAgent) {
 		err = fmt.Errorf("this pod's agent has not answered within --wait (%w), so the command does not start: "+

@@ -90,22 +90,30 @@ func preStop(o options.Options) int {
 func runInPod(o options.Options, file string) int {
 	signals := process.ForwardedSignals()
 	group, err := findGroup(o, signals)
-	if errors.As(err, new(rendezvous.AsideError)) {
+	if aside := (rendezvous.AsideError{}); errors.As(err, &aside) {
 		log(err.Error())
-		return become(file, o.Command, os.Environ())
+		return becomeMember(o, file, aside.World)
 	}
 	var noAgent rendezvous.NoAgentError
 	if errors.As(err, &noAgent) && o.AgentOptional {
 		log(err.Error() + ": the command runs alone")
-		for _, line := range ranks.Alone().Replacements(os.Environ(), o.Conventions) {
-			log(line)
-		}
-		return become(file, o.Command, ranks.Alone().Environment(os.Environ(), o.Conventions))
+		return becomeMember(o, file, new(ranks.Alone()))
 	}
 	if err != nil {
 		return logFailure(err)
 	}
 	return superviseCommand(o, newCommand(o, file), group, group, signals)
+}
+
+// becomeMember replaces this program with the command, which gets the world's variables unless that is nil.
+func becomeMember(o options.Options, file string, world *ranks.World) int {
+	if world == nil {
+		return become(file, o.Command, os.Environ())
+	}
+	for _, line := range world.Replacements(os.Environ(), o.Conventions) {
+		log(line)
+	}
+	return become(file, o.Command, world.Environment(os.Environ(), o.Conventions))
 }
 
 // findGroup waits for the pod's group, or for a signal that asks for the end. Without a handler, process 1 of a
@@ -211,9 +219,9 @@ func superviseCommand(
 		supervisor.HookRuns, supervisor.Server = process.HookRuns, cmd
 	}
 	code := supervisor.Run()
-	if supervisor.StepsAside {
+	if supervisor.Aside != nil {
 		cmd.close()
-		return become(cmd.file, o.Command, os.Environ())
+		return becomeMember(o, cmd.file, supervisor.Aside.World)
 	}
 	return code
 }

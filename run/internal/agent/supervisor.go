@@ -78,6 +78,8 @@ type Answer struct {
 type Advice struct {
 	// StepAside is whether the command runs as without the labels.
 	StepAside bool `json:"stepAside"`
+	// Ranks is not nil if that command gets the variables of an epoch with these members.
+	Ranks *Group `json:"ranks"`
 	// ExitCode is not 0 if a supervisor that waits shall exit. With an ExitEpoch, that holds only if its last command ran
 	// in that epoch or before it.
 	ExitCode  int   `json:"exitCode"`
@@ -143,6 +145,7 @@ func (c Client) readAnswers(ctx context.Context, state SupervisorState, next fun
 		return fmt.Errorf("the agent answers the supervisor's report with status %d", resp.status)
 	}
 	lines := bufio.NewScanner(resp.body)
+	lines.Buffer(nil, maxBodyBytes)
 	for lines.Scan() {
 		var answer Answer
 		if err := json.Unmarshal(lines.Bytes(), &answer); err != nil {

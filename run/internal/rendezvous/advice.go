@@ -6,15 +6,24 @@ import (
 	"time"
 
 	"fusebox.dev/run/internal/agent"
+	"fusebox.dev/run/internal/ranks"
 )
 
 // followTime is how long the other members get to finish after rank 0, if none of them runs a watched rank.
 const followTime = 30 * time.Second
 
 // AsideError means that the command shall replace this program. The agent knows.
-type AsideError struct{ reason string }
+type AsideError struct {
+	// World is nil if the command gets no rank.
+	World  *ranks.World
+	reason string
+}
 
 func (e AsideError) Error() string {
+	if w := e.World; w != nil {
+		return fmt.Sprintf("stepping aside: the command runs once, as rank %d of %d, and Fusebox neither ends nor restarts it. %s",
+			w.Rank, len(w.Hosts), e.reason)
+	}
 	return "stepping aside: the command runs as without the labels, and gets no rank and no restart. " + e.reason
 }
 
@@ -35,8 +44,16 @@ func (g *Group) reportWaiting(ctx context.Context) (agent.Answer, error) {
 	case !g.ByLabel:
 		answer.Advice = agent.Advice{}
 	case advice.StepAside:
+		aside := AsideError{reason: advice.Reason}
+		if advice.Ranks != nil {
+			world, err := ranks.WorldOf(*advice.Ranks)
+			if err != nil {
+				return answer, err
+			}
+			aside.World = &world
+		}
 		if _, err := g.Client.Report(ctx, g.state(agent.Aside, g.lastEpoch)); err == nil {
-			return answer, AsideError{advice.Reason}
+			return answer, aside
 		}
 	case advice.ExitCode != 0 && (advice.ExitEpoch == 0 || g.lastEpoch > 0 && g.lastEpoch <= advice.ExitEpoch):
 		return answer, HandOverError{advice.ExitCode, advice.Reason}

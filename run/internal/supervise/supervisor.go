@@ -73,8 +73,8 @@ type Supervisor struct {
 	Server Server
 	Log    func(string)
 
-	// StepsAside is true after Run if the command shall replace this program.
-	StepsAside bool
+	// Aside is not nil after Run if the command shall replace this program.
+	Aside *rendezvous.AsideError
 
 	// world and firstRenewal are those of the latest epoch.
 	world        ranks.World
@@ -240,7 +240,9 @@ func (s *Supervisor) exitOn(err error) state {
 	} else if errors.Is(err, signalError{syscall.SIGTERM}) {
 		s.awaitPreStop()
 	}
-	s.StepsAside = errors.As(err, new(rendezvous.AsideError))
+	if aside := new(rendezvous.AsideError); errors.As(err, aside) {
+		s.Aside = aside
+	}
 	if code := ExitCode(err); code != ExitOwn || errors.As(err, new(rendezvous.HandOverError)) {
 		s.code = code
 	}

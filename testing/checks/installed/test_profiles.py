@@ -18,7 +18,7 @@ def profile(spec: str) -> str:
 
 def unscheduled_job() -> Json:
     """Its pods get a group, but cost no agents."""
-    workload = batch_job("train", 2, STAY, {GROUP: "unattended", RUN: "plain"})
+    workload = batch_job("train", 2, STAY, {GROUP: "unattended", RUN: "plain"}, backoffLimit=1)
     workload["spec"]["template"]["spec"]["schedulingGates"] = [{"name": "example.com/never"}]
     return workload
 

@@ -26,7 +26,7 @@ REASONS = {
     "liveness-probe": {"LivenessProbe"},
     "script-hides-crash": {"ScriptHidesCrash"},
     "master-without-labels": {"AgentMissing"},
-    "no-retry-unattended": {"EndsAtReplacement", "RestartsWithoutRetry"},
+    "no-retry-unattended": {"PodsNotReplaceable"},
     "init-waits-for-master": {"InitContainerWaits"},
     "serving-in-order": {"ReadinessNotApplied"},
 }

@@ -62,7 +62,7 @@ class TorchrunJob:
         # In a shared store, the ranks that torchrun itself restarts read the addresses of the last attempt, and fail.
         variables = {} if setup.labels else {"TORCH_DISABLE_SHARE_RDZV_TCP_STORE": 1}
         folders = {"/job": ROOT / "testing/training/job", "/released": released}
-        workload = batch_job("train", 2, "", setup.labels | {"app": "train"})
+        workload = batch_job("train", 2, "", setup.labels | {"app": "train"}, backoffLimit=1)
         template = workload["spec"]["template"]
         wrapper = _RELEASED.split() if setup.is_released else []
         template["spec"] |= host_spec(wrapper + command, folders, torch, variables) | {"subdomain": "train"}

@@ -55,7 +55,7 @@
 - name: no-retry-unattended
   shows: manifest
   container: trainer
-  wrong: The JobSet allows no failed pod, so it ends when unattended replaces the first one.
+  wrong: The JobSet allows no failed pod, so unattended neither restarts it nor replaces a pod.
 - name: init-waits-for-master
   shows: manifest
   container: trainer

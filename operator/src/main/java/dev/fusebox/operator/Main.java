@@ -247,8 +247,15 @@ public final class Main implements Callable<Integer> {
                         clock)) {
             loop = Optional.of(hub);
             gateway = Optional.of(agents);
-            GroupReconciler groups =
-                    new GroupReconciler(leadership::isLeader, leadership::hasTerm, hub, pods, events, rights, trustDomain.isPresent(), wall);
+            GroupReconciler groups = new GroupReconciler(
+                    leadership::isLeader,
+                    leadership::hasTerm,
+                    hub,
+                    pods,
+                    events,
+                    rights,
+                    trustDomain.isPresent(),
+                    wall);
             reconciler = Optional.of(groups);
             monitoring.watch(hub, groups, leadership);
             LOG.info(

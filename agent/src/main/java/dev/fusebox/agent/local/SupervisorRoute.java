@@ -15,6 +15,8 @@ import dev.fusebox.agent.wire.PodCodec;
 import dev.fusebox.agent.wire.PrintableText;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.time.Nanos;
+import dev.fusebox.proto.v1.Roster;
+import dev.fusebox.proto.v1.RosterMember;
 import dev.fusebox.proto.v1.RunAdvice;
 import dev.fusebox.proto.v1.SupervisorOptions;
 import dev.fusebox.proto.v1.SupervisorReport.OnJoin;
@@ -117,7 +119,7 @@ final class SupervisorRoute {
         }
     }
 
-    private static void write(RunAdvice advice, JsonGenerator json) throws IOException {
+    private void write(RunAdvice advice, JsonGenerator json) throws IOException {
         json.writeObjectFieldStart("advice");
         json.writeBooleanField("stepAside", advice.getAction() == RunAdvice.Action.STEP_ASIDE);
         json.writeNumberField("exitCode", advice.getAction() == RunAdvice.Action.EXIT ? advice.getExitCode() : 0);
@@ -135,6 +137,29 @@ final class SupervisorRoute {
         if (advice.getOperatorCounts()) {
             json.writeBooleanField("operatorCounts", true);
         }
+        if (advice.hasRanks()) {
+            writeRanks(advice.getRanks(), json);
+        }
+        json.writeEndObject();
+    }
+
+    /** The fields are those of a group in {@code /v1/groups}. */
+    private void writeRanks(Roster ranks, JsonGenerator json) throws IOException {
+        json.writeObjectFieldStart("ranks");
+        json.writeStringField("group", ranks.getGroupEpoch().getGroup());
+        json.writeNumberField("epoch", ranks.getGroupEpoch().getEpoch());
+        json.writeArrayFieldStart("members");
+        for (RosterMember member : ranks.getMembersList()) {
+            json.writeStartObject();
+            json.writeStringField("id", member.getId());
+            json.writeStringField("name", member.getName());
+            json.writeStringField("address", member.getAddress());
+            json.writeBooleanField(
+                    "self", member.getId().equals(supervision.self().value()));
+            json.writeNumberField("rankOrder", member.getRankOrder());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
         json.writeEndObject();
     }
 

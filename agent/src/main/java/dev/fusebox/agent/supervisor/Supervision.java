@@ -116,6 +116,10 @@ public final class Supervision implements NoticeListener {
         this.advice = new KeptAdvice(contact);
     }
 
+    public MemberId self() {
+        return environment.self();
+    }
+
     public OperatorContact contact() {
         return contact;
     }
@@ -199,8 +203,9 @@ public final class Supervision implements NoticeListener {
     /** Returns the advice for a command that a label wraps. */
     public RunAdvice advice() {
         if (environment.asideMark().isSet()) {
-            return RunAdvice.newBuilder()
-                    .setAction(RunAdvice.Action.STEP_ASIDE)
+            RunAdvice.Builder again = RunAdvice.newBuilder();
+            environment.asideMark().ranks().ifPresent(again::setRanks);
+            return again.setAction(RunAdvice.Action.STEP_ASIDE)
                     .setUntilRestart(environment.asideMark().lastsUntilRestart())
                     .setReason("It did so at an earlier start of this container.")
                     .build();
@@ -228,6 +233,9 @@ public final class Supervision implements NoticeListener {
         RunAdvice current = advice();
         if (current.getAction() != RunAdvice.Action.STEP_ASIDE) {
             return false;
+        }
+        if (current.hasRanks()) {
+            environment.asideMark().keepRanks(current.getRanks());
         }
         if (current.getUntilRestart()) {
             environment.asideMark().setUntilRestart(true);

@@ -160,6 +160,11 @@ public final class OperatorCodec {
         FieldValidator.inRange("unheard_seconds", wire.getUnheardSeconds(), 0, Integer.MAX_VALUE);
         FieldValidator.inRange("exit_code", wire.getExitCode(), wire.getAction() == RunAdvice.Action.EXIT ? 1 : 0, 255);
         FieldValidator.counter("exit_epoch", wire.getExitEpoch());
+        if (wire.hasRanks()) {
+            GroupCodec.decode(wire.getRanks().getGroupEpoch());
+            FieldValidator.count("ranks", wire.getRanks().getMembersCount(), Roster.MAX_MEMBERS);
+            wire.getRanks().getMembersList().forEach(RosterCodec::decode);
+        }
         return new Advised(wire.toBuilder()
                 .setReason(FieldValidator.text("reason", wire.getReason(), MAX_WAIT_REASON_LENGTH))
                 .build());

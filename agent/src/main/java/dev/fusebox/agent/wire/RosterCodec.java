@@ -68,7 +68,7 @@ public final class RosterCodec {
                 .build();
     }
 
-    private static RosterMember decode(dev.fusebox.proto.v1.RosterMember wire) {
+    static RosterMember decode(dev.fusebox.proto.v1.RosterMember wire) {
         return new RosterMember(
                 FieldValidator.member(wire.getId()),
                 FieldValidator.text("name", wire.getName(), FieldValidator.MAX_TEXT_LENGTH),

@@ -340,6 +340,18 @@ class SupervisionTest {
     }
 
     @Test
+    void restartedContainerGetsTheRanksWithWhichItsCommandSteppedAsideAlsoFromARestartedAgent(@TempDir Path folder) {
+        RunAdvice.Builder order = RunAdvice.newBuilder().setAction(RunAdvice.Action.STEP_ASIDE);
+        order.getRanksBuilder().addMembersBuilder().setName("train-0").setAddress("10.0.0.1:7946");
+        agent.aside = new AsideMark(Optional.of(folder));
+        supervision.advise(order.build());
+        supervision.stepAside("run");
+
+        agent.aside = new AsideMark(Optional.of(folder));
+        assertThat(new Supervision(agent).advice().getRanks()).isEqualTo(order.getRanks());
+    }
+
+    @Test
     void adviceSaysThatTheOperatorCountsOnlyWhileTheAgentIsAttached() {
         RunAdvice rest = RunAdvice.newBuilder().setMayShrink(true).build();
         RunAdvice counts = rest.toBuilder().setOperatorCounts(true).build();

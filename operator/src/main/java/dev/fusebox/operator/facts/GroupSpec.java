@@ -96,12 +96,17 @@ public record GroupSpec(
 
     /** Returns a copy that allows no repairs, for use while the stored spec is invalid, or an agent is too old. */
     public GroupSpec withoutRemediation() {
+        return with(withoutHangLimits().detection, RemediationPolicy.DEFAULT, type);
+    }
+
+    /** Returns a copy under which a hang is only reported. */
+    public GroupSpec withoutHangLimits() {
         Detection withoutBurns = detection.toBuilder()
                 .clearHangBurnAfterSeconds()
                 .clearHangBurnWhenAllWaitAfterSeconds()
                 .clearHangBurnWhenLifelessAfterSeconds()
                 .build();
-        return with(withoutBurns, RemediationPolicy.DEFAULT, type);
+        return with(withoutBurns, remediation, type);
     }
 
     /** Returns the spec as it applies to a group of that type, which leaves each pod one source of repairs. */

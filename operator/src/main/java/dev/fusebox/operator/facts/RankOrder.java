@@ -1,5 +1,6 @@
 package dev.fusebox.operator.facts;
 
+import dev.fusebox.proto.v1.RosterMember;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -37,6 +38,20 @@ public final class RankOrder {
     /** Returns a number from 1 that depends on this pod alone. An absent or invalid index counts as 0. */
     public static long of(PodFact pod) {
         return 1 + index(pod, JOB_INDEX) * INDEXES + index(pod, POD_INDEX);
+    }
+
+    /** Returns the pod's entry in a roster of that group, from which {@code fusebox-run} works out its rank. */
+    public static RosterMember member(PodFact pod, GroupSpec spec, long joinedRevision) {
+        return RosterMember.newBuilder()
+                .setId(pod.uid())
+                .setName(pod.name())
+                .setAddress(pod.peerAddress())
+                .setTls(pod.peerTls())
+                .setNode(pod.node())
+                .setZone(pod.zone())
+                .setRankOrder(spec.controllerRanks() ? of(pod) : 0)
+                .setJoinedRevision(joinedRevision)
+                .build();
     }
 
     /**

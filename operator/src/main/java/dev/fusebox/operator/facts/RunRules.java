@@ -9,6 +9,7 @@ import java.util.Set;
  * @param noGroup why the pod gets no group, or why its group cannot form any more
  * @param size the number of pods that run together; 0 if it is unknown
  * @param watchedOnly whether Fusebox restarts no commands of this kind of workload
+ * @param forbidsRetry whether the workload ends at the first failure of this pod's program
  * @param holdsUpPeers whether the controller lets other pods wait until this one is ready
  * @param endsAlone whether the controller acts on this pod's success while other members still run
  * @param failsAlone whether the workload lets the other pods finish after this one has failed for good
@@ -20,17 +21,23 @@ public record RunRules(
         int size,
         WorkloadState state,
         boolean watchedOnly,
+        boolean forbidsRetry,
         boolean holdsUpPeers,
         boolean endsAlone,
         boolean failsAlone,
         Set<Integer> fatalCodes,
         boolean recreatesAllPods,
         NewPodRules newPod) {
+    /** What the owner of a workload that {@link #forbidsRetry} can do. */
+    public static final String HOW_TO_GET_RESTARTS =
+            "If the program resumes, allow retries, or add --restarts=3 to fusebox.dev/run-options.";
+
     /** The rules of a pod whose workload was not read. */
     public static final RunRules NONE = new RunRules(
             Optional.empty(),
             0,
             WorkloadState.UNKNOWN,
+            false,
             false,
             false,
             false,
@@ -55,7 +62,7 @@ public record RunRules(
     public static RunRules ofRecreatedPod(NewPodRules.Placement placement) {
         NewPodRules newPod = new NewPodRules(Long.MAX_VALUE, Long.MAX_VALUE, false, placement, 0, false);
         return new RunRules(
-                Optional.empty(), 0, WorkloadState.UNKNOWN, false, false, false, false, Set.of(), true, newPod);
+                Optional.empty(), 0, WorkloadState.UNKNOWN, false, false, false, false, false, Set.of(), true, newPod);
     }
 
     public RunRules with(Optional<NoGroup> reason) {
@@ -64,6 +71,7 @@ public record RunRules(
                 size,
                 state,
                 watchedOnly,
+                forbidsRetry,
                 holdsUpPeers,
                 endsAlone,
                 failsAlone,

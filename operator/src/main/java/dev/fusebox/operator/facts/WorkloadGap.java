@@ -12,6 +12,8 @@ public record WorkloadGap(Kind kind, String why) {
         ENDS_AT_FIRST_REPLACEMENT,
         /** The workload's policy ends it after a few evictions. */
         ENDS_AT_LATER_REPLACEMENT,
+        /** The workload allows no retry, so Fusebox only watches its pods. */
+        NO_RETRY,
         /** A pod template names its node. */
         PINNED_TO_NODE,
         /** A pod template tolerates the taint of a bad node. */

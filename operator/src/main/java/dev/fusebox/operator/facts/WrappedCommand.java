@@ -8,7 +8,7 @@ import java.util.OptionalLong;
  * A command that the label {@code fusebox.dev/run} has wrapped.
  *
  * @param report empty until its supervisor has reported to this replica of the operator
- * @param restarts false if the user has switched restarts off
+ * @param defaultRestarts false if the annotation has {@code --restarts} or {@code --give-up-after}
  * @param probeSeconds how long after the container's start its own probes can have passed; empty if it is ready
  * @param readinessProbe that of its container
  * @param hasBuiltInProfile whether its pod's own label names a built-in profile. No other pod starts by itself
@@ -16,18 +16,18 @@ import java.util.OptionalLong;
 public record WrappedCommand(
         String container,
         Optional<RankReport> report,
-        boolean restarts,
+        boolean defaultRestarts,
         OptionalLong probeSeconds,
         Optional<ServerProbe> readinessProbe,
         boolean hasBuiltInProfile) {
     /** Creates the fact for a container without probes. */
-    public WrappedCommand(String container, Optional<RankReport> report, boolean restarts) {
-        this(container, report, restarts, OptionalLong.empty(), Optional.empty(), false);
+    public WrappedCommand(String container, Optional<RankReport> report, boolean defaultRestarts) {
+        this(container, report, defaultRestarts, OptionalLong.empty(), Optional.empty(), false);
     }
 
     public WrappedCommand with(RankReport newer) {
         return new WrappedCommand(
-                container, Optional.of(newer), restarts, probeSeconds, readinessProbe, hasBuiltInProfile);
+                container, Optional.of(newer), defaultRestarts, probeSeconds, readinessProbe, hasBuiltInProfile);
     }
 
     /** Returns whether its supervisor has said that only Fusebox can give it its rank. */

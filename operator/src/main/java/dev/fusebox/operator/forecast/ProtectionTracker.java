@@ -142,7 +142,10 @@ public final class ProtectionTracker {
                 .filter(weakness -> switch (weakness) {
                     case PARTLY_WRAPPED -> known.wrapping() == GroupSetUp.Wrapping.SOME;
                     case REPLACES_WITHOUT_WRAPPER ->
-                        replace && known.wrapping() == GroupSetUp.Wrapping.NONE && !known.isReplaceable(spec);
+                        replace
+                                && known.wrapping() == GroupSetUp.Wrapping.NONE
+                                && !known.has(WorkloadGap.Kind.NO_RETRY)
+                                && !known.isReplaceable(spec);
                     case REPLACES_WITHOUT_CONTROLLER ->
                         replace && !known.weakest().owner().present();
                     case NO_RESTART_RULE ->

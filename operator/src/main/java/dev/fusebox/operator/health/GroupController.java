@@ -18,6 +18,7 @@ import dev.fusebox.operator.health.input.Evaluation;
 import dev.fusebox.operator.health.input.GroupPods;
 import dev.fusebox.operator.health.input.NodeState;
 import dev.fusebox.operator.health.input.OldAgents;
+import dev.fusebox.operator.health.input.Restarts;
 import dev.fusebox.operator.health.job.barrier.CommandBarrier;
 import dev.fusebox.operator.health.job.barrier.CommandDeadlines;
 import dev.fusebox.operator.health.job.barrier.Fence;
@@ -92,6 +93,7 @@ public final class GroupController {
     private Predicate<String> isExcludedNode = node -> false;
     private OptionalInt wanted = OptionalInt.empty();
     private boolean leading = true;
+    private Restarts restarts = Restarts.ALLOWED;
     /**
      * The messages of the last evaluation, until the fence has seen them. It needs them because a roster may let a pod
      * start its command.
@@ -147,8 +149,9 @@ public final class GroupController {
     public List<AgentPush> evaluate(Collection<PodFact> all, Set<String> nodesGone, long nowNanos, Instant wall) {
         type.update(all, epoch.fuse());
         oldAgents.update(all, spec());
+        GroupPods pods = GroupPods.of(all, specInForce(), agentStates, wanted);
+        restarts = Restarts.of(pods.selected(), pods.minMembers(), agentStates, spec().key());
         epoch.spec(specInForce());
-        GroupPods pods = GroupPods.of(all, epoch.spec(), agentStates, wanted);
         Evaluation now = Evaluation.of(pods, nodesGone, nowNanos, wall);
         identifyEpoch(now);
         observeFailures(now);
@@ -291,9 +294,15 @@ public final class GroupController {
         return type.spec();
     }
 
-    /** Returns the spec by which the group runs. While it has {@link OldAgents}, that allows no repairs. */
+    /**
+     * Returns the spec by which the group runs. While it has {@link OldAgents}, that allows no repairs. When no restart
+     * would follow a hang, it has no limit on hangs.
+     */
     public GroupSpec specInForce() {
-        return oldAgents.exist() ? spec().withoutRemediation() : spec();
+        if (oldAgents.exist()) {
+            return spec().withoutRemediation();
+        }
+        return restarts == Restarts.AFTER_INTERRUPTIONS ? spec().withoutHangLimits() : spec();
     }
 
     /** Updates the spec. The settings for detecting failures take effect with the next epoch, all others at once. */

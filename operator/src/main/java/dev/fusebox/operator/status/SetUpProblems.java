@@ -160,6 +160,10 @@ final class SetUpProblems {
                 .map(PodFact::command)
                 .filter(CommandFact::aside)
                 .toList();
+        if (aside.stream().anyMatch(command -> command.rules().forbidsRetry())) {
+            // The forecast says what this means. Deleting the pods, which both remedies advise, would end the workload.
+            return Optional.empty();
+        }
         if (!aside.isEmpty() && aside.stream().allMatch(CommandFact::asideUntilRestart)) {
             return Optional.of(
                     Problem.error(
@@ -189,7 +193,8 @@ final class SetUpProblems {
         return switch (gap.kind()) {
             case ENDS_AT_FIRST_REPLACEMENT -> Problem.error(ProblemReason.ENDS_AT_REPLACEMENT, gap.why(), "");
             case ENDS_AT_LATER_REPLACEMENT -> Problem.warning(ProblemReason.ENDS_AT_REPLACEMENT, gap.why(), "");
-            case PINNED_TO_NODE, EVICTIONS_REFUSED -> Problem.error(ProblemReason.PODS_NOT_REPLACEABLE, gap.why(), "");
+            case NO_RETRY, PINNED_TO_NODE, EVICTIONS_REFUSED ->
+                Problem.error(ProblemReason.PODS_NOT_REPLACEABLE, gap.why(), "");
             case TOLERATES_TAINT -> Problem.warning(ProblemReason.PODS_NOT_REPLACEABLE, gap.why(), "");
             case READINESS_NOT_APPLIED -> Problem.error(ProblemReason.READINESS_NOT_APPLIED, gap.why(), "");
         };

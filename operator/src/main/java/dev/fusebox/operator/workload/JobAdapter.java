@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A Job, or the template of one. */
@@ -196,8 +197,19 @@ record JobAdapter(JsonNode object) implements WorkloadAdapter {
     }
 
     @Override
-    public boolean allowsRetry(String role) {
-        return !isZero("backoffLimit") && !isZero("backoffLimitPerIndex");
+    public boolean allowsRetry(String role, String container) {
+        return reasonWithoutRetry(role, container).isEmpty();
+    }
+
+    /** Returns the reason with which the Job fails, at once or in the end, if it retries no failed pod. */
+    Optional<String> reasonWithoutRetry(String role, String container) {
+        boolean allAreFatal = IntStream.rangeClosed(1, 255).allMatch(code -> isFatal(role, container, code));
+        if (allAreFatal && ruleFor(container, 1).path("action").asText().equals("FailJob")) {
+            return Optional.of("PodFailurePolicy");
+        }
+        return reasonAtFirstFailure()
+                .or(() -> Optional.of(isZero("maxFailedIndexes") ? "MaxFailedIndexesExceeded" : "FailedIndexes")
+                        .filter(any -> allAreFatal || isZero("backoffLimitPerIndex")));
     }
 
     /** Returns the reason with which the whole Job fails at the first failure of a pod; empty if it goes on. */

@@ -104,12 +104,13 @@ record JobSetAdapter(JsonNode object) implements WorkloadAdapter {
     }
 
     @Override
-    public boolean allowsRetry(String role) {
-        return job(role).allowsRetry(role)
-                || object.at("/spec/failurePolicy/maxRestarts").asInt() > 0
-                || job(role).reasonAtFirstFailure().stream()
-                        .flatMap(reason -> actionsAfter(role, reason).stream())
-                        .anyMatch(JobSetAdapter::isFreeRestart);
+    public boolean allowsRetry(String role, String container) {
+        boolean hasRestarts = object.at("/spec/failurePolicy/maxRestarts").asInt() > 0;
+        return job(role)
+                .reasonWithoutRetry(role, container)
+                .map(reason -> actionsAfter(role, reason).stream()
+                        .anyMatch(action -> isFreeRestart(action) || (hasRestarts && action.startsWith("Restart"))))
+                .orElse(true);
     }
 
     @Override

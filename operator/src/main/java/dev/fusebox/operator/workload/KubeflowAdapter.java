@@ -55,7 +55,7 @@ record KubeflowAdapter(WorkloadKind kind, JsonNode object) implements WorkloadAd
     }
 
     @Override
-    public boolean allowsRetry(String role) {
+    public boolean allowsRetry(String role, String container) {
         return object.at("/spec/elasticPolicy/maxRestarts").asInt() > 0
                 || (!restartPolicy(role).equals("Never")
                         && object.at("/spec/runPolicy/backoffLimit").asInt(1) > 0);

@@ -2,6 +2,7 @@ package dev.fusebox.operator.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.operator.facts.GroupType;
+import dev.fusebox.operator.facts.RunRules;
 import dev.fusebox.operator.facts.WorkloadGap;
 import dev.fusebox.operator.facts.WrappedCommand;
 import dev.fusebox.operator.status.GroupEvent;
@@ -16,6 +17,10 @@ record ReplacementWarnings(Workload workload, List<WorkloadPod> members, Workloa
     /** The faults of a bad night. A limit that allows so many gets no warning. */
     private static final int ENOUGH_REPLACEMENTS = 25;
 
+    private static final String NO_RETRY =
+            "Fusebox only watches a workload that allows no retry, and replaces none of its pods. "
+                    + RunRules.HOW_TO_GET_RESTARTS;
+
     private record Template(String role, String container) {}
 
     List<GroupEvent> under(Profile profile) {
@@ -24,7 +29,9 @@ record ReplacementWarnings(Workload workload, List<WorkloadPod> members, Workloa
                 .whyWithheld()
                 .map(WorkloadEvents::unattendedNotApplied)
                 .ifPresent(warnings::add);
-        if (profile.asksForReplacements()) {
+        if (profile.asksForReplacements() && isOnlyWatchedWithoutRetry()) {
+            warnings.add(WorkloadEvents.podsNotReplaceable(NO_RETRY));
+        } else if (profile.asksForReplacements()) {
             whyNoNewPod(profile)
                     .or(this::whySameNode)
                     .map(WorkloadEvents::podsNotReplaceable)
@@ -36,6 +43,9 @@ record ReplacementWarnings(Workload workload, List<WorkloadPod> members, Workloa
 
     /** Returns the same settings for the group's status, whose forecast needs them under every profile. */
     Stream<WorkloadGap> gaps() {
+        if (isOnlyWatchedWithoutRetry()) {
+            return Stream.of(new WorkloadGap(WorkloadGap.Kind.NO_RETRY, NO_RETRY));
+        }
         boolean pinned = podSpecsOfMembers().stream().anyMatch(ReplacementWarnings::isPinned);
         Optional<WorkloadGap> node = whySameNode()
                 .map(why -> new WorkloadGap(
@@ -47,6 +57,16 @@ record ReplacementWarnings(Workload workload, List<WorkloadPod> members, Workloa
                                 : WorkloadGap.Kind.ENDS_AT_LATER_REPLACEMENT,
                         WorkloadEvents.endsAtReplacement(lowest).message()));
         return Stream.concat(limit.stream(), node.stream());
+    }
+
+    private boolean isOnlyWatchedWithoutRetry() {
+        return !adapter.isWatchedOnly()
+                && members.stream().flatMap(pod -> pod.wrapped().stream()).allMatch(WrappedCommand::defaultRestarts)
+                && members.stream()
+                        .flatMap(pod ->
+                                pod.wrapped().map(its -> new Template(workload.roleOf(pod), its.container())).stream())
+                        .distinct()
+                        .anyMatch(template -> !adapter.allowsRetry(template.role(), template.container()));
     }
 
     private Optional<String> whyNoNewPod(Profile profile) {

@@ -59,6 +59,27 @@ record RulePlanner(Workload workload, NamespaceView view, WorkloadAdapter adapte
         return byPod;
     }
 
+    /**
+     * Returns the rules by pod UID for pods that a hand-written group selects. They follow their workload only if it
+     * allows no retry, and their options set no limit of their own.
+     */
+    Map<String, RunRules> rulesInHandWrittenGroup() {
+        Map<Object, RunRules> alike = new HashMap<>();
+        Map<String, RunRules> byPod = new HashMap<>();
+        for (WorkloadPod pod : workload.pods()) {
+            pod.wrapped().ifPresent(command -> {
+                RunRules rules = alike.computeIfAbsent(
+                        List.of(workload.roleOf(pod), command, pod.earlier()),
+                        same -> ofPod(pod, command.container(), Optional.empty()));
+                boolean follows = rules.forbidsRetry()
+                        && command.defaultRestarts()
+                        && membership.obstacle().isEmpty();
+                byPod.put(pod.uid(), follows ? rules : RunRules.NONE);
+            });
+        }
+        return byPod;
+    }
+
     /** Returns the longest history among the pods that have no successor yet; empty if no pod is lacking. */
     private Optional<IndexFailures> failuresOfLackingPod() {
         Set<Owner> controllers =
@@ -87,6 +108,7 @@ record RulePlanner(Workload workload, NamespaceView view, WorkloadAdapter adapte
                 membership.size(),
                 adapter.state(),
                 adapter.isWatchedOnly(),
+                !adapter.isWatchedOnly() && !adapter.allowsRetry(role, container),
                 adapter.holdsUpPeers(role, workload),
                 adapter.endsAlone(role),
                 adapter.failsAlone(role),

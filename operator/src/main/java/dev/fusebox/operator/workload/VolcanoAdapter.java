@@ -109,8 +109,10 @@ record VolcanoAdapter(JsonNode object) implements WorkloadAdapter {
     }
 
     @Override
-    public boolean allowsRetry(String role) {
-        return restartsContainers(role) || actionOn("PodFailed", role).startsWith("Restart");
+    public boolean allowsRetry(String role, String container) {
+        return restartsContainers(role)
+                || (actionOn("PodFailed", role).startsWith("Restart")
+                        && object.at("/spec/maxRetry").asInt(DEFAULT_MAX_RETRY) > 1);
     }
 
     /** An evicted pod has the phase Failed before it is gone. Without a policy, Volcano creates it again. */
@@ -137,7 +139,8 @@ record VolcanoAdapter(JsonNode object) implements WorkloadAdapter {
             return OptionalLong.empty();
         }
         int retries = Math.max(0, object.at("/spec/maxRetry").asInt(DEFAULT_MAX_RETRY) - 1);
-        return OptionalLong.of(allowsRetry(role) && !isFatal(role, container, ReplacementLimit.KILLED) ? retries : 0);
+        return OptionalLong.of(
+                allowsRetry(role, container) && !isFatal(role, container, ReplacementLimit.KILLED) ? retries : 0);
     }
 
     @Override

@@ -40,7 +40,8 @@ interface WorkloadAdapter {
         return false;
     }
 
-    default boolean allowsRetry(String role) {
+    /** Returns whether the workload runs such a pod's program again after it has failed. */
+    default boolean allowsRetry(String role, String container) {
         return true;
     }
 

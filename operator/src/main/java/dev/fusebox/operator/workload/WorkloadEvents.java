@@ -27,13 +27,6 @@ public final class WorkloadEvents {
         return new GroupEvent(true, "GroupNotCreated", "No FailureGroup was created, so its pods " + ASIDE + why);
     }
 
-    static GroupEvent restartsWithoutRetry() {
-        return new GroupEvent(
-                true,
-                "RestartsWithoutRetry",
-                "The workload allows no retry, but the label fusebox.dev/run starts its command again after a failure. A program that does not resume can overwrite its checkpoints. To prevent restarts after its own failures, annotate the pod template fusebox.dev/run-options: --restarts=0.");
-    }
-
     static GroupEvent unattendedNotApplied(String why) {
         return new GroupEvent(true, "UnattendedNotApplied", why);
     }

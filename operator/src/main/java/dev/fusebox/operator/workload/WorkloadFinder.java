@@ -43,6 +43,27 @@ public record WorkloadFinder(
                 .toList();
     }
 
+    /** Returns the workloads of known kinds whose wrapped commands are all in hand-written groups. They have no profile. */
+    public List<Workload> findInHandWrittenGroups() {
+        return view.pods().stream()
+                .filter(pod -> !pod.ending() && pod.wrapped().isPresent())
+                .sorted(ORDER)
+                .collect(Collectors.groupingBy(
+                        pod -> WorkloadKey.of(pod, List.of()), LinkedHashMap::new, Collectors.toUnmodifiableList()))
+                .entrySet()
+                .stream()
+                .filter(each -> each.getKey().kind().isKnown()
+                        && each.getValue().stream().allMatch(this::hasHandWrittenGroup))
+                .map(each -> new Workload(
+                        each.getKey(), each.getValue().getFirst(), each.getValue(), List.of(), "", new Read.Absent<>()))
+                .toList();
+    }
+
+    private boolean hasHandWrittenGroup(WorkloadPod pod) {
+        List<ExistingGroup> groups = view.groupsOf(pod);
+        return !groups.isEmpty() && groups.stream().noneMatch(ExistingGroup::isCreated);
+    }
+
     private Optional<Workload> workload(WorkloadKey key, List<WorkloadPod> pods) {
         List<ExistingGroup> groups = pods.stream()
                 .flatMap(pod -> view.groupsOf(pod).stream())
@@ -63,10 +84,7 @@ public record WorkloadFinder(
     }
 
     private boolean isCandidate(WorkloadPod pod) {
-        List<ExistingGroup> groups = view.groupsOf(pod);
-        return pod.mayNeedGroup()
-                && (groups.isEmpty() || groups.stream().anyMatch(ExistingGroup::isCreated))
-                && !(profileName(pod) instanceof Read.Absent<String>);
+        return pod.mayNeedGroup() && !hasHandWrittenGroup(pod) && !(profileName(pod) instanceof Read.Absent<String>);
     }
 
     private WorkloadKey key(WorkloadPod pod) {

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.facts.RunRules;
 import dev.fusebox.operator.facts.WorkloadGap;
-import dev.fusebox.operator.facts.WrappedCommand;
 import dev.fusebox.operator.kubernetes.requests.Read;
 import dev.fusebox.operator.status.GroupEvent;
 import java.util.Comparator;
@@ -102,15 +101,9 @@ public final class WorkloadPlanner {
                 .collect(Collectors.toMap(WorkloadPod::uid, pod -> waits));
     }
 
-    /** Returns the warning that a new group's workload gets once. */
-    public Optional<GroupEvent> warningAtStart() {
-        return members.stream()
-                .filter(pod -> pod.wrapped().filter(WrappedCommand::restarts).isPresent() && !adapter.isWatchedOnly())
-                .map(workload::roleOf)
-                .distinct()
-                .filter(role -> !adapter.allowsRetry(role))
-                .findFirst()
-                .map(role -> WorkloadEvents.restartsWithoutRetry());
+    /** Returns the rules for the wrapped commands of a workload whose group is written by hand, by pod UID. */
+    public Map<String, RunRules> rulesInHandWrittenGroup() {
+        return exists() ? rules.rulesInHandWrittenGroup() : Map.of();
     }
 
     /** Returns what keeps the group from replacing pods. Unlike a plan's problem, this holds up no command. */

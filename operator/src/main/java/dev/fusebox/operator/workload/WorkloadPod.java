@@ -82,7 +82,8 @@ public record WorkloadPod(
                         // A change of readiness must not cause a read of the workload.
                         fact.command()
                                 .wrapped()
-                                .map(its -> new WrappedCommand(its.container(), Optional.empty(), its.restarts())),
+                                .map(its ->
+                                        new WrappedCommand(its.container(), Optional.empty(), its.defaultRestarts())),
                         earlier))
                 .filter(read ->
                         read.mayNeedGroup() || WorkloadKind.of(controller).isKnown());

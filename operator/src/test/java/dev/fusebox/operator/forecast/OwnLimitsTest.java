@@ -7,10 +7,14 @@ import dev.fusebox.operator.facts.NewPodRules;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.RankReport;
 import dev.fusebox.operator.facts.RunRules;
+import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.operator.facts.WorkloadState;
 import dev.fusebox.operator.facts.WrappedCommand;
 import dev.fusebox.operator.health.model.Protection.Fault;
 import dev.fusebox.operator.health.model.Protection.Forecast;
+import dev.fusebox.proto.v1.SupervisorReport;
+import dev.fusebox.proto.v1.SupervisorReports;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -24,12 +28,49 @@ class OwnLimitsTest {
         NewPodRules newPod =
                 new NewPodRules(Long.MAX_VALUE, failuresLeft, false, NewPodRules.Placement.FREE, delaySeconds, shared);
         RunRules rules = new RunRules(
-                Optional.empty(), 3, WorkloadState.RUNNING, false, false, false, false, Set.of(), false, newPod);
+                Optional.empty(), 3, WorkloadState.RUNNING, false, false, false, false, false, Set.of(), false, newPod);
         Optional<WrappedCommand> wrapped =
                 Optional.of(new WrappedCommand("train", Optional.of(new RankReport(true, false)), true));
         job.lastPod(pod -> pod.command(new CommandFact(
                 true, true, false, 30, Optional.empty(), wrapped, rules, false, false, TestingJob.TORCHRUN)));
         return job.protection().forecasts().get(fault.ordinal());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        0 | NOTIFY REPORT NOTIFY NOTIFY UNNOTICED NOTIFY
+        1 | NOTIFY REPORT REPLACE REPLACE UNNOTICED REPLACE
+        2 | RESTART RESTART REPLACE REPLACE MOVE REPLACE
+        """)
+    void workloadWithoutRetriesIsPromisedOnlyTheRestartsThatItsOptionsAskFor(int failureLimit, String outcomes) {
+        RunRules rules = new RunRules(
+                Optional.empty(),
+                3,
+                WorkloadState.RUNNING,
+                false,
+                true,
+                false,
+                false,
+                false,
+                Set.of(),
+                false,
+                NewPodRules.UNKNOWN);
+        SupervisorReport.Builder report = SupervisorReport.newBuilder()
+                .setFailureLimit(failureLimit)
+                .setOptions(job.options.setNeedsRank(true).setRestarts(failureLimit != 1));
+        job.pods.replaceAll(pod -> new TestingPod(pod.uid())
+                .labels(Map.of("app", "cart", "batch.kubernetes.io/job-completion-index", pod.uid()))
+                .on(pod.node())
+                .owner(pod.owner())
+                .containers(pod.containers())
+                .command(pod.command().with(rules))
+                .fact());
+        job.pods.forEach(pod -> job.agents.supervisors(
+                pod.uid(), SupervisorReports.newBuilder().addReports(report).build()));
+
+        assertThat(job.protection().forecasts().stream()
+                        .map(each -> each.outcome().name()))
+                .containsExactly(outcomes.split(" ", -1));
     }
 
     @ParameterizedTest

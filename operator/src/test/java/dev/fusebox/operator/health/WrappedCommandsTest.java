@@ -24,6 +24,7 @@ import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.CommandError;
 import dev.fusebox.proto.v1.CommandFailure;
 import dev.fusebox.proto.v1.CommandFailure.Symptom;
+import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
@@ -49,12 +50,23 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
     private static final int FENCE_MILLISECONDS = 7_000;
 
     private boolean failsAlone;
+    private boolean forbidsRetry;
     private NewPodRules newPod = NewPodRules.UNKNOWN;
     private Set<Integer> fatalCodes = Set.of(42);
 
     private void wrap(boolean needsRanks, int... numbers) {
         RunRules rules = new RunRules(
-                Optional.empty(), 3, WorkloadState.RUNNING, false, false, false, failsAlone, fatalCodes, false, newPod);
+                Optional.empty(),
+                3,
+                WorkloadState.RUNNING,
+                false,
+                forbidsRetry,
+                false,
+                false,
+                failsAlone,
+                fatalCodes,
+                false,
+                newPod);
         Optional<WrappedCommand> wrapped =
                 Optional.of(new WrappedCommand("app", Optional.of(new RankReport(needsRanks, false)), true));
         for (int number : numbers) {
@@ -137,6 +149,19 @@ class WrappedCommandsTest extends SupervisedGroupFixture {
                 new TestingSpec().minMembers(3).policy(policy.policy()).spec());
         cluster.run(100);
         assertThat(advice(0).getFailWithRank()).isEqualTo(counts);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 600", "true, 0"})
+    void supervisedJobHasNoLimitOnHangsIfItsWorkloadAllowsNoRetry(boolean forbids, int seconds) {
+        forbidsRetry = forbids;
+        labelledTraining();
+        Detection limits = Detection.newBuilder().setHangBurnAfterSeconds(600).build();
+        cluster.controller.spec(
+                new TestingSpec().minMembers(3).detection(limits).spec());
+        cluster.run(100);
+        assertThat(cluster.controller.specInForce().detection().getHangBurnAfterSeconds())
+                .isEqualTo(seconds);
     }
 
     @Test

@@ -80,6 +80,45 @@ class WorkloadAdapterTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+        true  | backoffLimit: 1         | ''
+        false | backoffLimit: 0         | ''
+        false | backoffLimitPerIndex: 0 | ''
+        true  | backoffLimitPerIndex: 0 | maxRestarts: 1
+        true  | backoffLimit: 0         | maxRestarts: 1
+        false | backoffLimit: 0         | maxRestarts: 1, rules: [{action: FailJobSet}]
+        true  | backoffLimit: 0         | rules: [{action: RestartJobSetAndIgnoreMaxRestarts}]
+        false | backoffLimit: 0         | rules: [{action: RestartJobSetAndIgnoreMaxRestarts, onJobFailureReasons: [PodFailurePolicy]}]
+        false | FAILS NotIn, values: [0]}}]}    | ''
+        true  | FAILS NotIn, values: [0]}}]}    | maxRestarts: 1
+        true  | FAILS NotIn, values: [0, 1]}}]} | ''
+        """)
+    void jobSetAllowsARetryIfItsJobDoesOrItsRulesRestartThatJob(boolean allows, String job, String policy) {
+        String object = "spec: {replicatedJobs: [{name: a, template: {spec: {%s}}}], failurePolicy: {%s}}"
+                .formatted(
+                        job.replace("FAILS", "podFailurePolicy: {rules: [{action: FailJob, onExitCodes: {operator:"),
+                        policy);
+        assertThat(adapter(WorkloadKind.JOB_SET, object).allowsRetry("a", "app"))
+                .isEqualTo(allows);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        false | PYTORCH_JOB | pytorchReplicaSpecs: {A: {restartPolicy: Never}}
+        true  | PYTORCH_JOB | pytorchReplicaSpecs: {A: {restartPolicy: Never}}, elasticPolicy: {maxRestarts: 1}
+        true  | PYTORCH_JOB | pytorchReplicaSpecs: {A: {restartPolicy: OnFailure}}
+        false | PYTORCH_JOB | pytorchReplicaSpecs: {A: {restartPolicy: OnFailure}}, runPolicy: {backoffLimit: 0}
+        false | VOLCANO_JOB | TASK
+        true  | VOLCANO_JOB | TASK, policies: [{event: PodFailed, action: RestartJob}]
+        false | VOLCANO_JOB | TASK, policies: [{event: PodFailed, action: RestartJob}], maxRetry: 1
+        """)
+    void otherKindsAllowARetryIfAFailedProgramRunsAgain(boolean allows, WorkloadKind kind, String spec) {
+        String task = "tasks: [{name: a, template: {spec: {restartPolicy: Never}}}]";
+        assertThat(adapter(kind, "spec: {" + spec.replace("TASK", task) + "}").allowsRetry("a", "app"))
+                .isEqualTo(allows);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
         JOB          | SUSPENDED | spec: {suspend: true}
         JOB          | SHRUNK    | status: {failedIndexes: "1"}
         JOB          | FAILED    | status: {failedIndexes: "1", conditions: [{type: FailureTarget, status: "True"}]}

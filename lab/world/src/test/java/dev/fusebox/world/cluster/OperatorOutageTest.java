@@ -41,6 +41,12 @@ class OperatorOutageTest {
         return add(owner, "unattended", owner == SimOwner.JOB ? NEW_PODS : FailurePolicy.unlimited(owner));
     }
 
+    private UnattendedJob addWithRestartsButNoRetry() {
+        UnattendedJob job = add(SimOwner.JOB, "unattended", NO_RETRY);
+        job.job.statesRestarts = true;
+        return job;
+    }
+
     private void await(BooleanSupplier goal, int seconds) {
         assertThat(world.runUntil(goal, seconds)).as(world::timeline).isTrue();
     }
@@ -61,7 +67,7 @@ class OperatorOutageTest {
 
     @Test
     void healthyJobThatPausesDuringAnOutageGoesOn() {
-        UnattendedJob job = add(SimOwner.JOB, "unattended", NO_RETRY);
+        UnattendedJob job = addWithRestartsButNoRetry();
         ProgramProbes.watch(world, job.job, program);
         awaitWork(90);
         world.operators.loseAll(OUTAGE_SECONDS);
@@ -76,7 +82,7 @@ class OperatorOutageTest {
 
     @Test
     void jobThatHangsDuringAnOutageRestartsWhenTheOperatorIsBack() {
-        UnattendedJob job = add(SimOwner.JOB, "unattended", NO_RETRY);
+        UnattendedJob job = addWithRestartsButNoRetry();
         ProgramProbes.watch(world, job.job, program);
         awaitWork(90);
         world.operators.loseAll(200);
@@ -119,7 +125,7 @@ class OperatorOutageTest {
 
     @Test
     void jobWithoutARetryOutwaitsAnOutageOfFiveMinutes() {
-        UnattendedJob job = add(SimOwner.JOB, "unattended", NO_RETRY);
+        UnattendedJob job = addWithRestartsButNoRetry();
         awaitWork(90);
         world.operators.loseAll(300);
 
@@ -173,7 +179,7 @@ class OperatorOutageTest {
 
     @Test
     void othersFollowAPodThatNeverReachesTheOperatorAndCannotBeReplaced() {
-        UnattendedJob job = add(SimOwner.JOB, "training", NO_RETRY);
+        UnattendedJob job = add(SimOwner.JOB, "training", NEW_PODS);
         job.workload.onScheduled.add(pod -> pod.operatorBlocked = pod.index() == 1);
 
         awaitWork(200);

@@ -55,6 +55,9 @@ public final class SimJob {
     /** The option {@code --restarts}. */
     public int restarts = 5;
 
+    /** Whether the annotation of a labelled job has {@code --restarts}. With 0 restarts it always has. */
+    boolean statesRestarts;
+
     /** When a supervisor has last exited for its controller to act. */
     public double handedOverAt;
 

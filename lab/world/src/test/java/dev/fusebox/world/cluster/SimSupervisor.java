@@ -203,9 +203,8 @@ final class SimSupervisor {
         return job.labelled && !hasLimitOfUser() && advice.getOperatorCounts();
     }
 
-    /** The only limit that the user of a simulated labelled job sets is {@code --restarts=0}. */
     private boolean hasLimitOfUser() {
-        return job.labelled && job.restarts == 0;
+        return job.labelled && (job.restarts == 0 || job.statesRestarts);
     }
 
     /** Watches the epoch until its end, and returns what stops that sooner. */
@@ -308,7 +307,7 @@ final class SimSupervisor {
                 state,
                 epoch,
                 1_000 * job.settings.longestGraceSeconds(),
-                hasLimitOfUser() ? 1 : 0,
+                hasLimitOfUser() ? job.restarts + 1 : 0,
                 0,
                 onJoin,
                 Optional.of(SupervisorOptions.newBuilder()

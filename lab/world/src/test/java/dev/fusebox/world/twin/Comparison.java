@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * How a job under Fusebox has fared against its twin. lab/world/README.md defines the verdicts.
@@ -157,7 +158,16 @@ record Comparison(
                 twin.lostSeconds(),
                 excuse,
                 ours.world.referee.actions(),
-                ours.job.orElseThrow().violations());
+                Stream.concat(ours.job.orElseThrow().violations().stream(), forbiddenRestart(plot, ours, twin).stream())
+                        .toList());
+    }
+
+    /** In a workload that allows no retry, only its controller may start a program again. */
+    private static Optional<String> forbiddenRestart(Plot plot, Side ours, Side twin) {
+        int allowed = Math.max(twin.program.starts(), 1 + ours.workload.createdPods() - plot.pods());
+        return Optional.of("the program has started " + ours.program.starts()
+                        + " times, although its workload allows no retry")
+                .filter(any -> !plot.manifest().allowsRetry() && ours.program.starts() > allowed);
     }
 
     /** Returns how much longer a run goes on, so that a recovery can take all its steps. */

@@ -58,4 +58,32 @@ class KnownStoriesTest {
         assertThat(result.verdict()).as(timelines::toString).isIn(Comparison.Verdict.BETTER, Comparison.Verdict.ALIKE);
         assertThat(result.violations()).as(timelines::toString).isEmpty();
     }
+
+    @ParameterizedTest(name = "{0} under {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+            JOB_WITHOUT_RETRY                 | CRASH                    | NEITHER_COMPLETES
+            JOB_WITHOUT_RETRY                 | SILENT_PAUSE             | ALIKE
+            JOB_WITHOUT_RETRY                 | ALL_AGENTS_KILLED_THRICE | ALIKE
+            JOB_SET_WITHOUT_RESTART           | AGENT_STOPPED            | ALIKE
+            JOB_THAT_RETRIES_ONLY_DISRUPTIONS | EVICTED                  | NEITHER_COMPLETES
+            """)
+    void jobWithoutRetriesFaresAsItsTwin(Manifest manifest, TwinFault fault, Comparison.Verdict verdict) {
+        Plot plot = new Plot(
+                1,
+                manifest,
+                2,
+                new Plot.Cluster(1, 0, Plot.Placement.FIRST_FIT, false, 0, false),
+                new Plot.Code(20, 30, 1, false, false),
+                List.of(new Plot.Event(fault, 0, 0, 200)));
+        StringBuilder timelines = new StringBuilder();
+
+        Comparison result = Comparison.run(plot, "unattended", timelines::append);
+
+        assertThat(result.verdict()).as(timelines::toString).isEqualTo(verdict);
+        assertThat(result.lostSeconds() - result.twinsLostSeconds())
+                .as(timelines::toString)
+                .isLessThan(15);
+        assertThat(result.actions()).as(timelines::toString).isEmpty();
+        assertThat(result.violations()).as(timelines::toString).isEmpty();
+    }
 }

@@ -42,7 +42,8 @@ record Plot(int seed, Manifest manifest, int pods, Cluster cluster, Code code, L
     /** Consecutive seeds go through the first faults. Half of them add a second one. */
     static Plot draw(int seed) {
         SplittableRandom random = new SplittableRandom(~seed);
-        Manifest manifest = pick(random, List.of(Manifest.values()));
+        Manifest drawn = pick(random, Manifest.drawn());
+        Manifest manifest = Manifest.valueOf(System.getProperty("fusebox.world.manifest", drawn.name()));
         int pods = pick(random, List.of(2, 2, 2, 3, 3, 4));
         List<TwinFault> faults = TwinFault.DRAWN;
         List<Event> events = new ArrayList<>();

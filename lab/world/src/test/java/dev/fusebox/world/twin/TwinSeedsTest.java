@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Compares jobs with their twins. {@code -Dfusebox.world.twins=FIRST-LAST} chooses other seeds, and {@code
- * -Dfusebox.world.profile} one profile. {@code -Dfusebox.world.own=true} keeps only the seeds with a fault of Fusebox. A single seed is printed with its timelines.
+ * -Dfusebox.world.profile} one profile. {@code -Dfusebox.world.own=true} keeps only the seeds with a fault of Fusebox,
+ * and {@code -Dfusebox.world.manifest} gives all seeds one {@link Manifest}. A single seed is printed with its timelines.
  */
 class TwinSeedsTest {
     /** CI runs one seed for each first fault, and all that are marked here. */

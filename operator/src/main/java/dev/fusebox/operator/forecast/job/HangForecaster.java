@@ -2,10 +2,12 @@ package dev.fusebox.operator.forecast.job;
 
 import dev.fusebox.api.v1alpha1.HangSpec;
 import dev.fusebox.operator.facts.GroupSpec;
+import dev.fusebox.operator.facts.RunRules;
 import dev.fusebox.operator.forecast.setup.Consequence;
 import dev.fusebox.operator.forecast.setup.GroupSetUp;
 import dev.fusebox.operator.forecast.setup.ObservedWork;
 import dev.fusebox.operator.forecast.setup.Suggestions;
+import dev.fusebox.operator.health.input.Restarts;
 import dev.fusebox.operator.health.model.Protection.Fault;
 import dev.fusebox.operator.health.model.Protection.Forecast;
 import dev.fusebox.operator.health.model.Protection.Outcome;
@@ -29,10 +31,14 @@ public record HangForecaster(JobForecaster job, GroupSpec spec, GroupSetUp setUp
 
     /**
      * Of the settings that end a hang, the shortest that is known to work gives the forecast. When one is set but none
-     * is known to work yet, the outcome is Unknown. When none is set, a hang is at most reported.
+     * is known to work yet, the outcome is Unknown. When none is set, or the workload allows no retry, a
+     * hang is at most reported.
      */
     public Forecast hang() {
         Detection limits = spec.withHangSettings(spec.detection());
+        if (setUp.restarts() != Restarts.ALLOWED) {
+            return withoutLimit(limits);
+        }
         Map<Boolean, List<HangLimit>> bySeen = hangLimits(limits).collect(Collectors.partitioningBy(HangLimit::seen));
         return bySeen.getOrDefault(true, List.of()).stream()
                 .map(HangLimit::millis)
@@ -112,6 +118,9 @@ public record HangForecaster(JobForecaster job, GroupSpec spec, GroupSetUp setUp
 
     /** Returns the first change that is needed for a hung job to be restarted. */
     private String againstHangs() {
+        if (setUp.restarts() != Restarts.ALLOWED) {
+            return RunRules.HOW_TO_GET_RESTARTS;
+        }
         // The two differ only while the group is paused, which switches its limits on hangs off.
         if (!spec.withHangSettings(spec.detection()).equals(spec.detection())) {
             return Suggestions.RESUME;

@@ -5,6 +5,7 @@ import dev.fusebox.operator.facts.NewPodRules.Placement;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.RemediationPolicy;
 import dev.fusebox.operator.facts.RemediationPolicy.Mode;
+import dev.fusebox.operator.facts.RunRules;
 import dev.fusebox.operator.facts.WorkloadGap;
 import dev.fusebox.operator.forecast.setup.Consequence;
 import dev.fusebox.operator.forecast.setup.GroupSetUp;
@@ -12,6 +13,7 @@ import dev.fusebox.operator.forecast.setup.GroupSetUp.Spare;
 import dev.fusebox.operator.forecast.setup.GroupSetUp.Wrapping;
 import dev.fusebox.operator.forecast.setup.ObservedWork;
 import dev.fusebox.operator.forecast.setup.Suggestions;
+import dev.fusebox.operator.health.input.Restarts;
 import dev.fusebox.operator.health.model.Protection.Fault;
 import dev.fusebox.operator.health.model.Protection.Forecast;
 import dev.fusebox.operator.health.model.Protection.Outcome;
@@ -65,17 +67,40 @@ public record JobForecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, O
         if (setUp.wrapping() == Wrapping.NO_AGENT) {
             return NO_AGENT.of(fault, NEVER);
         }
+        if (setUp.restarts() == Restarts.NONE && spec.fate() != Fate.NONE) {
+            return withoutRetry(fault);
+        }
         return switch (fault) {
             case CRASH -> crash();
             case HANG -> new HangForecaster(this, spec, setUp, work).hang();
             case FROZEN_POD -> afterSilence(Scene.FROZEN_POD).of(fault, after(frozenMillis(spec.detection())));
             case LOST_NODE ->
-                setUp.limits()
-                        .withDelay(afterSilence(Scene.LOST_NODE))
-                        .of(fault, setUp.nodes() == 1 ? "by Kubernetes" : after(verdictMillis(spec.detection())));
+                setUp.limits().withDelay(afterSilence(Scene.LOST_NODE)).of(fault, noticeOfLostNode());
             case BAD_NODE -> badNode();
             case DRAIN -> drain().unless(tiedToNode()).of(fault, AT_ONCE);
         };
+    }
+
+    /** Returns the forecast for commands that step aside, and whose pods Fusebox therefore never repairs. */
+    private Forecast withoutRetry(Fault fault) {
+        Consequence notified = new Consequence(
+                Outcome.NOTIFY,
+                "The workload allows no retry, so Fusebox only notifies. The controller decides what follows.",
+                RunRules.HOW_TO_GET_RESTARTS);
+        return switch (fault) {
+            case CRASH -> notified.of(fault, SOON);
+            case HANG -> new HangForecaster(this, spec, setUp, work).hang();
+            case FROZEN_POD -> notified.of(fault, after(frozenMillis(spec.detection())));
+            case LOST_NODE -> notified.of(fault, noticeOfLostNode());
+            case BAD_NODE ->
+                new Consequence(Outcome.UNNOTICED, "The job ends at its first failure.", RunRules.HOW_TO_GET_RESTARTS)
+                        .of(fault, NEVER);
+            case DRAIN -> notified.of(fault, AT_ONCE);
+        };
+    }
+
+    private String noticeOfLostNode() {
+        return setUp.nodes() == 1 ? "by Kubernetes" : after(verdictMillis(spec.detection()));
     }
 
     private Forecast crash() {
@@ -94,6 +119,12 @@ public record JobForecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, O
      * {@code --restarts=0} the programs exit instead of starting again.
      */
     Consequence afterFailure() {
+        if (setUp.restarts() == Restarts.AFTER_INTERRUPTIONS) {
+            return new Consequence(
+                    Outcome.NOTIFY,
+                    "All programs exit, because the workload allows no retry.",
+                    RunRules.HOW_TO_GET_RESTARTS);
+        }
         return setUp.wrapping() == Wrapping.ALL && !setUp.reports().restarts()
                 ? new Consequence(
                         Outcome.NOTIFY,

@@ -34,7 +34,7 @@ public record RecoveryQuestions(PodFact pod) {
         return !WorkloadLimits.survivesEvictions(pod, 1);
     }
 
-    /** Returns whether the pod would be moved to another node at its second crash. */
+    /** Returns whether the pod would be moved to another node at its second crash, in a job that restarts. */
     boolean leavesBadNode(Evictions evictions) {
         Instant second = Instant.EPOCH.plusSeconds(1);
         Attempt crash = new Attempt(
@@ -56,7 +56,7 @@ public record RecoveryQuestions(PodFact pod) {
                 false,
                 false,
                 0,
-                Set.of(),
+                Set.of(Rung.HAND_OVER),
                 RemediationPolicy.DEFAULT,
                 second);
         return evictions.refusal().isEmpty()

@@ -10,6 +10,7 @@ import dev.fusebox.operator.facts.WorkloadGap;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.input.AgentStates;
 import dev.fusebox.operator.health.input.ClusterFacts;
+import dev.fusebox.operator.health.input.Restarts;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -32,6 +33,7 @@ import java.util.stream.Collectors;
  * @param pods the number of pods with an agent, or of all pods if none has one
  * @param minMembers the fewest members with which the group can run, which is 1 for a single replica
  * @param nodes the number of nodes that the pods run on; each unscheduled pod counts as one more
+ * @param restarts when the workload lets Fusebox start the commands again
  * @param containers the names of the containers whose commands {@code fusebox-run} wraps, for the status
  * @param evictions what the PodDisruptionBudgets would answer to an eviction
  * @param placement how closely the most restricted pod's replacement is tied to the old node
@@ -49,6 +51,7 @@ public record GroupSetUp(
         int nodes,
         Spare spare,
         Wrapping wrapping,
+        Restarts restarts,
         List<String> containers,
         PodReports reports,
         Evictions evictions,
@@ -92,6 +95,7 @@ public record GroupSetUp(
         Map<String, Long> byNode = pods.stream()
                 .collect(Collectors.groupingBy(
                         pod -> pod.node().isEmpty() ? pod.uid() : pod.node(), Collectors.counting()));
+        Restarts restarts = Restarts.of(state.selected(), state.minMembers(), agents, state.key());
         return new GroupSetUp(
                 weakest,
                 facts.nodes().isEmpty()
@@ -102,7 +106,8 @@ public record GroupSetUp(
                 state.minMembers(),
                 byNode.size(),
                 spare(pods.size() - state.minMembers(), Collections.max(byNode.values())),
-                members.isEmpty() ? Wrapping.NO_AGENT : wrapping(members, agents, state.key()),
+                members.isEmpty() ? Wrapping.NO_AGENT : wrapping(members, restarts, agents, state.key()),
+                restarts,
                 pods.stream()
                         .map(pod -> pod.command().options().container())
                         .filter(name -> !name.isEmpty())
@@ -165,15 +170,17 @@ public record GroupSetUp(
 
     /**
      * Finds out which commands are wrapped. When {@code fusebox-run} has stepped aside in some pod (it lets the command
-     * run as without Fusebox), or the workload is of a kind that Fusebox only watches, none counts as wrapped, because
+     * run as without Fusebox), or Fusebox only watches the workload, none counts as wrapped, because
      * the job would not be restarted.
      *
      * <p>When a script calls {@code fusebox-run}, the pod's spec does not show it, and each pod reports it at another
      * time. So if no spec names it, one pod's report counts for all.
      */
-    private static Wrapping wrapping(List<PodFact> members, AgentStates agents, String group) {
-        if (members.stream()
-                .anyMatch(pod -> pod.command().aside() || pod.command().rules().watchedOnly())) {
+    private static Wrapping wrapping(List<PodFact> members, Restarts restarts, AgentStates agents, String group) {
+        if (restarts == Restarts.NONE
+                || members.stream()
+                        .anyMatch(pod ->
+                                pod.command().aside() || pod.command().rules().watchedOnly())) {
             return Wrapping.NONE;
         }
         Predicate<PodFact> named = pod -> pod.command().supervised();

@@ -417,16 +417,7 @@ public final class EpochMembers {
             return;
         }
         RosterMember before = entries.get(pod.uid());
-        RosterMember entry = RosterMember.newBuilder()
-                .setId(pod.uid())
-                .setName(pod.name())
-                .setAddress(pod.peerAddress())
-                .setTls(pod.peerTls())
-                .setNode(pod.node())
-                .setZone(pod.zone())
-                .setRankOrder(spec.controllerRanks() ? RankOrder.of(pod) : 0)
-                .setJoinedRevision(before == null ? revision : before.getJoinedRevision())
-                .build();
+        RosterMember entry = RankOrder.member(pod, spec, before == null ? revision : before.getJoinedRevision());
         pods.put(pod.uid(), pod);
         if (!entry.equals(before)) {
             entries.put(pod.uid(), entry);

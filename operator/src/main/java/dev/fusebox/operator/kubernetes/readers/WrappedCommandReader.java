@@ -33,6 +33,7 @@ final class WrappedCommandReader {
 
     private static final int DEFAULT_PERIOD_SECONDS = 10;
     private static final Pattern NO_RESTARTS = Pattern.compile("--restarts[=\\s]+0(\\s|$)");
+    private static final Pattern OWN_LIMIT = Pattern.compile("(^|\\s)--?(restarts|give-up-after)[=\\s]");
     private static final Pattern CONTINUES = Pattern.compile("-on-join(?![=\\s]+burn)");
 
     private WrappedCommandReader() {}
@@ -46,7 +47,7 @@ final class WrappedCommandReader {
         return Optional.of(new WrappedCommand(
                 container.getName().intern(),
                 Optional.empty(),
-                !NO_RESTARTS.matcher(options).find(),
+                !OWN_LIMIT.matcher(options).find(),
                 ready ? OptionalLong.empty() : probeSeconds(container),
                 ServerProbeReader.read(container),
                 BuiltInProfile.named(LabelsAndAnnotations.labels(pod).getOrDefault(PROFILE_LABEL, ""))

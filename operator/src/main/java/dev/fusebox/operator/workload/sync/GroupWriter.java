@@ -1,5 +1,6 @@
 package dev.fusebox.operator.workload.sync;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.kubernetes.requests.ApiRequests.Reply;
 import dev.fusebox.operator.kubernetes.requests.Read;
@@ -47,7 +48,6 @@ record GroupWriter(NamespaceApi api, BiConsumer<Owner, GroupEvent> events, HubFe
                     yield failed;
                 }
                 events.accept(subject, WorkloadEvents.created(create.name(), create.size(), workload.profileName()));
-                planner.warningAtStart().ifPresent(warning -> events.accept(subject, warning));
                 yield planned;
             }
             case WorkloadPlan.Update update -> {
@@ -60,5 +60,12 @@ record GroupWriter(NamespaceApi api, BiConsumer<Owner, GroupEvent> events, HubFe
                                 WorkloadEvents.notUpdated(update.name(), NamespaceApi.failure("change it", reply)));
             }
         };
+    }
+
+    /** Tells the hub the rules of a workload that needs no group, because a hand-written one selects its pods. */
+    Outcome readRules(Workload workload, NamespaceView view) {
+        Read<JsonNode> read = api.workload(workload.key().kind(), workload.key().name());
+        feed.rules(new WorkloadPlanner(workload, view, read, new Read.Absent<>()).rulesInHandWrittenGroup());
+        return read instanceof Read.Unknown<JsonNode> ? Outcome.RETRY : Outcome.SETTLED;
     }
 }

@@ -38,7 +38,7 @@ final class HubFeed {
         }
     }
 
-    /** Withdraws the rules of all other pods, as of those that a hand-written group has taken. */
+    /** Withdraws the rules of all other pods, such as those that terminate. */
     void retainRules(List<Workload> workloads) {
         Set<String> kept = workloads.stream()
                 .flatMap(workload -> workload.pods().stream())

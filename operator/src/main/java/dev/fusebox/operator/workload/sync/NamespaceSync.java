@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -213,11 +214,15 @@ final class NamespaceSync {
 
     private List<Task> workloadTasks(NamespaceView view) {
         boolean granted = environment.unattendedIsGranted().test(namespace);
-        List<Workload> workloads = new ArrayList<>(new WorkloadFinder(view, label, profiles, granted).find());
+        WorkloadFinder finder = new WorkloadFinder(view, label, profiles, granted);
+        List<Workload> workloads = new ArrayList<>(finder.find());
+        List<Workload> inOwnGroups = finder.findInHandWrittenGroups();
         workloads.sort(Comparator.comparingInt(workload -> workload.groups().size()));
-        feed.retainRules(workloads);
+        feed.retainRules(Stream.concat(workloads.stream(), inOwnGroups.stream()).toList());
         Map<WorkloadKey, String> kept = new HashMap<>();
         List<Task> tasks = new ArrayList<>();
+        inOwnGroups.forEach(workload -> tasks.add(
+                new Task("rules " + workload.key(), workload, 0, attempts -> writer.readRules(workload, view))));
         for (Workload workload : workloads) {
             String firstPodUid =
                     firstPodUids.getOrDefault(workload.key(), workload.first().uid());

@@ -77,8 +77,8 @@ class SharedManifestsTest {
         boolean isError =
                 switch (reason) {
                     case "EndsAtReplacement" -> gaps.contains(WorkloadGap.Kind.ENDS_AT_FIRST_REPLACEMENT);
-                    case "PodsNotReplaceable" -> gaps.contains(WorkloadGap.Kind.PINNED_TO_NODE);
-                    case "RestartsWithoutRetry" -> false;
+                    case "PodsNotReplaceable" ->
+                        gaps.contains(WorkloadGap.Kind.PINNED_TO_NODE) || gaps.contains(WorkloadGap.Kind.NO_RETRY);
                     default -> true;
                 };
         return (isError ? "Error " : "Warning ") + reason;
@@ -138,6 +138,7 @@ class SharedManifestsTest {
                         name(workload),
                         workload.at("/metadata/uid")));
         template.at("/metadata/labels").forEachEntry(pod.withObject("/metadata/labels")::set);
+        template.at("/metadata/annotations").forEachEntry(pod.withObject("/metadata/annotations")::set);
         ObjectNode container = pod.withObject("/spec/containers/0");
         if (template.at("/metadata/labels").has("fusebox.dev/run")) {
             container.setAll(yaml("{command: [fusebox-run], env: [{name: FUSEBOX_RUN_OPTIONS}]}"));

@@ -73,7 +73,7 @@ class UnattendedProfileTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, ENDS_AT_FIRST_REPLACEMENT", "6, ENDS_AT_LATER_REPLACEMENT", "25,"})
+    @CsvSource({"0, NO_RETRY", "6, ENDS_AT_LATER_REPLACEMENT", "25,"})
     void hubLearnsTheLimitOfAWorkloadUnderAnyProfile(int limit, WorkloadGap.@Nullable Kind kind) {
         workloads
                 .job("train", "parallelism: 2, backoffLimit: " + limit, TRAINING)
@@ -204,7 +204,8 @@ class UnattendedProfileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        backoffLimit: 0 | EndsAtReplacement Job/train: The workload's own policy can end it the first time
+        backoffLimit: 0 | Fusebox only watches a workload that allows no retry
+        podFailurePolicy: {rules: [{action: FailJob, onExitCodes: {operator: In, values: [143]}}]} | EndsAtReplacement Job/train: The workload's own policy can end it the first time
         backoffLimit: 6 | once Fusebox has replaced 7 of its pods
         template: {spec: {containers: [], nodeName: a}}                       | names its node
         template: {spec: {containers: [], tolerations: [{operator: Exists}]}} | tolerates the taint

@@ -105,15 +105,26 @@ class WrappedWorkloadTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, --warm, 1", "0, --restarts=0, 0", "1, --warm, 0"})
-    void jobWithoutRetriesIsWarnedOnceOfRestarts(int limit, String options, int warnings) {
+    @CsvSource({
+        "false, 0, --warm, true",
+        "false, 1, --warm, false",
+        "true, 0, --warm, true",
+        "true, 0, --restarts=3, false",
+        "true, 1, --warm, false"
+    })
+    void rulesSayThatAJobAllowsNoRetryAlsoInAHandWrittenGroup(
+            boolean handWritten, int limit, String options, boolean forbids) {
+        if (handWritten) {
+            ml.put("failuregroups", "own", "spec: {selector: {matchLabels: {" + TRAINING + "}}}");
+        }
         workloads
                 .job("train", "parallelism: 2, backoffLimit: " + limit, TRAINING)
                 .start(2);
         wrap();
         ml.editPods("", "metadata: {annotations: {fusebox.dev/run-options: " + options + "}}");
         ml.run(100);
-        assertThat(ml.warnings()).hasSize(warnings).allMatch(event -> event.startsWith("RestartsWithoutRetry"));
+        assertThat(ml.rules("train-0").forbidsRetry()).isEqualTo(forbids);
+        assertThat(ml.warnings()).isEmpty();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.fusebox.operator.health.job.recovery;
 
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.health.input.Restarts;
 import dev.fusebox.operator.health.input.Supervisor;
 import dev.fusebox.proto.v1.SupervisorReport;
 import java.util.List;
@@ -39,6 +40,11 @@ public record Commands(Observation seen) {
                 .mapToInt(SupervisorReport::getFailureLimit)
                 .max()
                 .orElse(0);
+    }
+
+    /** Returns when the commands may start again. */
+    Restarts restarts() {
+        return Restarts.of(seen.livePods(), seen.pods().minMembers(), this::reports);
     }
 
     /** Returns the live pods with a wrapped command. */

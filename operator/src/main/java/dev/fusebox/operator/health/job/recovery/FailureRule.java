@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * Chooses between a restart and a hand-over when a job's program fails, as by a crash or a hang. Each constant is one
  * rule (row) of the {@link RecoveryTable}, and the first that matches wins. The {@link MoveRule rows that evict a pod}
- * are asked after the first row and before the others. A row is skipped if its remedy is {@linkplain JobFailure#barred
+ * are asked after the first two rows and before the others. A row is skipped if its remedy is {@linkplain JobFailure#barred
  * barred}.
  *
  * <p>A step is a training step that the program reports. A run has <em>got further</em> if it passed the highest step
@@ -34,6 +34,23 @@ enum FailureRule implements Rule<JobFailure, Remedy> {
         }
     },
 
+    /**
+     * When the program fails in a workload that allows no retry, and its owner has not asked for restarts, the job is
+     * handed over. Otherwise a program that does not resume would start anew, and could delete its checkpoints. Most
+     * such jobs never get here, because of {@link ObstacleRule#NO_RETRY}.
+     */
+    RETRY_FORBIDDEN {
+        @Override
+        public Optional<Remedy> match(JobFailure failure) {
+            return handOverIf(
+                    failure.isOfProgram()
+                            && failure.userLimit() <= 1
+                            && failure.pods().stream()
+                                    .anyMatch(pod -> pod.command().rules().forbidsRetry()),
+                    HandOver.Manner.ALL_EXIT,
+                    "The program has failed, and its workload allows no retry.");
+        }
+    },
     /**
      * When some pod has an agent older than 0.6.0, the job is handed over at the end of every run, whatever has ended
      * it. Otherwise Fusebox would restart a job for which it can neither replace a pod nor leave a node.

@@ -3,6 +3,7 @@ package dev.fusebox.operator.health.job.recovery;
 import dev.fusebox.operator.facts.PodFact;
 import dev.fusebox.operator.facts.WrappedCommand;
 import dev.fusebox.operator.health.model.HealthEvent;
+import dev.fusebox.proto.v1.Roster;
 import dev.fusebox.proto.v1.RunAdvice;
 import java.util.Optional;
 
@@ -16,8 +17,19 @@ import java.util.Optional;
  * @param why whole sentences, with what the user can do
  * @param seconds how long the obstacle must last, so that a passing state decides nothing
  * @param untilRestart whether commands step aside only until their containers restart
+ * @param ranks the pods among which the commands that step aside get their ranks; empty if they get none
  */
-record Obstacle(Rule<?, ?> rule, RunAdvice.Action action, String why, long seconds, boolean untilRestart) {
+record Obstacle(
+        Rule<?, ?> rule,
+        RunAdvice.Action action,
+        String why,
+        long seconds,
+        boolean untilRestart,
+        Optional<Roster> ranks) {
+    Obstacle(Rule<?, ?> rule, RunAdvice.Action action, String why, long seconds, boolean untilRestart) {
+        this(rule, action, why, seconds, untilRestart, Optional.empty());
+    }
+
     Obstacle(Rule<?, ?> rule, RunAdvice.Action action, String why, long seconds) {
         this(rule, action, why, seconds, false);
     }
@@ -27,8 +39,9 @@ record Obstacle(Rule<?, ?> rule, RunAdvice.Action action, String why, long secon
      * which the pod's workload allows a retry.
      */
     RunAdvice order(PodFact pod) {
-        return RunAdvice.newBuilder()
-                .setAction(awaitsReport(pod) ? RunAdvice.Action.WAIT : action)
+        RunAdvice.Builder order = RunAdvice.newBuilder();
+        ranks.ifPresent(order::setRanks);
+        return order.setAction(awaitsReport(pod) ? RunAdvice.Action.WAIT : action)
                 .setReason(why)
                 .setUntilRestart(untilRestart)
                 .setExitCode(Exits.neutralCode(pod))
@@ -50,7 +63,8 @@ record Obstacle(Rule<?, ?> rule, RunAdvice.Action action, String why, long secon
             case EXIT -> Optional.of(new HealthEvent.SteppedAside("The waiting commands exit with a failure. " + why));
             case STEP_ASIDE ->
                 Optional.of(new HealthEvent.SteppedAside(
-                        "The commands run as without the labels, and are only watched. " + why));
+                        (ranks.isPresent() ? "The commands run once" : "The commands run as without the labels")
+                                + ", and are only watched. " + why));
             case WAIT, UNRECOGNIZED -> Optional.empty();
         };
     }

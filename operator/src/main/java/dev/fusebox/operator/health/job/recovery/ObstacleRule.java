@@ -2,10 +2,14 @@ package dev.fusebox.operator.health.job.recovery;
 
 import dev.fusebox.operator.facts.BuiltInProfile;
 import dev.fusebox.operator.facts.PodFact;
+import dev.fusebox.operator.facts.RankOrder;
 import dev.fusebox.operator.facts.RunRules;
 import dev.fusebox.operator.facts.WorkloadState;
 import dev.fusebox.operator.facts.WrappedCommand;
 import dev.fusebox.operator.health.input.GroupPods;
+import dev.fusebox.operator.health.input.Restarts;
+import dev.fusebox.proto.v1.GroupEpoch;
+import dev.fusebox.proto.v1.Roster;
 import dev.fusebox.proto.v1.RunAdvice;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +45,40 @@ enum ObstacleRule implements Rule<ObstacleRule.Start, Obstacle> {
         }
     },
 
+    /**
+     * When the workload allows no retry, the commands step aside as soon as all its pods are there, and get their ranks
+     * with that order. Otherwise they would hold a lease, so that a fault of an agent could end them for good. A pod
+     * that the controller has replaced follows in the same way, beside the commands that still run.
+     */
+    NO_RETRY {
+        @Override
+        public Optional<Obstacle> match(Start start) {
+            Observation seen = start.seen;
+            Predicate<PodFact> hasAddress =
+                    pod -> pod.injected() && !pod.address().isEmpty();
+            boolean matches = seen.commands().restarts() == Restarts.NONE
+                    && start.hasEnough(hasAddress)
+                    && start.wrapped.stream().allMatch(seen.commands()::waits);
+            if (!matches) {
+                return Optional.empty();
+            }
+            Roster.Builder ranks = Roster.newBuilder()
+                    .setGroupEpoch(GroupEpoch.newBuilder()
+                            .setGroup(seen.spec().key())
+                            .setEpoch(seen.epoch().number()
+                                    + (seen.epoch().phase().hasEpoch() ? 0 : 1)));
+            seen.livePods().stream()
+                    .filter(hasAddress)
+                    .forEach(pod -> ranks.addMembers(RankOrder.member(pod, seen.spec(), 1)));
+            return Optional.of(new Obstacle(
+                    this,
+                    RunAdvice.Action.STEP_ASIDE,
+                    "The workload allows no retry. " + RunRules.HOW_TO_GET_RESTARTS,
+                    0,
+                    false,
+                    Optional.of(ranks.build())));
+        }
+    },
     /**
      * When members have stepped aside because a pod lacked the operator, the others follow until their containers
      * restart. But once the whole job has run like that, a waiting command shows that the job has failed. It then first

@@ -38,9 +38,11 @@ import java.util.stream.Stream;
  * @param rows the rows that are in force
  */
 public record RecoveryTable(Set<Rule<?, ?>> rows) {
-    /** The rows for the end of an epoch. An exit code that forbids a retry comes before any eviction. */
+    /** The rows for the end of an epoch. A failure that may not be retried comes before any eviction. */
     private static final List<Rule<JobFailure, Remedy>> FOR_FAILURE = Stream.<Rule<JobFailure, Remedy>>concat(
-                    Stream.concat(Stream.of(FailureRule.FATAL_EXIT_CODE), Stream.of(MoveRule.values())),
+                    Stream.concat(
+                            Stream.of(FailureRule.FATAL_EXIT_CODE, FailureRule.RETRY_FORBIDDEN),
+                            Stream.of(MoveRule.values())),
                     Stream.of(FailureRule.values()))
             .distinct()
             .toList();
@@ -282,6 +284,10 @@ public record RecoveryTable(Set<Rule<?, ?>> rows) {
                 commands,
                 next.exits()
                         .map(any -> "the commands to exit, so that their controller can act")
+                        .or(() -> next.obstacles()
+                                .found()
+                                .flatMap(Obstacle::ranks)
+                                .map(any -> "the commands to step aside"))
                         .or(next.replacement()::awaited)
                         .or(() -> remedy.flatMap(RecoveryTable::awaited)),
                 next.lostPods().silences().probers(),

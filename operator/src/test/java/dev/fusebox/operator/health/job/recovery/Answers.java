@@ -93,7 +93,11 @@ record Answers(StoryJob job) {
     private static String words(RunAdvice order) {
         return switch (order.getAction()) {
             case EXIT -> "exits with " + order.getExitCode();
-            case STEP_ASIDE -> "steps aside";
+            case STEP_ASIDE ->
+                "steps aside"
+                        + order.getRanks().getMembersList().stream()
+                                .map(member -> " " + member.getName())
+                                .collect(Collectors.joining("", order.hasRanks() ? " with the ranks of" : "", ""));
             case WAIT, UNRECOGNIZED -> "waits";
         };
     }

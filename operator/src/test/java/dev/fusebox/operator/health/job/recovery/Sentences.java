@@ -64,6 +64,8 @@ final class Sentences {
     private void aboutTheWorkload(StoryWorkload workload) {
         on("the workload is a (\\w+)", words -> workload.kind = words.group(1));
         on("the workload has not been read", words -> workload.size = 0);
+        on("the workload allows no retry", words -> workload.forbidsRetry = true);
+        on("the workload does not number its pods", words -> workload.numbersPods = false);
         on("the workload is only watched", words -> workload.watchedOnly = true);
         on(
                 "the workload has (finished|failed|shrunk)",
@@ -228,6 +230,7 @@ final class Sentences {
         onPods("cannot start its container", pod -> pod.refusedAt = Optional.of(job.wall()));
         onPods("tolerates all taints", pod -> pod.tolerations = Set.of(""));
         onPods("completes", pod -> pod.succeeded = true);
+        onPods("has a supervisor of 0.6.0", pod -> pod.releasedSupervisor = true);
         onPods("restarts? (?:its|their) containers?", StoryPod::restartContainer);
         onPods("loses its supervisor", pod -> pod.supervisor = Optional.of(SupervisorReport.State.ENDED));
         onPods("pauses? before the next start", pod -> pod.supervisor = Optional.of(SupervisorReport.State.PAUSED));

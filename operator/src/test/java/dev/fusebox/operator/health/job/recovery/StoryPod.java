@@ -12,6 +12,7 @@ import dev.fusebox.operator.facts.Scheduling;
 import dev.fusebox.operator.facts.TestingPod;
 import dev.fusebox.operator.facts.WrappedCommand;
 import dev.fusebox.operator.health.input.ReportedSupervisors;
+import dev.fusebox.proto.v1.SupervisorOptions;
 import dev.fusebox.proto.v1.SupervisorReport;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,6 +50,7 @@ final class StoryPod {
     boolean attached;
     boolean reportsLate;
     boolean oldAgent;
+    boolean releasedSupervisor;
     boolean heldOut;
     boolean answersPeers = true;
     long agentEpoch;
@@ -96,7 +98,7 @@ final class StoryPod {
                         "app",
                         "cart",
                         "batch.kubernetes.io/job-completion-index",
-                        name.substring(0, 1),
+                        workload.numbersPods ? name.substring(0, 1) : "",
                         ServerWatch.WORKER_INDEX,
                         String.valueOf(name.charAt(0) - 'a')))
                 .owner(new Owner(workload.apiVersion, workload.kind, "job", "job"))
@@ -131,6 +133,10 @@ final class StoryPod {
                         .setState(state)
                         .setEpoch(ranInEpoch)
                         .setFailureLimit(userLimit)
+                        .setOptions(
+                                releasedSupervisor
+                                        ? SupervisorOptions.newBuilder()
+                                        : SupervisorOptions.newBuilder().setNeedsRank(true))
                         .build())
                 .toList();
         return new ReportedSupervisors(true, true, reports, false, false, false, Optional.empty());

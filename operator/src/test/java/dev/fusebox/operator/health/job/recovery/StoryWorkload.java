@@ -19,6 +19,8 @@ final class StoryWorkload {
     boolean needsRanks;
     boolean hasBuiltInProfile;
     boolean watchedOnly;
+    boolean forbidsRetry;
+    boolean numbersPods = true;
     boolean holdsUpPeers;
     boolean failsAlone;
     boolean recreatesAllPods;
@@ -36,6 +38,7 @@ final class StoryWorkload {
                 size,
                 state,
                 watchedOnly,
+                forbidsRetry,
                 holdsUpPeers,
                 false,
                 failsAlone,
