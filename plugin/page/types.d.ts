@@ -11,6 +11,8 @@ interface Message {
   groups?: Record<string, Group | null> | null;
   pods?: Record<string, Pod[] | null> | null;
   views?: Record<string, AgentView[] | null> | null;
+  /** Never in a report. */
+  texts?: Record<string, LogText[] | null> | null;
   /** By name, and only for the overview. */
   nodes?: Record<string, RecordedNode | null> | null;
   notices?: Notice[] | null;
@@ -36,6 +38,16 @@ interface Source {
 interface Notice {
   code: string;
   detail?: string;
+}
+
+/** A program's text that a field of the status points to, as read from the pod's log. */
+interface LogText {
+  pod: string;
+  /** The value of that field. */
+  report: string;
+  lines: string;
+  /** Why the text cannot be shown. The lines are then only what the status has. */
+  missing?: string;
 }
 
 interface Pod {

@@ -1,4 +1,4 @@
-"""An API server on loopback, as far as kubectl and the plugin use one: discovery, reads, patch, proxy and dry run."""
+"""An API server on loopback, for kubectl and the plugin: discovery, reads, logs, patch, proxy, dry run."""
 
 import json
 import os
@@ -16,7 +16,7 @@ from fake_api_objects import KINDS, Object, Refusal, as_table, discovery, dry_ru
 
 RESOURCE_PATH = re.compile(
     r"/(?:api|apis/[^/]+)/v\w+(?:/namespaces/(?P<namespace>[^/]+))?/(?P<resource>\w+)"
-    r"(?:/(?P<name>[^/:]+)(?::\d+/proxy(?P<proxy>/.*))?)?"
+    r"(?:/(?P<name>[^/:]+)(?::\d+/proxy(?P<proxy>/.*)|(?P<log>/log))?)?"
 )
 
 
@@ -38,6 +38,8 @@ class FakeApiServer:
             # The agents' answers to /metrics and /v1/view, by NAMESPACE/POD. A number is an HTTP status.
             "metrics": {},
             "views": {},
+            # By NAMESPACE/POD/CONTAINER, or that and /previous. A number is an HTTP status.
+            "logs": {},
             **{resource: [] for resource in KINDS},
         }
         self.requests: list[tuple[str, str]] = []
@@ -132,8 +134,8 @@ class _Handler(BaseHTTPRequestHandler):
         self.end_headers()
         self.wfile.write((body if isinstance(body, str) else json.dumps(body)).encode())
 
-    def serve(self, namespace: str, resource: str, name: str, proxy: str) -> None:
-        state, right = self.api.state, f"{resource}/proxy" if proxy else resource
+    def serve(self, namespace: str, resource: str, name: str, proxy: str, log: str) -> None:
+        state, right = self.api.state, f"{resource}/proxy" if proxy else resource + log
         if self.command == "POST":
             right = f"create {resource}"
         place = name if resource == "namespaces" else namespace
@@ -144,6 +146,10 @@ class _Handler(BaseHTTPRequestHandler):
             raise Refusal.unknown_path()
         if self.command == "POST":
             return self.answer(dry_run(self.query, state), 201)
+        if log:
+            previous = "/previous" if self.query.get("previous") == "true" else ""
+            text = state["logs"].get(f"{namespace}/{name}/{self.query['container']}{previous}", 400)
+            return self.answer("", text) if isinstance(text, int) else self.answer(text)
         if proxy:
             answer = state["metrics" if proxy == "/metrics" else "views"].get(f"{namespace}/{name}")
             if answer is None:

@@ -19,7 +19,7 @@ def test_script_that_loses_the_exit_code_restarts_with_the_ranks_own_error(job, 
     template["spec"] |= host_spec(["sh", "-c", script], {"/job": SOURCES}, torch_environment, variables)
     template["spec"]["terminationGracePeriodSeconds"] = 3
     job.apply([workload])
-    for epoch, (number, error) in enumerate([(signal.SIGKILL, "was killed by"), (signal.SIGUSR1, "a bad batch")], 1):
+    for epoch, (number, error) in enumerate([(signal.SIGKILL, "was killed by"), (signal.SIGUSR1, "ValueError at")], 1):
         job.until("all ranks", lambda epoch=epoch: len(job.logs.lines("trains as")) == 4 * epoch)
         rank = job.logs.lines("rank 3 trains")[-1]
         job.shell(rank.pod, f"kill -{number} {rank.text.split()[-1]}")
@@ -27,6 +27,7 @@ def test_script_that_loses_the_exit_code_restarts_with_the_ranks_own_error(job, 
         first = job.incidents()[0]["firstError"]
         assert first["pod"] == rank.pod
         assert error in str(first)
+    assert "ValueError: a bad batch" in job.plugin("why", "train")
 
 
 def test_incident_names_the_memory_limit_whether_a_process_or_the_container_is_killed(job, injection):

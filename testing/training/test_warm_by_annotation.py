@@ -39,7 +39,8 @@ def test_all_ranks_restart_warm_and_keep_their_saves_and_the_first_error(command
 
     await_start(1)
     assert re.search("SIGKILL|killed by signal 9", break_rank(1, signal.SIGKILL))
-    assert "a bad batch" in break_rank(2, signal.SIGUSR1)
+    assert "ValueError at" in break_rank(2, signal.SIGUSR1)
+    assert "ValueError: a bad batch" in job.plugin("why", job.group()["metadata"]["name"])
 
     # Only a burn without a broken rank leaves every rank able to save.
     before = len(job.logs.lines("has saved"))

@@ -11,6 +11,7 @@ from pathlib import Path
 
 import lasting_faults as faults
 from driver.host import send
+from driver.leaks import places_with
 from mixed_faults import SEVEN, MixedFaults
 from printed_page import Page
 from stepless_job import STATIC, SteplessJob
@@ -58,6 +59,8 @@ def hung_rank(bed: Testbed, torch: Path) -> Iterator[None]:
         assert job.times("start", began)[0] - began >= 120
         assert ([incident["how"] for incident in driver.incidents()], job.pod_uids()) == (["Hung"], pods)
         assert_told(driver, 1, list(driver.nodes()), hung)
+        assert driver.logs.lines("  | TOKEN: madeUpPassword", hung)
+        assert places_with(driver, "madeUpPassword", hung) == []
 
 
 def emergency_stop(bed: Testbed, _: Path) -> Iterator[None]:

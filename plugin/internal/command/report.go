@@ -24,7 +24,8 @@ func newReport(s *session) *cobra.Command {
 		Short: "Write an incident as one HTML file that opens without a network",
 		Long: `Writes an incident as one HTML file that opens without a network.
 
-The file has the group's whole status, with your program's last error lines. Read it before you send it.`,
+The file has the group's whole status, and reads no log. So it has your program's error lines only if
+fusebox-run has copied them into the status, as under its option --error-lines.`,
 		Example: `  kubectl fusebox report ml/trainer
   kubectl fusebox report ml/trainer --incident 3-1 --file out-of-memory.html`,
 		Args:              oneGroup,

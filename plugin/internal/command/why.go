@@ -43,6 +43,7 @@ func newWhy(s *session) *cobra.Command {
 			s.note("the events of %s are left out: %s", groups[0].FullName(), describe(err))
 		}
 		why := summary.NewWhy(groups[0], events, s.view(scope)).After(groups[1:])
+		why.Texts = client.ReadTexts(cmd.Context(), groups[0].Namespace, groups[0].Texts())
 		if err == nil && groups[0].LacksPods() {
 			refusals, err := client.Refusals(cmd.Context(), groups[0].Namespace, &groups[0].Spec.Selector)
 			if err != nil {

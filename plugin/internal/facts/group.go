@@ -30,6 +30,8 @@ type Group struct {
 	Blamed []string
 	// Witnesses has the names or UIDs of the pods that voted against a member, or have a broken link.
 	Witnesses []string
+	// Texts are those that the status points to. They have not been read.
+	Texts []summary.Text
 
 	shown map[string]any
 }
@@ -66,6 +68,9 @@ func NewGroup(object *unstructured.Unstructured) *Group {
 		group.Incidents = append(group.Incidents, incident.ID)
 	}
 	group.Blamed, group.Witnesses = fields.blamed(), fields.witnesses()
+	if read, err := summary.Read([]unstructured.Unstructured{*object}); err == nil {
+		group.Texts = read[0].Texts()
+	}
 	return group
 }
 

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"fusebox.dev/plugin/internal/noderecord"
+	"fusebox.dev/plugin/internal/summary"
 )
 
 // Message is one event of the page's stream, or the content of a report. An absent field means "unchanged".
@@ -20,13 +21,15 @@ type Message struct {
 	Pods    map[string][]Pod             `json:"pods,omitempty"`
 	Views   map[string][]json.RawMessage `json:"views,omitempty"`
 	Notices []Notice                     `json:"notices,omitzero"`
+	// Texts come from the logs of pods, so a report has none.
+	Texts map[string][]summary.Text `json:"texts,omitempty"`
 	// Nodes has nil for a node whose record is gone.
 	Nodes map[string]*noderecord.Node `json:"nodes,omitempty"`
 }
 
 // HasNews is false if the message carries only the time.
 func (m Message) HasNews() bool {
-	return m.Source != Source{} || len(m.Groups)+len(m.Pods)+len(m.Views)+len(m.Nodes) > 0 || m.Notices != nil
+	return m.Source != Source{} || len(m.Groups)+len(m.Pods)+len(m.Views)+len(m.Texts)+len(m.Nodes) > 0 || m.Notices != nil
 }
 
 // Source says where the facts come from.

@@ -16,6 +16,7 @@ import (
 
 	"fusebox.dev/plugin/internal/cluster"
 	"fusebox.dev/plugin/internal/facts"
+	"fusebox.dev/plugin/internal/summary"
 )
 
 // maxViewBytes is above the size of a view with the most subjects and the longest names.
@@ -28,6 +29,7 @@ type api interface {
 	nodes() collection
 	// view returns the HTTP status and the body of an agent's /v1/view.
 	view(ctx context.Context, namespace string, pod facts.Pod) (int, json.RawMessage, error)
+	text(ctx context.Context, namespace string, wanted summary.Text) summary.Text
 	// disconnect closes all connections, because HTTP/2 would send the next request into a silent one again.
 	disconnect()
 }
@@ -106,6 +108,10 @@ func (k *kubernetesAPI) view(ctx context.Context, namespace string, pod facts.Po
 	defer response.Body.Close()
 	body, err := io.ReadAll(io.LimitReader(response.Body, maxViewBytes))
 	return response.StatusCode, body, err
+}
+
+func (k *kubernetesAPI) text(ctx context.Context, namespace string, wanted summary.Text) summary.Text {
+	return k.client.ReadText(ctx, namespace, wanted)
 }
 
 func (k *kubernetesAPI) disconnect() { k.dialer.CloseAll() }

@@ -20,6 +20,7 @@ import (
 
 	"fusebox.dev/plugin/internal/cluster"
 	"fusebox.dev/plugin/internal/facts"
+	"fusebox.dev/plugin/internal/summary"
 )
 
 // fakeAPI is a cluster in virtual time, with one namespace ml. Tests change its fields while the feed is blocked.
@@ -139,6 +140,8 @@ func (f *fakeAPI) view(ctx context.Context, _ string, pod facts.Pod) (int, json.
 	}
 	return http.StatusOK, fmt.Appendf(nil, `{"self": {"name": %q}, "groups": []}`, pod.Name), nil
 }
+
+func (f *fakeAPI) text(_ context.Context, _ string, wanted summary.Text) summary.Text { return wanted }
 
 func (f *fakeAPI) disconnect() {
 	f.Lock()

@@ -114,6 +114,9 @@ func (f *Feed) followOpenGroups(ctx context.Context, groups map[string]*facts.Gr
 			f.members[key] = followMembers(ctx, f.api, group)
 		}
 	}
+	for key, members := range f.members {
+		members.followTexts(ctx, f.api, groups[key])
+	}
 }
 
 // pollChosenAgents stops pollers in all groups before it starts any, so that there are never more than maxAgents.

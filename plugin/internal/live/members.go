@@ -10,14 +10,16 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"fusebox.dev/plugin/internal/facts"
+	"fusebox.dev/plugin/internal/summary"
 )
 
-// members follows the pods and agents of a group that is open in some page. The Feed's mutex guards it.
+// members follows the pods, agents and texts of a group that is open in some page. The Feed's mutex guards it.
 type members struct {
-	selector string
-	mirror   *mirror[*corev1.Pod, facts.Pod]
-	stopPods context.CancelFunc
-	pollers  map[agentID]*poller
+	selector    string
+	mirror      *mirror[*corev1.Pod, facts.Pod]
+	stopPods    context.CancelFunc
+	pollers     map[agentID]*poller
+	textReaders map[summary.Text]*textReader
 	// sampled is true if the group has more agents than its share.
 	sampled bool
 }
@@ -32,12 +34,16 @@ func followMembers(ctx context.Context, cluster api, group *facts.Group) *member
 		source: cluster.pods(group.Namespace, group.Selector), trim: facts.NewPod, disconnect: cluster.disconnect,
 	}
 	go pods.run(ctx)
-	return &members{selector: group.Selector, mirror: pods, stopPods: stop, pollers: map[agentID]*poller{}}
+	return &members{
+		selector: group.Selector, mirror: pods, stopPods: stop, pollers: map[agentID]*poller{},
+		textReaders: map[summary.Text]*textReader{},
+	}
 }
 
 func (m *members) stop() {
 	m.stopPods()
 	m.keepPollers(nil)
+	m.keepTextReaders(nil)
 }
 
 // pods are sorted by name, and nil while they are unknown.

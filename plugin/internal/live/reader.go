@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"fusebox.dev/plugin/internal/facts"
+	"fusebox.dev/plugin/internal/summary"
 )
 
 // Reader gives one page the changes of a Feed. It is for one goroutine.
@@ -55,6 +56,9 @@ func (r *Reader) Next() facts.Message {
 	}
 	if !slices.EqualFunc(r.sent.views, now.views, slices.Equal) {
 		message.Views, r.viewsSentAt = map[string][]json.RawMessage{r.key: now.views}, time.Now()
+	}
+	if !slices.Equal(r.sent.texts, now.texts) {
+		message.Texts = map[string][]summary.Text{r.key: now.texts}
 	}
 	if now.notice != r.sent.notice {
 		message.Notices = []facts.Notice{}

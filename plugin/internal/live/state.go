@@ -11,6 +11,7 @@ import (
 
 	"fusebox.dev/plugin/internal/facts"
 	"fusebox.dev/plugin/internal/noderecord"
+	"fusebox.dev/plugin/internal/summary"
 )
 
 // state is all that one page shows at one time.
@@ -20,6 +21,7 @@ type state struct {
 	nodes  map[string]*noderecord.Node
 	pods   []facts.Pod
 	views  []json.RawMessage
+	texts  []summary.Text
 	// notice has only the first obstacle: without groups there are no pods, and without pods no views.
 	notice facts.Notice
 }
@@ -37,6 +39,9 @@ func (f *Feed) state(key string) (now state, known bool) {
 	if members := f.members[key]; members != nil {
 		now.pods, podsErr = members.pods()
 		now.views, now.notice.Code = members.views(now.pods)
+		if group := now.groups[key]; group != nil {
+			now.texts = members.texts(group)
+		}
 	}
 	switch {
 	case apierrors.IsNotFound(groupsErr):

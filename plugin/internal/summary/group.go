@@ -35,6 +35,7 @@ type Group struct {
 		Incidents  []incident
 		Recovery   struct{ Attempts []attempt }
 		Hang       struct {
+			Pods               []string
 			ErrorLines, Output string
 			Since              time.Time
 		}

@@ -52,7 +52,7 @@ var timelineLabels = map[string]string{
 	"FirstStep":       "first step after the failure",
 }
 
-func (i incident) text(attempts []attempt, width int) string {
+func (i incident) text(attempts []attempt, texts []Text, width int) string {
 	text, lead := "", fmt.Sprintf("%s  epoch %d: ", i.At, i.Epoch)
 	lines := []string{i.headline(), i.response(attempts), i.record(attempts)}
 	if lines[0] == "" {
@@ -78,7 +78,7 @@ func (i incident) text(attempts []attempt, width int) string {
 			text += fmt.Sprintf(", at step %d", first.Step)
 		}
 		if first.ErrorLines != "" {
-			text += ":\n" + strings.TrimRight(first.ErrorLines, "\n")
+			text += ":\n" + strings.TrimRight(shown(first.Pod, first.ErrorLines, texts), "\n")
 		}
 		return text + "\n\n"
 	}

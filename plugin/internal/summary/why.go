@@ -21,8 +21,10 @@ type Why struct {
 	Earlier   []earlierRun   `json:"earlierRuns,omitempty"`
 	// Refusal is the latest event about a pod that could not be created.
 	Refusal *event `json:"refusal,omitempty"`
-	group   Group
-	view    View
+	// Texts are those that the status points to.
+	Texts []Text `json:"texts,omitempty"`
+	group Group
+	view  View
 }
 
 type event struct {
@@ -46,7 +48,7 @@ type earlierRun struct {
 
 // NewWhy joins a group's status with its events.
 func NewWhy(group Group, events []corev1.Event, view View) Why {
-	return Why{group.Namespace, group.Name, group.status, inOrder(events), nil, nil, group, view}
+	return Why{group.Namespace, group.Name, group.status, inOrder(events), nil, nil, nil, group, view}
 }
 
 // After adds the groups of the job's earlier runs, newest first.
@@ -84,7 +86,7 @@ func inOrder(events []corev1.Event) []event {
 func (w Why) Text() string {
 	var incidents, events string
 	for _, each := range w.group.Status.Incidents {
-		incidents += each.text(w.group.Status.Recovery.Attempts, w.view.Width)
+		incidents += each.text(w.group.Status.Recovery.Attempts, w.Texts, w.view.Width)
 	}
 	for _, e := range w.Events {
 		e.Message = w.namingCrashes(e.Message)
@@ -132,10 +134,14 @@ func (w Why) earlierRuns() string {
 
 func (w Why) progress() []string {
 	sections := []string{"whether the job makes progress:\n" + w.conditions("ApplicationProgressing")}
-	if lines := w.group.Status.Hang.ErrorLines; lines != "" {
+	hang, pod := w.group.Status.Hang, ""
+	if len(hang.Pods) > 0 {
+		pod = hang.Pods[0]
+	}
+	if lines := shown(pod, hang.ErrorLines, w.Texts); lines != "" {
 		sections = append(sections, "its last error lines:\n"+lines)
 	}
-	if output := w.group.Status.Hang.Output; output != "" {
+	if output := shown(pod, hang.Output, w.Texts); output != "" {
 		sections = append(sections, "output of --on-hang:\n"+output)
 	}
 	return sections

@@ -14,6 +14,7 @@ import (
 	"fusebox.dev/run/internal/agenttest"
 	"fusebox.dev/run/internal/diagnose"
 	"fusebox.dev/run/internal/testenv"
+	"fusebox.dev/run/logtext"
 )
 
 func TestInspectTellsWhetherAHungProcessSleepsBlocksSpinsOrIsStopped(t *testing.T) {
@@ -38,8 +39,8 @@ func TestInspectTellsWhetherAHungProcessSleepsBlocksSpinsOrIsStopped(t *testing.
 	}
 }
 
-// hangWith runs a command that prints three error lines, and names its pod in a hang.
-func hangWith(t *testing.T, options ...string) *agenttest.Agent {
+// hangWith runs a command that prints three error lines, and names its pod in a hang. It returns the log's file.
+func hangWith(t *testing.T, options ...string) (*agenttest.Agent, string) {
 	fake := agenttest.Start(t, agenttest.GroupOfThree(1))
 	log, err := os.Create(filepath.Join(t.TempDir(), "log"))
 	if err != nil {
@@ -55,11 +56,11 @@ func hangWith(t *testing.T, options ...string) *agenttest.Agent {
 		return strings.Contains(string(text), "one\ntwo\n\033[31mthree\033[0m\n")
 	})
 	fake.Hang()
-	return fake
+	return fake, log.Name()
 }
 
 func TestHangDiagnosisHoldsTheLastErrorLinesAndTheOutputOfOnHang(t *testing.T) {
-	fake := hangWith(t, "--error-lines=2", `--on-hang=kill -0 "$FUSEBOX_PID" && echo stack >&2`)
+	fake, _ := hangWith(t, "--error-lines=2", `--on-hang=kill -0 "$FUSEBOX_PID" && echo stack >&2`)
 	fake.AwaitCall(t, `diagnosis "two\nthree" "stack"`)
 }
 
@@ -86,17 +87,32 @@ func TestDiagnosisAmongEightProcessesTakesTheNamedOneOrSaysThatItIsUnknown(t *te
 	}
 }
 
-func TestHangDiagnosisHasNoErrorLinesWithErrorLines0(t *testing.T) {
-	hangWith(t, "--error-lines=0").AwaitCall(t, `diagnosis "" ""`)
+func TestHangDiagnosisOnlyPointsToTheLogByDefault(t *testing.T) {
+	fake, log := hangWith(t, "--on-hang=echo stack")
+	var lines, output string
+	testenv.Eventually(t, "the diagnosis with the output", func() bool {
+		for _, call := range fake.Calls() {
+			fmt.Sscanf(call, "diagnosis %q %q", &lines, &output)
+		}
+		return output != ""
+	})
+	for report, want := range map[string]string{lines: "one\ntwo\nthree", output: "stack"} {
+		summary, at, _ := logtext.Split(report)
+		testenv.Eventually(t, "the entry of "+report, func() bool {
+			text, _ := logtext.Find(strings.NewReader(readText(t, log)), at)
+			return summary == "" && text == want
+		})
+	}
 }
 
 func TestEndlessOutputOfOnHangIsCutTo2KiBInTheDiagnosis(t *testing.T) {
-	hangWith(t, "--error-lines=0", "--on-hang=yes").AwaitCall(t,
-		fmt.Sprintf(`diagnosis "" %q`, strings.Repeat("y\n", 1024)))
+	fake, _ := hangWith(t, "--error-lines=1", "--on-hang=yes")
+	fake.AwaitCall(t, fmt.Sprintf(`diagnosis "three" %q`, strings.Repeat("y\n", 1024)))
 }
 
 func TestOversizedDiagnosisIsShortenedUntilTheAgentAcceptsIt(t *testing.T) {
 	client, _ := agent.NewClient(agenttest.Start(t).Endpoint)
+	client.CopiesText = true
 	escaped := strings.Repeat("\x01", 2000)
 	if err := client.Diagnose(testenv.Context(t), agent.Diagnosis{ErrorLines: escaped, Output: escaped}); err != nil {
 		t.Error(err)

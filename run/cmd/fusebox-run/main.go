@@ -157,7 +157,7 @@ func runStandalone(o options.Options, file string) int {
 
 func groupAt(endpoint string, o options.Options) (*rendezvous.Group, error) {
 	client, err := agent.NewClient(endpoint)
-	client.WithholdsErrorLines = o.ErrorLines == 0
+	client.CopiesText, client.Log = o.ErrorLines > 0, log
 	return &rendezvous.Group{
 		Client: client, Name: o.Group, Timeout: o.Wait, AgentTimeout: o.AgentWait, LogDelay: 5 * time.Second,
 		Grace: o.LongestGrace(), ContinueOnJoin: o.ContinueOnJoin, BurnOnDeparture: o.SaveWithin > 0, Log: log,

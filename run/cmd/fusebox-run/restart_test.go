@@ -9,6 +9,7 @@ import (
 
 	"fusebox.dev/run/internal/agenttest"
 	"fusebox.dev/run/internal/testenv"
+	"fusebox.dev/run/logtext"
 )
 
 // untilEpoch starts a command that ends with 0 in that epoch, and runs on in any other. It returns the first command's
@@ -73,29 +74,32 @@ func TestGiveUpAfterExitsWith123WhenTheSameFailureRepeats(t *testing.T) {
 	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
 	fake.AutoAdvanceEpochs(t)
 
-	r := prepare(t, fake.Endpoint, "--give-up-after", "2", "sh", "-c",
+	r := prepare(t, fake.Endpoint, "--give-up-after", "2", "--error-lines=10", "sh", "-c",
 		`echo $FUSEBOX_EPOCH; echo no space left >&2; exit $((FUSEBOX_EPOCH == 4 ? 9 : 3))`).start(t)
 
 	if code := r.exitCode(t); code != 123 || r.out.String() != "4\n5\n6\n" {
 		t.Errorf("%d after the epochs %q", code, r.out.String())
 	}
 	last := "epoch 6 ended because trainer-2 failed first, with exit code 3, at step 7; " +
-		"its last error lines:\n  | no space left\n" +
+		"its error:\n  | no space left\n" +
 		"fusebox-run: the job has failed 2 times with the same exit code at the same step: ending with exit code 123"
 	if !strings.Contains(r.err.String(), last) || !slices.Contains(fake.Calls(), "left") {
 		t.Errorf("%q, %s", fake.Calls(), r.err.String())
 	}
 }
 
-func TestErrorLines0StillReadsTheErrorButPassesNoLineOn(t *testing.T) {
+func TestErrorIsReadAndLoggedButOnlyItsSummaryIsPassedOnByDefault(t *testing.T) {
 	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
 	fake.AutoAdvanceEpochs(t)
 
-	r := prepare(t, fake.Endpoint, "--error-lines=0", "sh", "-c",
-		`[ $FUSEBOX_EPOCH = 5 ] || { echo RuntimeError: Connection closed by peer >&2; exit 1; }`).start(t)
+	r := prepare(t, fake.Endpoint, "sh", "-c",
+		`[ $FUSEBOX_EPOCH = 5 ] || { echo RuntimeError: Connection closed by peer hunter >&2; exit 1; }`).start(t)
 
-	if code, log := r.exitCode(t), r.err.String(); code != 0 || !strings.Contains(log, "after it lost a peer") ||
-		strings.Contains(log, "its last error lines") {
-		t.Errorf("%d, %s", code, log)
+	code, log, sent := r.exitCode(t), r.err.String(), fake.LastFailure()
+	summary, at, _ := logtext.Split(sent.Summary)
+	text, _ := logtext.Find(strings.NewReader(log), at)
+	if code != 0 || !strings.Contains(log, "after it lost a peer") || sent.ErrorLines != "" ||
+		summary != "RuntimeError: Connection closed by peer" || text != summary+" hunter" {
+		t.Errorf("%d, %+v, %s", code, sent, log)
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"fusebox.dev/run/internal/agent"
 	"fusebox.dev/run/internal/agenttest"
 	"fusebox.dev/run/internal/testenv"
+	"fusebox.dev/run/logtext"
 )
 
 // reportsFile has what fusebox-run reports for each log. The agent's WholeLogsTest goes on from there, to the traits.
@@ -60,6 +61,7 @@ type logReport struct {
 	Peer         string `json:"peer"`
 	DecisiveLine string `json:"decisiveLine"`
 	ErrorLines   string `json:"errorLines"`
+	Summary      string `json:"summary"`
 }
 
 func TestWholeLogsOfPyTorchAndNcclGiveTheReportsThatTheAgentIsTestedWith(t *testing.T) {
@@ -74,9 +76,10 @@ func TestWholeLogsOfPyTorchAndNcclGiveTheReportsThatTheAgentIsTestedWith(t *test
 		for _, place := range used {
 			got := reportOf(t, wholeLog(t, name, place))
 			if kind, _, _ := strings.Cut(name, "."); got.Symptom != cmp.Or(symptoms[kind], agent.Raised) {
-				t.Errorf("%s: %s, from\n%s", name, got.Symptom, got.ErrorLines)
+				t.Errorf("%s: %s, from\n%s", name, got.Symptom, got.WithheldLines)
 			}
-			reports = append(reports, logReport{name, place["peer"], got.DecisiveLine, got.ErrorLines})
+			summary, _, _ := logtext.Split(got.Summary)
+			reports = append(reports, logReport{name, place["peer"], got.DecisiveLine, got.WithheldLines, summary})
 		}
 	}
 	var text bytes.Buffer

@@ -23,8 +23,9 @@ type Client struct {
 	OnHang func(ctx context.Context, hang Hang, pid int)
 	// OnLeave, if set, gets the id of each member that leaves a watched epoch. It must not block.
 	OnLeave func(id string)
-	// WithholdsErrorLines is whether the command's error lines must stay in the pod.
-	WithholdsErrorLines bool
+	// CopiesText is whether a program's text may leave the pod. Otherwise reports only point to its entry in Log.
+	CopiesText bool
+	Log        func(string)
 
 	address string
 	// process identifies this process to the agent, so that its leave applies to its own lifeline.
@@ -94,7 +95,7 @@ func NewClient(endpoint string) (Client, error) {
 	}
 	return Client{
 		address: net.JoinHostPort(parsed.Hostname(), port), process: fmt.Sprintf("%x", rand.Uint64()),
-		timeout: 5 * time.Second,
+		timeout: 5 * time.Second, Log: func(string) {},
 	}, nil
 }
 

@@ -6,7 +6,12 @@ import (
 	"net/url"
 	"strings"
 	"time"
+
+	"fusebox.dev/run/logtext"
 )
+
+// errorLinesEntry names the entry of the log that has the end of standard error.
+const errorLinesEntry = "the last error lines"
 
 // Symptom is what a supervisor has seen of a failure. The empty value means that it has seen none.
 type Symptom string
@@ -36,6 +41,8 @@ type Failure struct {
 	Symptom         Symptom `json:"symptom"`
 	// WithheldLines take the place of ErrorLines that must stay in the pod.
 	WithheldLines string `json:"withheldLines,omitempty"`
+	// Summary leaves the pod in the place of WithheldLines. Its first line says most.
+	Summary string `json:"summary,omitempty"`
 	// DecisiveLine says most about the error. It leaves the pod only together with ErrorLines.
 	DecisiveLine string `json:"decisiveLine,omitempty"`
 }
@@ -80,14 +87,17 @@ func (e FirstError) Describe(unclear bool) string {
 		text += fmt.Sprintf(", at step %d", *e.Step)
 	}
 	if e.ErrorLines != "" {
-		text += "; its last error lines:\n  | " + strings.ReplaceAll(e.ErrorLines, "\n", "\n  | ")
+		text += "; its error:\n  | " + strings.ReplaceAll(e.ErrorLines, "\n", "\n  | ")
 	}
 	return text
 }
 
 // ReportFailure passes the failure on to the operator. It is shortened until it fits into a request.
 func (c Client) ReportFailure(ctx context.Context, group string, failure Failure) error {
-	if c.WithholdsErrorLines {
+	if c.CopiesText {
+		failure.Summary = ""
+	} else {
+		failure.Summary = c.withhold(errorLinesEntry, failure.ErrorLines, failure.Summary)
 		failure.ErrorLines, failure.WithheldLines = "", failure.ErrorLines
 	}
 	for {
@@ -101,6 +111,16 @@ func (c Client) ReportFailure(ctx context.Context, group string, failure Failure
 		failure.ErrorLines = failure.ErrorLines[len(failure.ErrorLines)/4:]
 		failure.WithheldLines = failure.WithheldLines[len(failure.WithheldLines)/4:]
 	}
+}
+
+// withhold writes a program's text to the log, and returns the summary with a pointer to that entry.
+func (c Client) withhold(what, text, summary string) string {
+	if text == "" {
+		return summary
+	}
+	entry, pointer := logtext.Entry(what, text, time.Now())
+	c.Log(entry)
+	return strings.TrimPrefix(summary+"\n"+pointer, "\n")
 }
 
 // Blame returns the operator's finding about the group's latest burnt epoch.

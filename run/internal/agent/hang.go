@@ -69,12 +69,15 @@ type Diagnosis struct {
 	Activity   string `json:"activity"`
 	ErrorLines string `json:"errorLines"`
 	Output     string `json:"output"`
+	// Summary takes the place of ErrorLines that must stay in the pod.
+	Summary string `json:"-"`
 }
 
 // Diagnose adds the diagnosis to the hang that names this member. It is shortened until it fits into a request.
 func (c Client) Diagnose(ctx context.Context, found Diagnosis) error {
-	if c.WithholdsErrorLines {
-		found.ErrorLines = ""
+	if !c.CopiesText {
+		found.ErrorLines = c.withhold(errorLinesEntry, found.ErrorLines, found.Summary)
+		found.Output = c.withhold("the lines of --on-hang", found.Output, "")
 	}
 	found.Output = found.Output[:min(len(found.Output), maxOutputBytes)]
 	for {

@@ -12,9 +12,11 @@ import (
 
 func TestDiagnosisThatIsTooLargeKeepsItsErrorLinesAndLosesOutput(t *testing.T) {
 	fake := agenttest.Start(t)
+	copying := client(t, fake.Endpoint)
+	copying.CopiesText = true
 	found := agent.Diagnosis{ErrorLines: "KeyError: " + strings.Repeat("<", 1000), Output: strings.Repeat(`"`, 2000)}
 
-	if err := client(t, fake.Endpoint).Diagnose(testenv.Context(t), found); err != nil {
+	if err := copying.Diagnose(testenv.Context(t), found); err != nil {
 		t.Fatal(err)
 	}
 

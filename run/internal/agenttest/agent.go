@@ -262,7 +262,7 @@ func (a *Agent) failure(w http.ResponseWriter, r *http.Request) {
 		}
 		a.first = agent.FirstError{
 			Epoch: failure.Epoch, Pod: "trainer-2", ExitCode: failure.ExitCode, Step: new(int64(7)),
-			ErrorLines: failure.ErrorLines, Repeats: repeats,
+			ErrorLines: failure.ErrorLines + failure.Summary, Repeats: repeats,
 			GivenUp: failure.GiveUpAfter > 0 && repeats >= failure.GiveUpAfter,
 		}
 	})

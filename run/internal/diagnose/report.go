@@ -44,8 +44,7 @@ func (r *Reporter) Report(ctx context.Context, hang agent.Hang, pid int) {
 		// The kernel shows that as a lock, or as a busy loop.
 		activity = "waiting for other ranks"
 	}
-	found := agent.Diagnosis{Activity: activity, ErrorLines: r.Host.ErrorLines().Lines}
-	r.send(ctx, found)
+	r.send(ctx, activity, "")
 	line := fmt.Sprintf("the group has waited for this pod for %.0f s", hang.Seconds)
 	if activity != "" {
 		line += "; the command is " + activity
@@ -58,15 +57,18 @@ func (r *Reporter) Report(ctx context.Context, hang agent.Hang, pid int) {
 	if err != nil {
 		output += "\n--on-hang failed: " + err.Error()
 	}
-	// The command may have made the application print its stack.
-	found.Output, found.ErrorLines = strings.TrimSpace(output), r.Host.ErrorLines().Lines
-	r.send(ctx, found)
-	if found.Output != "" {
-		r.Log("output of --on-hang:\n" + found.Output)
+	// The command may have made the application print its stack, so the error lines are read again.
+	output = strings.TrimSpace(output)
+	r.send(ctx, activity, output)
+	// When the output stays in the pod, the client has logged it.
+	if output != "" && r.Client.CopiesText {
+		r.Log("output of --on-hang:\n" + output)
 	}
 }
 
-func (r *Reporter) send(ctx context.Context, found agent.Diagnosis) {
+func (r *Reporter) send(ctx context.Context, activity, output string) {
+	last := r.Host.ErrorLines()
+	found := agent.Diagnosis{Activity: activity, ErrorLines: last.Lines, Summary: last.Summary(), Output: output}
 	if err := r.Client.Diagnose(ctx, found); err != nil && ctx.Err() == nil {
 		r.Log(fmt.Sprintf("the agent did not take the diagnosis, so only this log has it: %v", err))
 	}

@@ -1,10 +1,10 @@
-// Package errorrow reads one row of a library's error: does it show a fault of this process, or only a lost peer?
+// Package errorrow reads one row of a library's error: does it show a fault of this process, or only a lost peer? It
+// also decides which parts of an error may leave the pod.
 package errorrow
 
 import (
 	"regexp"
 	"strings"
-	"sync"
 )
 
 // UncaughtHeader begins the last words of a program in C++, as from the watchdog of NCCL.
@@ -17,11 +17,13 @@ type Excerpt struct {
 	// Decisive is the row that says most about the error, by which errors are compared. Lines may cut or lack it. It is
 	// empty if the output has no traceback and no crash.
 	Decisive string
+	// Class and Place are those of the exception, and may leave the pod. Each is empty if it is not known.
+	Class, Place string
 }
 
 // The expressions are compiled at the first error, because an idle supervisor must stay small.
 func anyOf(patterns ...string) func() *regexp.Regexp {
-	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile("(?i)" + strings.Join(patterns, "|")) })
+	return lazily("(?i)" + strings.Join(patterns, "|"))
 }
 
 var (

@@ -15,7 +15,7 @@ import (
 	"fusebox.dev/run/internal/ranks"
 )
 
-// DefaultErrorLines is also how many lines are read in the pod if none may leave it.
+// DefaultErrorLines is how many lines are read and logged in the pod if none may leave it.
 const DefaultErrorLines = 10
 
 // RankScope says which ranks fail the command at once.
@@ -112,7 +112,8 @@ in the next epoch.
   --watch-ranks      load a probe into each PyTorch process, so that a hang names the rank, whatever the transport
   --fail-with-rank   the command has failed as soon as a rank of PyTorch or JAX dies or raises, behind any launcher
   --on-hang COMMAND  run this shell command when the group waits for this pod; $FUSEBOX_PID is the process that hangs
-  --error-lines N    how many last lines of standard error go into the report of a hang or failure (10, at most 1 KiB)
+  --error-lines N    copy N last lines of standard error (1 KiB at most) and the output of --on-hang into the group's
+                     status and the other pods' logs; with 0, they stay in this pod's log (0)
   --agent-wait TIME  how long to wait for the agent's first answer (5s)
   --agent-optional   if no agent answers, run the command alone
   --members HOSTS    outside Kubernetes: the job's hosts by rank, as a list (a,b,c) or a hostfile's path (./hosts);
@@ -167,7 +168,7 @@ func Parse(words []string, environment func(string) string, out io.Writer) (Opti
 		return err
 	})
 	flags.StringVar(&o.OnHang, "on-hang", "", "")
-	flags.IntVar(&o.ErrorLines, "error-lines", DefaultErrorLines, "")
+	flags.IntVar(&o.ErrorLines, "error-lines", 0, "")
 	flags.BoolVar(&o.PreStop, "prestop", false, "")
 	if err := flags.Parse(words); err != nil {
 		if errors.Is(err, flag.ErrHelp) {

@@ -96,7 +96,7 @@ func (t *tail) traceback(count int, now time.Time) (time.Time, errorrow.Excerpt)
 	if found.isLaunchers() {
 		cause, important = t.tracebacks.explaining(found.at)
 	}
-	return at, errorrow.Excerpt{Lines: excerpt(important, found.last, count), Decisive: cause.saysMost()}
+	return at, cause.with(excerpt(important, found.last, count))
 }
 
 // abort is like traceback, but passes over the tracebacks of Python.
@@ -104,7 +104,7 @@ func (t *tail) abort(count int, now time.Time) (time.Time, errorrow.Excerpt) {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
 	if found := t.tracebacks.firstAbort(now); found != nil {
-		return found.at, errorrow.Excerpt{Lines: excerpt(found.important(), found.last, count), Decisive: found.saysMost()}
+		return found.at, found.with(excerpt(found.important(), found.last, count))
 	}
 	return time.Time{}, errorrow.Excerpt{}
 }
@@ -115,7 +115,7 @@ func (t *tail) lines(count int) errorrow.Excerpt {
 	defer t.mutex.Unlock()
 	cause, important := t.tracebacks.explaining(t.lastOutput)
 	last := t.screen.lines(screenRows, math.MaxInt64)
-	return errorrow.Excerpt{Lines: excerpt(important, last, count), Decisive: cause.saysMost()}
+	return cause.with(excerpt(important, last, count))
 }
 
 // Excerpt returns the error lines for a traceback that did not come through standard error.

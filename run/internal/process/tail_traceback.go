@@ -68,6 +68,9 @@ type traceback struct {
 	decisive, detail line
 	// reason is the whole row that says more than the exception's own; empty if there is none.
 	reason string
+	// place is the innermost frame of the program's own code, or else of a library.
+	place      string
+	isOwnPlace bool
 	// last is the end of the output when the traceback was complete.
 	last []line
 }
@@ -89,6 +92,7 @@ func (b *traceback) add(next line, now time.Time) {
 	if b.margin < 0 {
 		b.margin = strings.Index(next.text, `  File "`)
 	}
+	b.notePlace(next.text)
 	// Another process may have printed "loss: 0.3" between the frames, so a usual name replaces an unusual one.
 	name := b.nameIn(next.text)
 	if name != "" && !b.crash && (b.name == "" || usualName.MatchString(name) && !usualName.MatchString(b.name)) {
@@ -104,6 +108,18 @@ func (b *traceback) add(next line, now time.Time) {
 	}
 	if b.exception.row != 0 && next.row-b.exception.row < maxTracebackLines {
 		b.read(next)
+	}
+}
+
+// notePlace reads a frame. Python prints the innermost one last, before the message. A crash prints it first.
+func (b *traceback) notePlace(text string) {
+	if !b.crash && b.exception.row != 0 {
+		return
+	}
+	place, inLibrary := errorrow.Place(text)
+	isBetter := b.place == "" || !inLibrary && !b.isOwnPlace || !b.crash && inLibrary != b.isOwnPlace
+	if place != "" && isBetter {
+		b.place, b.isOwnPlace = place, !inLibrary
 	}
 }
 
@@ -124,11 +140,20 @@ func (b *traceback) read(next line) {
 	}
 }
 
+// with returns the excerpt of this error, which may be nil, with those lines.
+func (b *traceback) with(lines string) errorrow.Excerpt {
+	if b == nil {
+		return errorrow.Excerpt{Lines: lines}
+	}
+	class := errorrow.Class(b.name)
+	if b.crash {
+		class = errorrow.ThrownClass(b.exception.text)
+	}
+	return errorrow.Excerpt{Lines: lines, Decisive: b.saysMost(), Class: class, Place: b.place}
+}
+
 // saysMost returns the row by which this error is compared with others, without the prefixes of launchers and loggers.
 func (b *traceback) saysMost() string {
-	if b == nil {
-		return ""
-	}
 	text := cmp.Or(b.reason, b.exception.text)
 	// The rows of a message may lack the prefixes that the exception's row has.
 	if prefixes := b.exception.text[:min(max(0, b.margin), len(b.exception.text))]; !b.crash {

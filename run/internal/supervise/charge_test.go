@@ -60,7 +60,7 @@ func TestSurvivorLogsTheFirstErrorWhenTheNextEpochBegins(t *testing.T) {
 		epochEnds: burnAt(s), code: 143,
 		firstError: agent.FirstError{Epoch: 1, Pod: "b", ExitCode: 1, ErrorLines: "x\nValueError", GivenUp: true},
 		logs: "epoch 1 ended because b failed first, with exit code 1; " +
-			"its last error lines:\n  | x\n  | ValueError",
+			"its error:\n  | x\n  | ValueError",
 	})
 }
 

@@ -63,20 +63,24 @@ func (x *execution) diagnoseRanks(seen output) (found diagnosis) {
 		if !failure.Counts {
 			continue
 		}
-		own, ended := seen, failure.String()
+		own, ended, aborted := seen, failure.String(), errorrow.Excerpt{}
 		if failure.Error != "" {
 			own = output{lastLines: x.Command.Excerpt(failure.Error)}
 		} else if at, abort := x.Command.Abort(); abort.Lines != "" && (failure.Code == 0 || failure.Code == abortCode) {
 			// A traceback beside an abort is a sibling's, or was caught.
-			own, ended = output{tracebackAt: at, traceback: abort}, abort.Decisive
+			own, ended, aborted = output{tracebackAt: at, traceback: abort}, abort.Decisive, abort
 		}
 		next := diagnose(cmp.Or(failure.Code, 1), failure.At, own)
 		if failure.Code == 0 && (next.symptom != agent.LostPeer || firstException(next.lines) != "") {
 			// A watchdog's abort leaves no exception of Python, so such a one is a sibling's.
+			if next.symptom != agent.Killed {
+				next.summary = aborted.Summary()
+			}
 			next.symptom, next.decisive = agent.Killed, ended
 		}
 		if next.symptom == agent.Killed {
 			next.lines = withLine(next.lines, x.Command.Excerpt(failure.String()).Lines)
+			next.summary = withLine(next.summary, failure.String())
 		}
 		if next.symptom != agent.LostPeer {
 			return next

@@ -138,7 +138,7 @@ func (x *execution) diagnose(code int, at time.Time) diagnosis {
 	// A program names a killed worker in an exception, and a script only exits.
 	if found.symptom == agent.Killed || found.symptom == agent.Exited || strings.Contains(found.lines, "Killed") {
 		if line := x.Command.OutOfMemory(); line != "" {
-			found.lines, found.decisive = withLine(found.lines, line), line
+			found.lines, found.decisive, found.summary = withLine(found.lines, line), line, withLine(line, found.summary)
 		}
 	}
 	return found
@@ -148,5 +148,6 @@ func (x *execution) sendFailure(found diagnosis, code int, burntFuse bool) {
 	x.Group.Report(agent.Failure{
 		Epoch: x.world.Epoch, ExitCode: code, ErrorLines: found.lines, DecisiveLine: found.decisive, Symptom: found.symptom,
 		AgeMilliseconds: time.Since(found.beganAt).Milliseconds(), BurntFuse: burntFuse, GiveUpAfter: x.GiveUpAfter,
+		Summary: found.summary,
 	})
 }

@@ -2,6 +2,7 @@ package supervise
 
 import (
 	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
@@ -62,24 +63,28 @@ type diagnosis struct {
 	lines   string
 	// decisive is the line by which the operator compares this failure with others.
 	decisive string
+	// summary has no text of the program, and so may leave the pod. Its first line says most.
+	summary string
 }
 
 // diagnose reads the symptom of a command that has exited with that code at that time. The code is 0 for a command that
 // still runs, and has got no signal yet.
 func diagnose(code int, at time.Time, seen output) diagnosis {
-	found := diagnosis{beganAt: at.Add(-exitLead), lines: seen.lastLines.Lines, decisive: seen.lastLines.Decisive}
+	found := diagnosis{beganAt: at.Add(-exitLead), lines: seen.lastLines.Lines}
 	if signal := endingSignal(code, found.lines); slices.Contains(ownSignals, signal) {
 		// What a killed process has printed last differs from one time to the next.
 		found.symptom, found.decisive = agent.Killed, "signal: "+signal.String()
+		found.summary = fmt.Sprintf("a process was killed by signal %d", int(signal))
 		return found
 	}
-	hasTraceback := !seen.tracebackAt.IsZero()
+	chosen, hasTraceback := seen.lastLines, !seen.tracebackAt.IsZero()
 	if hasTraceback && !(code != 0 && wentOn(at, seen)) {
-		found.beganAt, found.lines, found.decisive = seen.tracebackAt, seen.traceback.Lines, seen.traceback.Decisive
+		found.beganAt, chosen = seen.tracebackAt, seen.traceback
 	}
 	processEnded := code != 0 || workerEnded.MatchString(seen.lastLines.Lines)
-	exception := firstException(found.lines)
-	found.decisive = cmp.Or(found.decisive, exception, found.lines[strings.LastIndex(found.lines, "\n")+1:])
+	exception := firstException(chosen.Lines)
+	chosen.Decisive = cmp.Or(chosen.Decisive, exception, chosen.Lines[strings.LastIndex(chosen.Lines, "\n")+1:])
+	found.lines, found.decisive, found.summary = chosen.Lines, chosen.Decisive, chosen.Summary()
 	switch {
 	case !hasTraceback && !processEnded:
 	case isVictim(exception, found.lines):

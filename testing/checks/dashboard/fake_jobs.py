@@ -12,7 +12,7 @@ def add_job(api: FakeApiServer, scene: Json) -> Json:
     """Adds the group ml/trainer, and returns it. Each agent observes the next five members."""
     pods = scene["pods"][KEY]
     for rank, pod in enumerate(pods):
-        spec = {"nodeName": pod["node"], "initContainers": [AGENT]}
+        spec = {"nodeName": pod["node"], "initContainers": [AGENT], "containers": [{"name": "train"}]}
         item = api.add("pods", f"ml/{rank}", {"app": "trainer"}, spec=spec, status={"phase": "Running"})
         item["metadata"]["name"] = pod["name"]
         api.changed("pods", item)

@@ -89,3 +89,28 @@ def test_markup_escapes_and_long_lines_stay_text(place, api, dashboard, run_plug
     expect(page.locator("[data-member]")).to_have_count(6)
     expect(page.locator("img")).to_have_count(0)
     assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
+
+
+def test_page_reads_a_programs_text_from_the_log_and_its_report_leaves_that_out(root, api, dashboard, page, tmp_path):
+    scene, at, text = scenes.hanging(), "2026-01-01T02:00:00.000001Z", f"madeUpPassword {scenes.MARKUP}"
+    pointer, status = f"its text is in the pod's log at {at}", scenes.status_of(scene)
+    error = {"pod": "gone-0", "exitCode": 1, "errorLines": f"KeyError at train.py:3\n{pointer}"}
+    status["incidents"] = [scenes.status_of(scenes.recovered())["incidents"][1] | {"firstError": error}]
+    status["hang"]["errorLines"] = pointer
+    add_job(api, scene)
+    api.state["logs"][f"ml/{scenes.VICTIM}/train"] = f"fusebox-run: lines (1 at {at}):\n  | {text}\33[31m\n"
+    api.state["forbidden"] = ["pods/log"]
+
+    page.goto(dashboard("ml/trainer"))
+    expect(page.locator("#hang")).to_contain_text("your account may not get pods and pods/log")
+    api.state["forbidden"] = []
+    expect(page.locator("#hang pre")).to_have_text(text + r"\x1b[31m")
+    expect(page.locator("#first-error pre")).to_have_text("KeyError at train.py:3")
+    expect(page.locator("#first-error")).to_contain_text("gone-0, but that pod is gone")
+    expect(page.locator("img")).to_have_count(0)
+    page.screenshot(path=root / "target/dashboard/text-from-log.png", full_page=True)
+
+    file = save_report(page, tmp_path)
+    assert "madeUpPassword" not in file.read_text()
+    open_offline(page, file)
+    expect(page.locator("#hang pre")).to_have_text(pointer)

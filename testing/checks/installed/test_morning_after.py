@@ -1,4 +1,7 @@
-"""What remains of an unattended Job that Kubernetes deletes the moment that it fails."""
+"""What remains of an unattended Job that Kubernetes deletes the moment that it fails.
+
+Its logs go with it, so the Job takes the changelog's step that copies its error lines into the status.
+"""
 
 from pathlib import Path
 
@@ -14,7 +17,9 @@ until [ -e /dev/shm/fail ]; do sleep 1; done; echo "{ERROR}" >&2; exit 3"""
 
 def night(script: str) -> Json:
     workload = batch_job("night", 2, script, {GROUP: "unattended", RUN: "torchrun"}, ttlSecondsAfterFinished=0)
-    workload["spec"]["template"]["metadata"]["annotations"] = {"fusebox.dev/run-options": "--restarts=0"}
+    workload["spec"]["template"]["metadata"]["annotations"] = {
+        "fusebox.dev/run-options": "--restarts=0 --error-lines=10"
+    }
     return workload
 
 

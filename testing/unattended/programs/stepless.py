@@ -59,6 +59,7 @@ def main() -> None:
         if is_ordered("crash"):
             raise RuntimeError("a bad batch")
         if is_ordered("block"):
+            print("TOKEN: madeUpPassword", file=sys.stderr, flush=True)
             os.read(os.pipe()[0], 1)
         if is_ordered("long-pause"):
             time.sleep(LONG_PAUSE_SECONDS)

@@ -7,6 +7,7 @@
  * @property {Map<string, Group>} groups
  * @property {Map<string, Pod[]>} pods
  * @property {Map<string, AgentView[]>} views
+ * @property {Map<string, LogText[]>} texts
  * @property {Map<string, RecordedNode>} nodes
  * @property {Notice[]} notices
  */
@@ -15,7 +16,15 @@ const STALE_CODES = ["Disconnected", "ClusterUnreachable", "Unauthorized", "Grou
 
 /** @returns {Facts} */
 export function noFacts() {
-  return { now: 0, groups: new Map(), pods: new Map(), views: new Map(), nodes: new Map(), notices: [] };
+  return {
+    now: 0,
+    groups: new Map(),
+    pods: new Map(),
+    views: new Map(),
+    texts: new Map(),
+    nodes: new Map(),
+    notices: [],
+  };
 }
 
 /** @param {Facts} facts @param {Message} message @returns {Facts} */
@@ -30,6 +39,7 @@ export function withMessage(facts, message) {
     groups: merged(before.groups, message.groups),
     pods: merged(before.pods, message.pods),
     views: stale ? new Map() : merged(before.views, message.views),
+    texts: merged(before.texts, message.texts),
     nodes: merged(before.nodes, message.nodes),
     notices,
   };

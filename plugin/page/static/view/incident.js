@@ -51,7 +51,7 @@ export function incidentCard(facts, key, incident, wanted) {
       ? timeline(incident)
       : h("p.note", {}, "The operator recorded no timeline for this incident."),
     steps && h("p.note", {}, steps),
-    incident.firstError && firstError(incident.firstError),
+    incident.firstError && firstError(facts.texts.get(key), incident.firstError),
     (incident.message || incident.cause) &&
       h(
         "details.record",
@@ -95,8 +95,20 @@ function timeline(incident) {
   ];
 }
 
-/** @param {NonNullable<Incident["firstError"]>} error */
-function firstError({ pod, exitCode, step, errorLines }) {
+/**
+ * Shows the text that a field of the status points to, or else the field itself.
+ * @param {LogText[] | undefined} texts
+ * @param {string | undefined} pod
+ * @param {string[] | string | undefined} report
+ */
+function programText(texts, pod, report) {
+  const text = texts?.find((each) => each.pod === pod && each.report === report);
+  const [lines, missing] = [output(text ? text.lines : report), text?.missing && h("p.note", {}, text.missing)];
+  return (lines || missing) && h("div", {}, lines, missing);
+}
+
+/** @param {LogText[] | undefined} texts @param {NonNullable<Incident["firstError"]>} error */
+function firstError(texts, { pod, exitCode, step, errorLines }) {
   const origin = [
     pod && nameList([pod]),
     exitCode !== undefined && `exit code ${exitCode}`,
@@ -106,7 +118,7 @@ function firstError({ pod, exitCode, step, errorLines }) {
     "div",
     { id: "first-error" },
     h("h3", {}, "First error ", h("span.muted", {}, origin.filter(Boolean).join(" · "))),
-    output(errorLines) || h("p.muted", {}, "No error lines were recorded."),
+    programText(texts, pod, errorLines) || h("p.muted", {}, "No error lines were recorded."),
   );
 }
 
@@ -131,7 +143,9 @@ export function hangCard(facts, key, { hang, fuse }) {
     ),
   );
   const names = nameList(hang.pods ?? []);
-  const [errors, diagnosis] = [output(hang.errorLines), output(hang.output)];
+  const [errors, diagnosis] = [hang.errorLines, hang.output].map((report) =>
+    programText(facts.texts.get(key), hang.pods?.[0], report),
+  );
   return card(
     { id: "hang" },
     "Hang",

@@ -8,6 +8,7 @@ from urllib.parse import urlsplit
 
 import pytest
 from driver import Job, until
+from driver.leaks import places_with
 from driver.manifests import failure_group
 from lockstep_job import SIZE, LockstepJob
 from playwright.sync_api import expect
@@ -73,7 +74,7 @@ class TestDashboard:
         expect(page.locator("[data-phi]")).to_have_count(0)
 
         victim = next(job.victims)
-        job.crash(victim, f"ValueError: {MARKUP}")
+        job.crash(victim, f"ValueError: {MARKUP} madeUpPassword")
         expect(page.locator("#headline")).to_contain_text(f"{victim} crashed")
         expect(page.locator("#first-error")).to_contain_text(MARKUP)
         expect(page.locator("[data-event=Intact]")).to_be_visible()
@@ -82,8 +83,10 @@ class TestDashboard:
 
         cluster.output(str(kubectl_fusebox), "report", "trainer", viewer, f"--file={tmp_path / 'report.html'}")
         open_offline(page, tmp_path / "report.html")
-        expect(page.locator("#first-error")).to_contain_text(MARKUP)
+        expect(page.locator("#first-error")).to_contain_text("RuntimeError at lockstep.py:")
         screenshot("report")
+        assert "madeUpPassword" in cluster.output(str(kubectl_fusebox), "why", "trainer", viewer)
+        assert places_with(job, "madeUpPassword", victim) == []
 
     @pytest.mark.parametrize("bound", [math.inf, pytest.param(1, marks=pytest.mark.measurement)])
     @pytest.mark.parametrize("fault", WORDS)

@@ -76,13 +76,21 @@ public final class CommandFailures {
 
     /**
      * The traits go with every report, because only the agent has the lines that are withheld from the operator. When
-     * the lines must stay in the pod, the decisive line stays there too.
+     * the lines must stay in the pod, the decisive line stays there too, and the supervisor's summary stands for both.
      */
     private static void addTraits(CommandFailure.Builder failure, Map<String, String> fields) {
         List<String> shown = failure.getError().getLinesList();
         List<String> lines = shown.isEmpty() ? lines(fields, "withheldLines") : shown;
         String decisive = String.join(" ", lines(fields, "decisiveLine"));
-        failure.setTraits(ErrorLines.traits(decisive, lines)).setDecisiveLine(shown.isEmpty() ? "" : decisive);
+        failure.setTraits(ErrorLines.traits(decisive, lines));
+        if (shown.isEmpty()) {
+            List<String> summary = lines(fields, "summary");
+            failure.setDecisiveLine(summary.isEmpty() ? "" : summary.getFirst())
+                    .getErrorBuilder()
+                    .addAllLines(summary);
+        } else {
+            failure.setDecisiveLine(decisive);
+        }
     }
 
     /** Answers {@code GET /v1/groups/NAME/first-error}. */

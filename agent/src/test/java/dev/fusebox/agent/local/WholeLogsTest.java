@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class WholeLogsTest {
     private static final Path REPORTS = Path.of("../run/cmd/fusebox-run/testdata/reports.json");
 
-    record Report(String log, String peer, String decisiveLine, String errorLines) {
+    record Report(String log, String peer, String decisiveLine, String errorLines, String summary) {
         /** The logs of one error differ in how the rank has ended. */
         String error() {
             return log.replaceFirst("\\..*", "");
@@ -53,7 +53,8 @@ class WholeLogsTest {
                                 String.valueOf(fields.get("log")),
                                 String.valueOf(fields.get("peer")),
                                 String.valueOf(fields.get("decisiveLine")),
-                                String.valueOf(fields.get("errorLines"))))
+                                String.valueOf(fields.get("errorLines")),
+                                String.valueOf(fields.get("summary"))))
                         .toList();
     }
 
@@ -87,6 +88,26 @@ class WholeLogsTest {
         assertThat(sent.getTraits()).isEqualTo(report.traits());
         assertThat(sent.getDecisiveLine()).isEmpty();
         assertThat(sent.getError().getLinesList()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("reports")
+    void summaryStandsForTheWithheldLinesAndChangesNoTrait(Report report) {
+        CommandFailure sent = send(Map.of(
+                "epoch",
+                "1",
+                "decisiveLine",
+                report.decisiveLine(),
+                "withheldLines",
+                report.errorLines(),
+                "summary",
+                report.summary() + "\npointer"));
+
+        assertThat(sent.getTraits()).isEqualTo(report.traits());
+        assertThat(sent.getDecisiveLine()).isEqualTo(report.summary());
+        assertThat(sent.getError().getLinesList()).containsExactly(report.summary(), "pointer");
+        assertThat(ErrorLines.traits(sent.getError().getLinesList()).getOutOfMemory())
+                .isEqualTo(report.traits().getOutOfMemory());
     }
 
     /** A stored incident has no decisive line. No line of a killed rank tells its error. */
