@@ -60,6 +60,11 @@ final class TransportSecurity implements AutoCloseable {
         this.notice = Optional.empty();
     }
 
+    /** Returns a secret of all replicas; empty while this one issues no certificates. */
+    Optional<byte[]> sharedSecret() {
+        return issuer.flatMap(CertificateIssuer::sharedSecret);
+    }
+
     ServerCredentials credentials() {
         return credentials;
     }

@@ -58,6 +58,11 @@ public final class CertificateIssuer implements AutoCloseable {
         return own;
     }
 
+    /** Returns a secret of all replicas, which changes twice a year; empty until the API server has been reached. */
+    public Optional<byte[]> sharedSecret() {
+        return authorities.map(all -> all.signer(wall.instant()).key().getEncoded());
+    }
+
     /** Issues a certificate for the pod's agent; empty until the API server has been reached. */
     Optional<X509Certificate> issue(SpiffeId.Pod to, PublicKey key) {
         Instant now = wall.instant();

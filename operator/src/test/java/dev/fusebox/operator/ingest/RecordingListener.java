@@ -11,6 +11,7 @@ final class RecordingListener implements AgentListener {
     private static final long HANG_SECONDS = 50;
 
     volatile boolean full;
+    volatile AgentMessage last = AgentMessage.getDefaultInstance();
 
     private final BlockingQueue<String> lines = new ArrayBlockingQueue<>(100_000);
 
@@ -26,6 +27,7 @@ final class RecordingListener implements AgentListener {
         if (full) {
             return false;
         }
+        last = message;
         lines.add(uid + " " + message.getBodyCase());
         return true;
     }
