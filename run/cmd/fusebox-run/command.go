@@ -30,6 +30,8 @@ type command struct {
 	replacements []string
 	// disk makes the calls on files that could otherwise delay a signal.
 	disk *bounded.Queue
+	// storage makes those on the files that the command writes, which may be on other storage.
+	storage *bounded.Queue
 	// warm and checkWarm are nil without --warm.
 	warm      *warm.Folder
 	checkWarm func()

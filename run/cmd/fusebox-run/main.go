@@ -175,7 +175,7 @@ func newCommand(o options.Options, file string) *command {
 	host.KeptErrorLines, host.TerminateAll = cmp.Or(o.ErrorLines, options.DefaultErrorLines), o.SigtermAll
 	cmd := &command{
 		Host: host, disk: bounded.NewQueue(), file: file, words: o.Command, conventions: o.Conventions, scope: o.FailWithRank,
-		environment: withTorchrunGrace(os.Environ(), o.LongestGrace()),
+		storage: bounded.NewQueue(), environment: withTorchrunGrace(os.Environ(), o.LongestGrace()),
 	}
 	if o.WatchRanks || o.FailWithRank == options.AnyRank || o.FailWithRank == options.DirectRank && process.IsPython(o.Command) {
 		cmd.watchRanks(o.WatchRanks)

@@ -1,6 +1,7 @@
 package agenttest
 
 import (
+	"cmp"
 	"encoding/json"
 	"net/http"
 	"slices"
@@ -13,7 +14,7 @@ import (
 // renewalPeriod is that of a real agent with the default settings.
 const renewalPeriod = 500 * time.Millisecond
 
-// SetBarrier sets what the operator says about the next epoch.
+// SetBarrier sets what the operator says about the next epoch, and the timeout of the lease.
 func (a *Agent) SetBarrier(status agent.Answer) { a.change("", func() { a.barrier = status }) }
 
 func (a *Agent) supervisor(w http.ResponseWriter, r *http.Request) {
@@ -34,8 +35,9 @@ func (a *Agent) answer(state agent.SupervisorState) agent.Answer {
 	a.mutex.Lock()
 	defer a.mutex.Unlock()
 	answer := a.barrier
-	// The lease never expires in a test.
-	answer.TimeoutMilliseconds, answer.PeriodMilliseconds = testenv.Timeout.Milliseconds(), renewalPeriod.Milliseconds()
+	// The lease never expires, unless the test has set a timeout.
+	answer.TimeoutMilliseconds = cmp.Or(answer.TimeoutMilliseconds, testenv.Timeout.Milliseconds())
+	answer.PeriodMilliseconds = renewalPeriod.Milliseconds()
 	answer.Intact = slices.ContainsFunc(a.groups.Groups, func(group agent.Group) bool {
 		return group.Name == state.Group && group.Epoch == state.Epoch && group.Fuse == "Intact"
 	})

@@ -100,7 +100,7 @@ in the next epoch.
   --openmpi          set OMPI_COMM_WORLD_RANK, _SIZE and so on too
   --restarts N       how often to start the command again after it has failed itself (5)
   --give-up-after N  end the job with exit code 123 after N failures in a row with one exit code at one step (never)
-  --grace TIME       time between SIGTERM and SIGKILL when the fuse burns (5s)
+  --grace TIME       time from a burn until SIGKILL; SIGTERM may wait for a save (5s)
   --save-within TIME on a drain, eviction or scale change, all members get SIGTERM and this time to save, and start
                      again whatever their exit code; includes --wait-for-all (off)
   --sigterm-all      send that SIGTERM to every process of the command, also to the workers of a program

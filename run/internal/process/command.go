@@ -41,6 +41,8 @@ type Host struct {
 	// terminated are the processes of the current command that have got SIGTERM.
 	terminated    map[identity]bool
 	allTerminated bool
+	// stopped are the processes that Continue has to wake.
+	stopped []identity
 	// writersRan is whether the last call of Terminate found a process other than a filter.
 	writersRan bool
 	// tail is nil if standard error is not copied.
@@ -105,7 +107,7 @@ func (h *Host) Start(file string, arguments, environment []string) (<-chan int, 
 	if err != nil {
 		return nil, startError(file, err)
 	}
-	h.pid, h.ended = pid, make(chan int, 1)
+	h.pid, h.ended, h.stopped = pid, make(chan int, 1), nil
 	h.terminated, h.allTerminated, h.writersRan = map[identity]bool{}, false, true
 	return h.ended, nil
 }
@@ -132,8 +134,8 @@ func (h *Host) Signal(received os.Signal) {
 			h.terminated[first.identity] = true
 		}
 		syscall.Kill(h.pid, received.(syscall.Signal))
-		if fromKeyboard || received == syscall.SIGTERM || received == syscall.SIGHUP {
-			// A stopped command would never act on it.
+		if h.stopped == nil && (fromKeyboard || received == syscall.SIGTERM || received == syscall.SIGHUP) {
+			// A stopped command would never act on it. After Stop, it has to wait for Continue.
 			syscall.Kill(h.pid, syscall.SIGCONT)
 		}
 	}

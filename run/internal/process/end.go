@@ -15,6 +15,9 @@ var shells = []string{"sh", "ash", "bash", "dash", "ksh", "mksh", "zsh", "csh", 
 // filters carry a program's output in a pipeline. Without them, a line printed during a save would end the program.
 var filters = []string{"tee", "cat", "ts", "sed", "awk", "gawk", "mawk", "grep", "logger"}
 
+// loaderName is the name that the workers of PyTorch's DataLoader give themselves.
+const loaderName = "pt_data_worker"
+
 // identity distinguishes a process from a later one with the same pid.
 type identity struct {
 	pid       int
@@ -66,6 +69,28 @@ func (h *Host) Unwarned() int {
 	return len(slices.DeleteFunc(running, func(child descendant) bool {
 		return h.TerminateAll || h.terminated[child.identity] || h.HasProxy(child.pid) || h.isFilter(child)
 	}))
+}
+
+// HandlesSIGTERM returns whether a process of the command catches that signal or waits for it. It leaves out those that
+// only pass it on or exit: these launchers, the proxies of --warm, and the workers of PyTorch's DataLoader.
+func (h *Host) HandlesSIGTERM(launchers []int) bool {
+	return slices.ContainsFunc(h.running(), func(child descendant) bool {
+		return !slices.Contains(launchers, child.pid) && child.name != proxyName && child.name != loaderName &&
+			hasSIGTERMIn(child.pid, "SigCgt", "SigBlk")
+	})
+}
+
+// hasSIGTERMIn returns whether one of these masks in /proc/PID/status has that signal.
+func hasSIGTERMIn(pid int, masks ...string) bool {
+	status, _ := os.ReadFile("/proc/" + strconv.Itoa(pid) + "/status")
+	for line := range strings.Lines(string(status)) {
+		if name, value, _ := strings.Cut(line, ":"); slices.Contains(masks, name) {
+			if mask, _ := strconv.ParseUint(strings.TrimSpace(value), 16, 64); mask&(1<<(syscall.SIGTERM-1)) != 0 {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // Reaped receives a value after a process has ended. The command's last process always causes one.

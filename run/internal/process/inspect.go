@@ -55,6 +55,11 @@ func IsPython(words []string) bool {
 // RunsLauncher returns whether the command is, or has become by exec, a launcher that fails with any of its ranks.
 func (h *Host) RunsLauncher() bool { return launcher.MatchString(pythonProgram(h.First())) }
 
+// Launchers returns the pids of all launchers among the command's processes.
+func (h *Host) Launchers() []int {
+	return slices.DeleteFunc(h.Processes(), func(pid int) bool { return !launcher.MatchString(pythonProgram(pid)) })
+}
+
 // FailsWith returns whether the command must fail with that process, because only launchers stand between them. A
 // Python program that starts itself again, as under Lightning, is one. A script, or a program that forks or starts
 // another, may handle the failure.

@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"syscall"
 )
 
 // The states of a socket in /proc/net/tcp.
@@ -20,15 +19,8 @@ type socket struct{ local, remote, state string }
 
 // DiesOfSIGTERM returns whether the command's first process neither handles, blocks nor ignores that signal.
 func (h *Host) DiesOfSIGTERM() bool {
-	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", h.First()))
-	for line := range strings.Lines(string(status)) {
-		if name, value, _ := strings.Cut(line, ":"); name == "SigCgt" || name == "SigBlk" || name == "SigIgn" {
-			if mask, _ := strconv.ParseUint(strings.TrimSpace(value), 16, 64); mask&(1<<(syscall.SIGTERM-1)) != 0 {
-				return false
-			}
-		}
-	}
-	return err == nil
+	first := h.First()
+	return first != 0 && !hasSIGTERMIn(first, "SigCgt", "SigBlk", "SigIgn")
 }
 
 // HasClients returns whether the command has accepted a TCP connection that is still open, and that comes neither from

@@ -96,11 +96,14 @@ func (p *Probes) read(id int, conn net.Conn) {
 	defer conn.Close()
 	defer p.remove(id)
 	var ancestors []int
+	answered := p.addQuestion(id, conn)
+	// A rank that ends does not keep its question waiting.
+	defer answered(answer{activity: waits})
 	for packet := make([]byte, maxReportBytes); ; {
 		var message struct {
 			report
-			Log, Note string
-			Store     *vitals.Store
+			Log, Note, Answer string
+			Store             *vitals.Store
 		}
 		n, err := conn.Read(packet)
 		if err != nil || json.Unmarshal(packet[:n], &message) != nil {
@@ -113,6 +116,10 @@ func (p *Probes) read(id int, conn net.Conn) {
 		if message.Store != nil {
 			p.addStore(*message.Store)
 			return
+		}
+		if message.Answer != "" {
+			answered(answer{message.PID, message.Answer})
+			continue
 		}
 		if message.Note != "" {
 			p.noted.Do(func() { p.log(message.Note) })

@@ -21,10 +21,11 @@ type table struct {
 	// changed is signalled when a process appears, or changes its state.
 	changed chan struct{}
 
-	mutex    sync.Mutex
-	reports  map[int]report
-	stores   []vitals.Store
-	lastLine string
+	mutex     sync.Mutex
+	reports   map[int]report
+	questions map[int]*question
+	stores    []vitals.Store
+	lastLine  string
 }
 
 // report is a probe's message. The agent gets only its Rank.
@@ -51,7 +52,9 @@ type report struct {
 }
 
 func newTable(stateOf func(int) (bool, bool), log func(string)) *table {
-	return &table{stateOf: stateOf, log: log, changed: make(chan struct{}, 1), reports: map[int]report{}}
+	return &table{
+		stateOf: stateOf, log: log, changed: make(chan struct{}, 1), reports: map[int]report{}, questions: map[int]*question{},
+	}
 }
 
 func (t *table) put(id int, latest report, now time.Time) {
@@ -71,6 +74,7 @@ func (t *table) remove(id int) {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
 	delete(t.reports, id)
+	delete(t.questions, id)
 }
 
 // logOnce leaves out a repeated line, since all ranks of a pod usually meet the same error.

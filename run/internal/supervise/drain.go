@@ -45,8 +45,7 @@ func (x *execution) afterDrain(forward syscall.Signal, m *machine) syscall.Signa
 	if d.begunAt.IsZero() && (m.gotSIGTERM || m.lease.isTerminating()) {
 		d.begunAt = m.now
 	}
-	// The last tenth of the grace period is left for the server's own end.
-	left := d.begunAt.Add(x.Grace - x.Grace/10).Sub(m.now)
+	left := d.begunAt.Add(x.Grace - lastShare(x.Grace, true)).Sub(m.now)
 	mayHold := left > 0 && m.cause == none && !m.epochIsOver
 	switch {
 	case forward == syscall.SIGTERM:

@@ -66,6 +66,9 @@ func (m *machine) signalProcesses(left int) {
 			m.killAt = slices.MinFunc(slices.DeleteFunc(limits, time.Time.IsZero), time.Time.Compare)
 		}
 	}
+	if m.holdsForSave() {
+		m.out.terminate = false
+	}
 	m.terminated = m.terminated || m.out.terminate
 }
 

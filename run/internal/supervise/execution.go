@@ -2,6 +2,7 @@ package supervise
 
 import (
 	"context"
+	"slices"
 	"sync"
 	"syscall"
 	"time"
@@ -33,7 +34,7 @@ type execution struct {
 	// leftToOperator is whether the operator counted the job's failures when the machine got its cause.
 	leftToOperator bool
 
-	// background holds the goroutines that talk to the agent and send to fromAgent, until ctx ends.
+	// background holds the goroutines that talk to the agent or look for a save, and send to fromAgent, until ctx ends.
 	background sync.WaitGroup
 	fromAgent  chan any
 	// renewals are steps with their times of arrival, so that a slow call in the loop does not look like a freeze.
@@ -162,6 +163,14 @@ func (x *execution) step(event any) error {
 
 func (x *execution) stepAt(event any, now time.Time) error {
 	next, out := x.state.step(event, now)
+	if out.resume {
+		x.Command.Continue()
+	} else if out.stop || len(out.stopLaunchers) > 0 {
+		x.Command.Stop(func(pid int) bool { return out.stop || slices.Contains(out.stopLaunchers, pid) })
+	}
+	if out.look {
+		x.background.Go(func() { x.send(x.Command.LookForSave()) })
+	}
 	if forward := x.afterDrain(out.forward, &next); forward != 0 {
 		x.Command.Signal(forward)
 	}

@@ -7,7 +7,7 @@ import (
 	"fusebox.dev/run/internal/agent"
 )
 
-// wakingTime is how long a command that wakes after its fence time may run until its agent confirms the epoch.
+// wakingTime is how long a command that wakes after its fence time stays stopped for its agent to confirm the epoch.
 const wakingTime = 5 * time.Second
 
 // lease is a command's right to run. The agent renews it several times within the epoch's longest detection timeout.
@@ -44,7 +44,7 @@ func (l *lease) renew(answer agent.Answer) {
 	case answer.Intact:
 		l.frozenFor = 0
 	case answer.TimeoutMilliseconds > 0:
-	case l.frozenFor < l.timeout()+l.grace:
+	case !l.isOverdue():
 		// The pod is no member any more, but the others still wait for its command.
 		l.frozenFor = 0
 	default:
@@ -62,7 +62,7 @@ func (l *lease) whyExpired() string {
 		return fmt.Sprintf("the agent has heard too few other members for %v", l.timeout())
 	case l.isAgentLost():
 		return fmt.Sprintf("the agent has been silent for %v", min(l.timeout(), l.untilFence()))
-	case l.isStale() && l.now.Sub(l.wokeAt) >= wakingTime && !l.now.Before(l.fenceBeforeFreeze):
+	case l.isOverdue() && l.now.Sub(l.wokeAt) >= wakingTime:
 		return "this pod was frozen past its fence time, and no member confirms its epoch"
 	}
 	return ""
@@ -77,6 +77,9 @@ func (l *lease) isTerminating() bool { return l.latest.Terminating && !l.isAgent
 
 // isStale returns whether this process has woken from a freeze, and the group may have gone on without it.
 func (l *lease) isStale() bool { return l.frozenFor > 0 }
+
+// isOverdue returns whether it is stale past its fence time, so that another pod may have taken its rank.
+func (l *lease) isOverdue() bool { return l.isStale() && !l.now.Before(l.fenceBeforeFreeze) }
 
 func (l *lease) isLate() bool { return l.timeout() > 0 && !l.now.Before(l.lateAt()) }
 

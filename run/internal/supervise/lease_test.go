@@ -101,10 +101,10 @@ func TestSupervisorThatWakesFromAFreeze(t *testing.T) {
 		},
 		"sends only SIGKILL if its agent stays silent": {
 			signals: freezes, freeze: 30 * s, agent: renewals(10*s, 42600*ms, silent), code: 143,
-			story: "0 start 1; 42.5 SIGKILL; 42.5 start 2",
+			story: "0 start 1; 40 SIGSTOP; 42.5 SIGKILL; 42.5 start 2",
 		},
 		"waits 5 s and not a patient timeout for its epoch, once the fence time has passed": {
-			signals: freezes, freeze: 100 * s, code: 143, story: "0 start 1; 115 SIGKILL; 115 start 2",
+			signals: freezes, freeze: 100 * s, code: 143, story: "0 start 1; 110 SIGSTOP; 115 SIGKILL; 115 start 2",
 			agent: func(at time.Duration) (agent.Answer, bool) {
 				return agent.Answer{Intact: at <= 10*s || at > 116*s, TimeoutMilliseconds: 60_000, PeriodMilliseconds: 500}, true
 			},
@@ -112,19 +112,27 @@ func TestSupervisorThatWakesFromAFreeze(t *testing.T) {
 		},
 		"does not forward the kubelet's SIGTERM to a command whose epoch is over": {
 			signals: append(sigtermAt(20*s), freezes...), freeze: 30 * s, agent: renewals(10*s, forever, inDoubt),
-			epochEnds: burnAt(41 * s), code: 137, story: "0 start 1; 41 SIGKILL; 42 close",
+			epochEnds: burnAt(41 * s), code: 137, story: "0 start 1; 40 SIGSTOP; 41 SIGKILL; 42 close",
 		},
 		"sends only SIGKILL if its pod was evicted, and the fence time has passed": {
 			signals: append(sigtermAt(20*s), freezes...), freeze: 30 * s, code: 137,
-			agent: renewals(10*s, forever, saying(agent.Answer{})), story: "0 start 1; 40.5 SIGKILL; 41.5 close",
+			agent: renewals(10*s, forever, saying(agent.Answer{})), story: "0 start 1; 40 SIGSTOP; 40.5 SIGKILL; 41.5 close",
 		},
 		"forwards the kubelet's SIGTERM once the epoch is confirmed": {
 			signals: append(sigtermAt(20*s), freezes...), freeze: 30 * s, code: 143,
-			story: "0 start 1; 40.5 forward terminated; 41.5 close",
+			story: "0 start 1; 40 SIGSTOP; 40.5 SIGCONT; 40.5 forward terminated; 41.5 close",
 		},
 		"lets the command go on if the whole job was suspended, and gives it its grace at a later burn": {
 			signals: freezes, freeze: 60 * s, epochEnds: burnAt(72 * s), code: 143,
-			story: "0 start 1; 72 SIGTERM; 72 start 2",
+			story: "0 start 1; 70 SIGSTOP; 70.5 SIGCONT; 72 SIGTERM; 72 start 2",
+		},
+		"stops the command when the fence time passes before its epoch is confirmed": {
+			signals: freezes, freeze: 6 * s, agent: renewals(10*s, 18*s, inDoubt), code: 143,
+			story: "0 start 1; 17 SIGSTOP; 18 SIGCONT",
+		},
+		"stops and kills a command that was saving for the kubelet's SIGTERM, once the fence time has passed": {
+			runs: []run{{saves: forever}}, signals: append(sigtermAt(9*s), freezes...), freeze: 30 * s, code: 137,
+			agent: renewals(10*s, forever, inDoubt), story: "0 start 1; 9 forward terminated; 40 SIGSTOP; 45 SIGKILL; 46 close",
 		},
 		"lets a save go on that began before the freeze, and is within the grace": {
 			runs: []run{{saves: 4500 * ms}}, epochEnds: burnAt(9 * s), signals: freezes, freeze: 3 * s, code: 143,

@@ -7,6 +7,7 @@ import (
 
 	"fusebox.dev/run/internal/agent"
 	"fusebox.dev/run/internal/ranks"
+	"fusebox.dev/run/internal/saving"
 )
 
 // tick is how often a machine looks at its processes while they end, and at a lease that is late.
@@ -36,7 +37,8 @@ const (
 	departing
 )
 
-// The events of a machine, beside agent.Answer, agent.EpochEnd, a syscall.Signal from outside, and nil for a timer.
+// The events of a machine, beside agent.Answer, agent.EpochEnd, saving.Look, a syscall.Signal from outside, and nil for
+// a timer.
 type (
 	// exitedWith is the exit code of the command's first process.
 	exitedWith int
@@ -55,7 +57,12 @@ type actions struct {
 	// forward is a signal for the first process, or 0. terminate and kill are for all processes.
 	forward         syscall.Signal
 	terminate, kill bool
-	logs            []string
+	// stop is SIGSTOP for all processes, and stopLaunchers for these. resume undoes both, before any other signal.
+	stop, resume  bool
+	stopLaunchers []int
+	// look asks for a saving.Look.
+	look bool
+	logs []string
 	// err says that a process cannot be killed.
 	err error
 }
@@ -69,6 +76,9 @@ type machine struct {
 	hard  hardLease
 	cause cause
 	ending
+	hold hold
+	// stopped is whether all processes have got SIGSTOP, and no SIGCONT.
+	stopped  bool
 	exited   bool
 	exitCode int
 	byRank   bool
@@ -94,6 +104,7 @@ type machine struct {
 func (m machine) step(event any, now time.Time) (machine, actions) {
 	m.now, m.out = now, actions{}
 	m.lease.wake(now)
+	held, killed := m.hold.active, m.killed
 	switch e := event.(type) {
 	case agent.Answer:
 		m.lease.renew(e)
@@ -113,11 +124,27 @@ func (m machine) step(event any, now time.Time) (machine, actions) {
 		}
 	case announced:
 		m.announced = true
+	case saving.Look:
+		m.onLook(e)
 	case processesLeft:
 		m.signalProcesses(int(e))
 	}
 	m.checkLease()
+	if !killed {
+		m.stopOrResume(held)
+	}
 	return m, m.out
+}
+
+// stopOrResume keeps an overdue command from writing. held is whether a hold may have stopped launchers before this step.
+func (m *machine) stopOrResume(held bool) {
+	overdue := m.lease.isOverdue()
+	if overdue && !m.stopped && !m.killed {
+		m.log("this pod was frozen past its fence time: stopping the command, which goes on only if epoch %d still holds",
+			m.world.Epoch)
+	}
+	m.out.stop, m.out.resume = overdue, !overdue && !m.killed && (m.stopped || held && !m.hold.active)
+	m.stopped = overdue
 }
 
 // wakeAt returns when the next step is due if no event comes; zero for never.
@@ -149,8 +176,11 @@ func (m *machine) onSignal(received syscall.Signal) {
 	}
 }
 
-// isStale returns whether the command may hold state from before a freeze, and has not begun to save it.
-func (m *machine) isStale() bool { return m.lease.isStale() && !m.senderOwnsDeadline && !m.terminated }
+// isStale returns whether the command may hold state from before a freeze. A save on SIGTERM that began before the
+// freeze may go on until the fence time.
+func (m *machine) isStale() bool {
+	return m.lease.isOverdue() || m.lease.isStale() && !m.senderOwnsDeadline && !m.terminated
+}
 
 func (m *machine) checkLease() {
 	if m.hard.hasExpired(m.now) {
@@ -170,7 +200,7 @@ func (m *machine) checkLease() {
 		// A slow preStop hook delays SIGTERM, and the ranks may save and exit with 0 in the meantime.
 		m.depart("this pod terminates")
 	}
-	if why := m.lease.whyExpired(); why != "" && m.cause == none && !m.senderOwnsDeadline {
+	if why := m.lease.whyExpired(); why != "" && m.cause == none && (!m.senderOwnsDeadline || m.isStale()) {
 		m.log("%s: ending the command, so that no rank runs twice", why)
 		m.fenced = !m.lease.latest.Over && !m.lease.isTerminating()
 		m.end(leaseExpired)

@@ -9,6 +9,7 @@ import (
 	"fusebox.dev/run/internal/errorrow"
 	"fusebox.dev/run/internal/ranks"
 	"fusebox.dev/run/internal/rendezvous"
+	"fusebox.dev/run/internal/saving"
 )
 
 // Group is this pod's group.
@@ -41,6 +42,10 @@ type Command interface {
 	Signal(os.Signal)
 	Terminate()
 	Kill()
+	Stop(chosen func(pid int) bool)
+	Continue()
+	// LookForSave returns within a second.
+	LookForSave() saving.Look
 	Running() int
 	Reaped() <-chan struct{}
 	AwaitOutput()

@@ -196,6 +196,13 @@ func (p *tape) Terminate() { p.send("SIGTERM", &p.gotSIGTERM) }
 
 func (p *tape) Kill() { p.send("SIGKILL", &p.killed) }
 
+func (p *tape) Stop(func(int) bool) { p.send("SIGSTOP", &p.stopped) }
+
+func (p *tape) Continue() {
+	p.stopped = false
+	p.send("SIGCONT", new(bool))
+}
+
 // send records the first signal of that kind that a live process gets.
 func (p *tape) send(name string, sent *bool) {
 	if !*sent && !p.killed && p.Running() > 0 {

@@ -17,6 +17,7 @@ import (
 	"fusebox.dev/run/internal/ranks"
 	"fusebox.dev/run/internal/rankwatch"
 	"fusebox.dev/run/internal/rendezvous"
+	"fusebox.dev/run/internal/saving"
 )
 
 const (
@@ -63,6 +64,8 @@ type scene struct {
 	// hookRuns makes the command a server.
 	hookRuns    func() bool
 	labelledJob bool
+	// look returns what the first command does at that time. By default it does not save.
+	look func(at time.Duration) saving.Look
 	// clientsUntil is when a server's last client goes.
 	clientsUntil time.Duration
 	rank         int
@@ -123,6 +126,7 @@ type stage struct {
 	exitCodes           chan int
 	firstRuns, lastRuns bool
 	gotSIGTERM, killed  bool
+	stopped             bool
 }
 
 func play(t *testing.T, c scene) *stage {
@@ -284,7 +288,7 @@ func (p *stage) Start(world ranks.World) (<-chan int, error) {
 		p.current = p.runs[p.starts]
 	}
 	p.starts, p.epoch = p.starts+1, world.Epoch
-	p.exitCodes, p.gotSIGTERM, p.killed = make(chan int, 1), false, false
+	p.exitCodes, p.gotSIGTERM, p.killed, p.stopped = make(chan int, 1), false, false, false
 	p.firstRuns, p.lastRuns = true, p.current.behindShell
 	if p.current.lasts > 0 {
 		p.after(p.current.lasts, func() { p.endFirst(p.current.code) })
@@ -368,6 +372,34 @@ func (p *stage) Kill() {
 			p.after(p.current.teardown, func() { p.endAll(137) })
 		}
 	})
+}
+
+// Stop takes the program for process 1.
+func (p *stage) Stop(chosen func(pid int) bool) {
+	p.locked(func() {
+		if !p.stopped && chosen(1) {
+			p.note("SIGSTOP")
+		} else if !p.stopped {
+			p.note("stop launcher")
+		}
+		p.stopped = true
+	})
+}
+
+func (p *stage) Continue() {
+	p.locked(func() {
+		if p.stopped {
+			p.stopped = false
+			p.note("SIGCONT")
+		}
+	})
+}
+
+func (p *stage) LookForSave() saving.Look {
+	if p.look == nil || p.starts > 1 {
+		return saving.Look{}
+	}
+	return p.look(p.now())
 }
 
 func (p *stage) Running() (count int) {

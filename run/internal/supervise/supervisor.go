@@ -50,7 +50,7 @@ type Supervisor struct {
 	Command  Command
 	// Signals are those that the command shall get.
 	Signals <-chan os.Signal
-	// Grace is the time between SIGTERM and SIGKILL, unless the order to end came from outside.
+	// Grace is the time from the end of an epoch until SIGKILL, unless the order to end came from outside.
 	Grace time.Duration
 	// SaveWithin replaces Grace when the epoch ends as planned. With 0, a planned end is like any other.
 	SaveWithin time.Duration

@@ -6,8 +6,8 @@ from itertools import cycle
 from types import SimpleNamespace
 
 import pytest
-from fusebox_probe.signs import Signs
-from fusebox_probe.stack import MainThread
+from fusebox_probe.signs import Signs, activity
+from fusebox_probe.stack import MainThread, Place
 
 
 def call(name="main", file="/job/train.py", line=1):
@@ -44,6 +44,23 @@ def test_move_of_an_outer_frame_is_life_except_in_a_rendezvous(state, quiet):
 )
 def test_save_or_debugger_anywhere_on_the_stack_excuses_a_pause(outer, excuse):
     assert after_a_minute([call("write"), outer, call()])["excuse"] == excuse
+
+
+@pytest.mark.parametrize(
+    "outer, waits_in, answer",
+    [
+        (call("_save_checkpoint", "/transformers/trainer.py"), "", "saves"),
+        (call("upload_file"), "", "saves"),
+        (call("save", "/torch/distributed/checkpoint/state_dict_saver.py"), "gather", "waits"),
+        (call("save", "/fabric/loggers/csv_logs.py"), "", "works"),
+        (call("save_metrics"), "", "works"),
+        (call("save_for_backward"), "", "works"),
+        (call(), "", "works"),
+    ],
+)
+def test_rank_saves_only_in_a_function_that_writes_no_log_and_waits_for_no_peer(outer, waits_in, answer):
+    thread = SimpleNamespace(calls=lambda: [call("write"), outer, call()], place=lambda: Place(waits_in=waits_in))
+    assert activity(thread) == answer
 
 
 def test_polling_for_a_lock_file_is_no_move():

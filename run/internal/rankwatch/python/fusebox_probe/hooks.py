@@ -13,7 +13,7 @@ from .life import Life
 from .rank import Rank
 from .recorder import Captures, Recorder, switch_on
 from .reporter import Reporter
-from .signs import Signs
+from .signs import Signs, activity
 from .stack import MainThread
 
 TYPE_CHECKING = False
@@ -194,7 +194,8 @@ class _Hooks:
             # A thread that returns from PyTorch while the interpreter ends would abort the process.
             atexit.register(self._stop)
             os.register_at_fork(after_in_child=self._forget)
-        self._reporter = reporter = Reporter(self._address, _with_signs(make_sampler), fields)
+        main = _main_thread()
+        self._reporter = reporter = Reporter(self._address, _with_signs(make_sampler), lambda: activity(main()), fields)
         reporter.start()
         return reporter
 
@@ -211,14 +212,19 @@ class _Hooks:
             reporter.disconnect()
 
 
-def _with_signs(make_sampler: Callable[[MainThread], Sampler]) -> Callable[[], Sampler]:
+def _main_thread() -> Callable[[], MainThread]:
     # This module takes the thread that first imports it for the main thread, so the reporter must not.
     import threading
 
     identity = threading.main_thread().ident
+    return lambda: MainThread(identity)
+
+
+def _with_signs(make_sampler: Callable[[MainThread], Sampler]) -> Callable[[], Sampler]:
+    make_main = _main_thread()
 
     def make() -> Sampler:
-        main = MainThread(identity)
+        main = make_main()
         return Signs(make_sampler(main), main).sample
 
     return make

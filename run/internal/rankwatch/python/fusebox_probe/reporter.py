@@ -1,4 +1,4 @@
-"""The probe's thread. It sends each sample to fusebox-run, and ends at its first error."""
+"""The probe's thread. It sends each sample to fusebox-run, answers its questions, and ends at its first error."""
 
 from __future__ import annotations
 
@@ -21,19 +21,21 @@ _PERIOD_SECONDS = 0.35
 _LONGEST_PERIOD_SECONDS = 0.8
 _SHARE_OF_CORE = 0.0025
 _STOP_SECONDS = 5
+_SHUT_RD = 0
 
 
 class Reporter:
     """One thread and its connection. fusebox-run forgets the process when the connection closes."""
 
-    def __init__(self, address: str, make_sampler: Callable[[], Sampler], fields: dict[str, object]) -> None:
+    def __init__(
+        self, address: str, make_sampler: Callable[[], Sampler], answer: Callable[[], str], fields: dict[str, object]
+    ) -> None:
         """The fields are part of every report."""
-        self._address, self._make_sampler, self._fields = address, make_sampler, fields
+        self._address, self._make_sampler, self._answer, self._fields = address, make_sampler, answer, fields
         self._sampling = allocate_lock()
         self._socket: Any = None
         self.has_failed = False
-        self._may_run, self._running = allocate_lock(), allocate_lock()
-        self._may_run.acquire()
+        self._stops, self._running = False, allocate_lock()
 
     def start(self) -> None:
         self._running.acquire()
@@ -51,7 +53,13 @@ class Reporter:
 
     def stop(self) -> None:
         """Waits for the thread's end. Call it once."""
-        self._may_run.release()
+        self._stops = True
+        try:
+            if self._socket is not None:
+                # This ends the thread's wait for a question.
+                self._socket.shutdown(_SHUT_RD)
+        except OSError:
+            pass
         self._running.acquire(timeout=_STOP_SECONDS)
 
     def disconnect(self) -> None:
@@ -82,7 +90,7 @@ class Reporter:
         with self._sampling:
             maker = self._make_sampler
             sample, period = maker(), _PERIOD_SECONDS
-        while not self._may_run.acquire(timeout=period):
+        while self._answer_questions(period):
             before = time.thread_time()
             with self._sampling:
                 if maker is not self._make_sampler:
@@ -90,6 +98,25 @@ class Reporter:
                     sample = maker()
                 self._send({"thread": get_native_id(), **self._fields, **sample(time.monotonic())})
             period = min(max(_PERIOD_SECONDS, (time.thread_time() - before) / _SHARE_OF_CORE), _LONGEST_PERIOD_SECONDS)
+
+    def _answer_questions(self, seconds: float) -> bool:
+        """Returns after that time, or with False when the thread has to end."""
+        import _socket
+
+        until = time.monotonic() + seconds
+        while not self._stops and (left := until - time.monotonic()) > 0:
+            self._socket.settimeout(min(left, seconds))
+            try:
+                question = self._socket.recv(1)
+            except _socket.timeout:
+                break
+            finally:
+                self._socket.setblocking(False)
+            if question:
+                self._send({"answer": self._answer()})
+            elif not self._stops:
+                raise BrokenPipeError("fusebox-run has closed the connection")
+        return not self._stops
 
     def _send(self, report: dict[str, object]) -> None:
         import _socket

@@ -6,6 +6,7 @@ from .pauses import SHORTEST_SECONDS
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
+    from types import CodeType
     from typing import Any
 
     from .reporter import Sampler
@@ -13,6 +14,8 @@ if TYPE_CHECKING:
 
 # Not "checkpoint", which activation checkpointing has in every step.
 _SAVING_NAMES = ("save", "upload")
+# A function saves no checkpoint if its name, or the end of its file's path, has one of these.
+_NO_CHECKPOINT = ("save_for_", "saved_", "_log", "logger", "metric", "tensorboard")
 _DEBUGGERS = ("/bdb.py", "/pydevd.py")
 # These poll for a file that only its holder removes. A holder that works shows its own signs of life.
 _LOCK_FILES = ("/file_baton.py", "/filelock/_api.py")
@@ -66,11 +69,27 @@ class Signs:
         self._facts = {"excuse": _excuse(calls), "pollsLock": bool(polled_at), "stack": _text(calls)}
 
 
+def activity(main_thread: MainThread) -> str:
+    """Answers the question of saves.go, when the command is about to get SIGTERM."""
+    if main_thread.place().waits_in:
+        return "waits"
+    return "saves" if any(_saves_checkpoint(code) for code, _, _ in main_thread.calls()) else "works"
+
+
+def _saves(code: CodeType) -> bool:
+    return code.co_name.lstrip("_").startswith(_SAVING_NAMES)
+
+
+def _saves_checkpoint(code: CodeType) -> bool:
+    where = "/".join([*code.co_filename.split("/")[-2:], code.co_name])
+    return _saves(code) and not any(part in where for part in _NO_CHECKPOINT)
+
+
 def _excuse(calls: list[Call]) -> str:
     """Returns why the thread may stand still for any time, or nothing."""
     if any(code.co_filename.endswith(_DEBUGGERS) for code, _, _ in calls):
         return "debugger"
-    return "save" if any(code.co_name.lstrip("_").startswith(_SAVING_NAMES) for code, _, _ in calls) else ""
+    return "save" if any(_saves(code) for code, _, _ in calls) else ""
 
 
 def _text(calls: list[Call]) -> str:

@@ -51,7 +51,7 @@ final class CommandLease {
             return;
         }
         boolean removed = answer.timeoutMilliseconds() == 0;
-        if (answer.intact() || (removed && frozenFor < timeout() + grace)) {
+        if (answer.intact() || (removed && !isOverdue())) {
             frozenFor = 0;
         } else if (removed) {
             over = true;
@@ -67,7 +67,7 @@ final class CommandLease {
     }
 
     private boolean mayBeReplaced() {
-        return isStale() && awakeAt >= Math.max(wokeAt + WAKING, fenceBeforeFreeze);
+        return isOverdue() && awakeAt >= wokeAt + WAKING;
     }
 
     private boolean isAgentLost() {
@@ -80,6 +80,10 @@ final class CommandLease {
 
     boolean isStale() {
         return frozenFor > 0;
+    }
+
+    boolean isOverdue() {
+        return isStale() && awakeAt >= fenceBeforeFreeze;
     }
 
     long lateAt() {

@@ -26,6 +26,7 @@ final class SimCommand implements Program.Rank {
     private final SupervisorTrace trace;
     private final Parent parent;
     private boolean terminated;
+    private boolean stopped;
     private boolean killed;
     private boolean exited;
     private boolean ended;
@@ -153,6 +154,14 @@ final class SimCommand implements Program.Rank {
         } else {
             savedAt = world.now();
             parent.onProcessEnd(143, true);
+        }
+    }
+
+    /** Sends SIGSTOP or SIGCONT, if that is a change. The referee still counts a stopped command as running. */
+    void setStopped(boolean stops) {
+        if (stops != stopped && !killed && !ended) {
+            stopped = stops;
+            trace.add(stops ? "SIGSTOP" : "SIGCONT");
         }
     }
 

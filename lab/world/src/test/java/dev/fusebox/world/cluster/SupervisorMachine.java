@@ -6,7 +6,8 @@ import dev.fusebox.core.time.Nanos;
 
 /**
  * Decides when one command gets its signals. It follows {@code machine.go} and {@code ending.go} in
- * {@code run/internal/supervise}, and has their names. Times are nanoseconds.
+ * {@code run/internal/supervise}, and has their names. It lacks {@code hold.go}, because a simulated command saves
+ * only on SIGTERM. Times are nanoseconds.
  */
 final class SupervisorMachine {
     private static final long TICK = Nanos.ofMillis(100);
@@ -79,6 +80,7 @@ final class SupervisorMachine {
 
     /** Sends the signals that are due after an event, and returns the time of the next tick. */
     long advance() {
+        command.setStopped(lease.isOverdue());
         if (now >= hardLeaseEnd && cause == Cause.NONE) {
             end(Cause.LEASE_EXPIRED);
         }
@@ -89,7 +91,7 @@ final class SupervisorMachine {
         if (lease.isTerminating() && !lease.isStale() && saveWithin > 0 && cause == Cause.NONE) {
             depart();
         }
-        if (lease.isExpired() && cause == Cause.NONE && !senderOwnsDeadline) {
+        if (lease.isExpired() && cause == Cause.NONE && (!senderOwnsDeadline || isStale())) {
             fenced = !lease.isOver() && keepsDeadline();
             end(Cause.LEASE_EXPIRED);
         }
@@ -130,7 +132,7 @@ final class SupervisorMachine {
     }
 
     private boolean isStale() {
-        return lease.isStale() && !senderOwnsDeadline && !terminated;
+        return lease.isOverdue() || (lease.isStale() && !senderOwnsDeadline && !terminated);
     }
 
     void onExit(int code) {
