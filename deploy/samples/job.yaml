@@ -8,6 +8,16 @@ spec:
   resources:
     requests: {storage: 1Gi}
 ---
+# Gives rank 0 the name train-0.train.
+apiVersion: v1
+kind: Service
+metadata:
+  name: train
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector: {job-name: train}
+---
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -33,6 +43,7 @@ spec:
         fusebox.dev/group: unattended
         fusebox.dev/run: torchrun
     spec:
+      subdomain: train
       restartPolicy: Never
       # The program's time to end, also before a restart. Raise it above your slowest save.
       terminationGracePeriodSeconds: 10
@@ -40,7 +51,13 @@ spec:
       - name: train
         image: pytorch.test/pytorch:cpu
         command: [torchrun, --nproc-per-node=1, /program/train.py]
+        # With its own ranks, the job also starts while Fusebox's operator is down.
         env:
+        - name: PET_NODE_RANK
+          valueFrom: {fieldRef: {fieldPath: "metadata.annotations['batch.kubernetes.io/job-completion-index']"}}
+        - {name: PET_NNODES, value: "2"}
+        - {name: PET_MASTER_ADDR, value: train-0.train}
+        - {name: PET_MASTER_PORT, value: "29500"}
         - {name: STEPS, value: "300"}
         resources:
           requests: {cpu: 100m, memory: 512Mi}

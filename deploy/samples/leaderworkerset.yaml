@@ -29,6 +29,12 @@ spec:
         - name: serve
           image: python:3.13-slim
           command: [python, /program/serve.py]
+          # With its own ranks, the server also starts while Fusebox's operator is down.
+          env:
+          - {name: RANK, value: $(LWS_WORKER_INDEX)}
+          - {name: WORLD_SIZE, value: $(LWS_GROUP_SIZE)}
+          - {name: MASTER_ADDR, value: $(LWS_LEADER_ADDRESS)}
+          - {name: MASTER_PORT, value: "29500"}
           # Fusebox knows whether the group is whole. Only this probe knows whether the server has loaded its model.
           readinessProbe:
             httpGet: {port: 8080, path: /health}

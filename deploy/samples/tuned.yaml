@@ -47,6 +47,13 @@ spec:
               image: pytorch/pytorch:2.7.1-cuda12.6-cudnn9-runtime
               # Forked workers need not import PyTorch again.
               command: [torchrun, --nproc-per-node=2, --start-method=fork, --run-path, /program/train.py]
+              # With its own ranks, the job also starts while Fusebox's operator is down.
+              env:
+              - name: PET_NODE_RANK
+                valueFrom: {fieldRef: {fieldPath: "metadata.annotations['batch.kubernetes.io/job-completion-index']"}}
+              - {name: PET_NNODES, value: "3"}
+              - {name: PET_MASTER_ADDR, value: train-workers-0-0.train}
+              - {name: PET_MASTER_PORT, value: "29500"}
               resources:
                 requests: {cpu: 100m, memory: 1Gi}
               volumeMounts:

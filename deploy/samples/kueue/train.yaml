@@ -36,5 +36,12 @@ spec:
             - name: train
               image: python:3.13-slim
               command: [sh, -c, 'echo "rank $RANK of $WORLD_SIZE runs"; exec sleep 3600']
+              # With its own ranks, the job also starts while Fusebox's operator is down.
+              env:
+              - name: RANK
+                valueFrom: {fieldRef: {fieldPath: "metadata.annotations['batch.kubernetes.io/job-completion-index']"}}
+              - {name: WORLD_SIZE, value: "2"}
+              - {name: MASTER_ADDR, value: train-workers-0-0.train}
+              - {name: MASTER_PORT, value: "29500"}
               resources:
                 requests: {cpu: 20m, memory: 32Mi}

@@ -31,7 +31,7 @@ def program(cluster):
 
 @pytest.fixture
 def sample(root):
-    """The volume claim and the Job. Its two pods run one rank each under torchrun."""
+    """The volume claim, the Service and the Job. Its two pods run one rank each under torchrun."""
     return list(yaml.safe_load_all((root / "deploy/samples/job.yaml").read_text(encoding="utf-8")))
 
 
@@ -111,7 +111,7 @@ def test_program_that_listens_to_its_agent_goes_on_in_the_next_epoch_after_a_pee
     page = Page(cluster, "docs/guides/application-checks.md")
     cluster.kubectl("-n", "ml", "create", "configmap", "client", f"--from-file={root}/client/python/src/fusebox")
     group = yaml.safe_load(Page(cluster, "docs/guides/add-fusebox.md").block("yaml", "apiVersion:"))
-    _, job = yaml.safe_load_all((root / "deploy/samples/tutorial/job.yaml").read_text(encoding="utf-8"))
+    *_, job = yaml.safe_load_all((root / "deploy/samples/tutorial/job.yaml").read_text(encoding="utf-8"))
     template = job["spec"]["template"]
     template["metadata"]["labels"] = {"app": "train", "fusebox.dev/inject": "true"}
     template["spec"] |= {"volumes": [{"name": "client", "configMap": {"name": "client"}}]}

@@ -190,7 +190,7 @@ def test_folder_file_and_standard_input_are_checked_together(plugin, tmp_path):
     files = ["-f", tmp_path / "my jobs", "-f", tmp_path / "b", "-f", "-"]
     report = json.loads(plugin("check", *files, "-n", "ml", "-o", "json", stdin=namespace).stdout)
     assert [(Path(each["file"]).name, each["findings"]) for each in report["objects"]] == [("a.yml", []), ("b", [])]
-    assert report["otherObjects"] == 3
+    assert report["otherObjects"] == 5
 
 
 @pytest.mark.parametrize(
