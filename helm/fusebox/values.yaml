@@ -47,9 +47,9 @@ podActions:
 nodeActions:
   # Whether the operator may cordon, taint and mark nodes, for FailureGroups that ask for it.
   enabled: false
-  # The namespaces whose FailureGroups may ask for that. An empty list allows ALL watched namespaces: any account that
-  # can edit a FailureGroup can then choose the repair of a dead node. On a shared cluster, list the namespaces that you
-  # trust. Acting on a live node (spec.remediation.nodeConditions) is allowed only for namespaces listed here.
+  # The namespaces whose FailureGroups may ask for that; enabled needs at least one. List only those that you trust,
+  # because they may also act on a live node (spec.remediation.nodeConditions). "*" lets all watched namespaces act on
+  # dead nodes, and none on live ones.
   namespaces: []
   # Resources of the remediation templates that FailureGroups may name, such as
   # selfnoderemediationtemplates.self-node-remediation.medik8s.io. The operator may then read these templates in its own
@@ -118,7 +118,7 @@ openShift: auto
 
 # Whether pods with the label fusebox.dev/inject: "true", or in a namespace with it, get the agent's container when they
 # are created: on, off or auto. auto means from Kubernetes 1.36 on. With 1.34 or 1.35, on needs the feature gate
-# MutatingAdmissionPolicy and its beta API.
+# MutatingAdmissionPolicy and its beta API. The value "false", on the pod or its namespace, keeps the agent out.
 injection: auto
 
 # Names of Secrets with registry credentials, for the operator and for injected pods: [{name: my-registry}]. Each

@@ -104,11 +104,6 @@ def test_notes_warn_when_a_reused_pull_policy_lets_nodes_pull_a_default_name(not
     assert "WARNING" not in notes()
 
 
-def test_notes_say_that_node_actions_without_namespaces_are_open_to_all(notes):
-    assert "allows all namespaces" in notes("--set", "nodeActions.enabled=true")
-    assert "allows all namespaces" not in notes("--set", "nodeActions.enabled=true,nodeActions.namespaces={ml}")
-
-
 @pytest.mark.parametrize(
     "values",
     [
@@ -116,7 +111,7 @@ def test_notes_say_that_node_actions_without_namespaces_are_open_to_all(notes):
         for combination in itertools.product(
             ["podActions.enabled=true", "podActions.enabled=false"],
             ["nodeFacts.enabled=true", "nodeFacts.enabled=false"],
-            ["nodeActions.enabled=true", "nodeActions.enabled=false"],
+            ["nodeActions.enabled=true,nodeActions.namespaces={*}", "nodeActions.enabled=false"],
             ["watchNamespaces={a,b}", "watchNamespaces=null"],
         )
     ],

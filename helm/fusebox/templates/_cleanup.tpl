@@ -1,11 +1,16 @@
 {{/*
-The hook that removes the soft taints and the records from the nodes after an uninstall. Empty if the operator may not
-write on nodes. Its objects exist only while it runs.
+The hook that removes the soft taints and the records from the nodes after an uninstall. Its objects exist only while
+it runs: Helm deletes them also when the Job fails.
 */}}
 {{- define "fusebox.cleanup" -}}
-{{- if or .Values.nodeActions.enabled (.Values.unattended).namespaces }}
 {{- $name := printf "%s-cleanup" .Release.Name }}
 {{- $clusterwide := printf "%s-cleanup" (include "fusebox.clusterwide" .) }}
+{{ include "fusebox.nodePolicy" (dict
+  "name" $clusterwide
+  "metadata" (include "fusebox.cleanupMetadata" (dict "root" . "weight" 0))
+  "account" (printf "%s:%s" .Release.Namespace $name)
+  "cleanup" true) }}
+---
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -83,7 +88,6 @@ spec:
       {{- with .Values.affinity }}
       affinity: {{- toYaml . | nindent 8 }}
       {{- end }}
-{{- end }}
 {{- end }}
 
 {{/* The name differs from the operator's, so that the hook's pod is not taken for a replica. */}}

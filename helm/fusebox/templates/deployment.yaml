@@ -49,16 +49,13 @@ spec:
         {{- with .Values.watchNamespaces }}
         - --watch-namespaces={{ join "," . }}
         {{- end }}
-        {{- with .Values.nodeActions.namespaces }}
-        - --node-action-namespaces={{ join "," . }}
+        {{- if .Values.nodeActions.enabled }}
+        - --node-action-namespaces={{ join "," .Values.nodeActions.namespaces }}
         {{- end }}
         {{- with (.Values.unattended).namespaces }}
         - --unattended-namespaces={{ join "," . }}
         {{- if not ($.Values.podActions).enabled }}
         - --no-pod-actions
-        {{- end }}
-        {{- if not $.Values.nodeActions.enabled }}
-        - --no-node-actions
         {{- end }}
         {{- end }}
         {{- if not (include "fusebox.avoidsBadNodes" .) }}

@@ -65,21 +65,6 @@ rules:
   verbs: [list, watch]` }}
 {{- include "fusebox.grant" (dict "root" $ "name" $name "namespace" "kube-node-lease" "rules" $rules) }}
 {{- end }}
-{{- if or .Values.nodeActions.enabled (.Values.unattended).namespaces }}
-{{- $rules := `
-- apiGroups: [""]
-  resources: [nodes]
-  verbs: [patch]` }}
-{{- include "fusebox.grant" (dict "root" $ "name" (printf "%s-node-actions" $name) "namespace" "" "rules" $rules) }}
-{{- if .Values.watchNamespaces }}
-{{- $rules = `
-# Kubernetes keeps events about nodes in this namespace.
-- apiGroups: [events.k8s.io]
-  resources: [events]
-  verbs: [create, patch]` }}
-{{- include "fusebox.grant" (dict "root" $ "name" (printf "%s-node-events" $name) "namespace" "default" "rules" $rules) }}
-{{- end }}
-{{- end }}
 {{- if .Values.nodeActions.sharedLeases }}
 {{- $rules := `
 - apiGroups: [coordination.k8s.io]

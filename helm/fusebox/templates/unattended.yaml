@@ -1,4 +1,4 @@
-{{- /* The rights over pods for unattended.namespaces. rbac.yaml has the right over nodes, and admission.yaml limits both. */}}
+{{- /* The rights over pods for unattended.namespaces. admission.yaml limits them, and nodes.yaml has the right over nodes. */}}
 {{- range (.Values.unattended).namespaces }}
 {{- if not $.Values.nodeFacts.enabled }}
 {{- fail "unattended.namespaces needs nodeFacts.enabled=true, because the operator replaces no pod without reading its node" }}

@@ -11,7 +11,7 @@ from rendered_chart import RenderedChart
 Render = Callable[..., RenderedChart]
 
 GRANT = "--set=unattended.namespaces={ml}"
-NODE_GRANTS = [GRANT, "--set=nodeActions.enabled=true"]
+NODE_GRANTS = [GRANT, "--set=nodeActions.enabled=true,nodeActions.namespaces={*}"]
 
 
 def effects_rule(chart: RenderedChart) -> str:
@@ -23,7 +23,7 @@ def effects_rule(chart: RenderedChart) -> str:
 def hook(helm: Path, root: Path, tmp_path_factory: pytest.TempPathFactory) -> Render:
     """Renders only the hook, from a copy of the chart whose lookup succeeds without a cluster."""
     chart = shutil.copytree(root / "helm/fusebox", tmp_path_factory.mktemp("chart") / "fusebox")
-    template = chart / "templates/cleanup.yaml"
+    template = chart / "templates/nodes.yaml"
     template.write_text(template.read_text().replace('lookup "v1" "Namespace" "" "kube-system"', "true"))
 
     def run(*options: str) -> RenderedChart:
@@ -52,7 +52,7 @@ def test_switching_the_soft_taint_off_reaches_the_operator_and_the_policy(render
 @pytest.mark.parametrize(
     ("values", "claims", "volumes"),
     [
-        ("nodeActions.enabled=true", {}, {}),
+        ("nodeActions.enabled=true,nodeActions.namespaces={*}", {}, {}),
         ("unattended.namespaces={ml}", {"ml": {"get"}}, {None: {"get"}}),
         ("podActions.enabled=true", {None: {"get"}}, {None: {"get"}}),
         ("podActions.enabled=true,watchNamespaces={ml},nodeFacts.enabled=false", {"ml": {"get"}}, {}),

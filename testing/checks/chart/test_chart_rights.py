@@ -1,6 +1,11 @@
 """The rights that the chart gives to the operator. In the result of `verbs`, None stands for the whole cluster."""
 
+import re
+
+import pytest
+
 READ = {"get", "list", "watch"}
+NODE_ACTIONS = "--set=nodeActions.enabled=true,nodeActions.namespaces={*}"
 READ_FOR_GROUPS = ["jobs", "jobsets", "leaderworkersets", "pytorchjobs", "services", "namespaces"]
 
 
@@ -23,7 +28,7 @@ def test_operator_lists_disruption_budgets_also_without_groups_by_label(render):
 
 
 def test_no_rule_has_a_wildcard(render):
-    chart = render("--set=podActions.enabled=true,nodeActions.enabled=true,metrics.authorization=true")
+    chart = render("--set=podActions.enabled=true,metrics.authorization=true", NODE_ACTIONS)
     rules = [rule for role in chart.all("Role", "ClusterRole") for rule in role["rules"]]
     assert rules
     assert [rule for rule in rules if any("*" in entry for entries in rule.values() for entry in entries)] == []
@@ -42,20 +47,29 @@ def test_operator_reads_neither_nodes_nor_their_leases_without_node_facts(render
 
 
 def test_node_actions_grant_the_patch_of_nodes_with_a_policy_that_restricts_it(render):
-    chart = render("--set=nodeActions.enabled=true")
+    chart = render(NODE_ACTIONS)
     assert chart.verbs("nodes") == {None: READ | {"patch"}}
     assert chart.guarded_resources() == {"nodes"}
 
 
 def test_node_actions_with_watch_namespaces_may_write_events_in_the_default_namespace(render):
-    chart = render("--set=watchNamespaces={team-a},nodeActions.enabled=true")
+    chart = render("--set=watchNamespaces={team-a}", NODE_ACTIONS)
     assert chart.verbs("events")["default"] == {"create", "patch"}
 
 
-def test_node_actions_are_open_to_all_namespaces_unless_some_are_listed(render):
-    assert "--node-action-namespaces" not in " ".join(render("--set=nodeActions.enabled=true").operator["args"])
-    chart = render("--set=nodeActions.enabled=true,nodeActions.namespaces={team-a,team-b}")
-    assert "--node-action-namespaces=team-a,team-b" in chart.operator["args"]
+@pytest.mark.parametrize("names", ["team-a,team-b", "*", "*,team-a"])
+def test_node_actions_are_granted_to_the_listed_namespaces_and_only_when_enabled(render, names):
+    listed = f"--set=nodeActions.namespaces={{{names}}}"
+    assert f"--node-action-namespaces={names}" in render(listed, "--set=nodeActions.enabled=true").operator["args"]
+    assert render(listed).objects == render().objects
+
+
+@pytest.mark.parametrize("other", ["replicas=2", "nodeActions.namespaces=null", "unattended.namespaces={ml}"])
+def test_node_actions_without_a_namespace_are_refused_with_a_remedy_that_works(refusal, render, other):
+    values = "--set=nodeActions.enabled=true," + other
+    remedies = re.findall(r"--set '(.*?)'", refusal(values))
+    assert remedies == ["nodeActions.namespaces={ml}", "nodeActions.namespaces={*}"]
+    assert "--node-action-namespaces=*" in render(values, "--set=" + remedies[1]).operator["args"]
 
 
 def test_remediation_template_may_be_read_and_its_objects_created_and_deleted(render):
@@ -65,7 +79,7 @@ def test_remediation_template_may_be_read_and_its_objects_created_and_deleted(re
 
 
 def test_operator_uses_the_leases_of_medik8s_only_with_shared_leases(render):
-    assert "medik8s-leases" not in render("--set=nodeActions.enabled=true").verbs("leases")
+    assert "medik8s-leases" not in render(NODE_ACTIONS).verbs("leases")
     assert "create" in render("--set=nodeActions.sharedLeases=true").verbs("leases")["medik8s-leases"]
 
 

@@ -22,14 +22,18 @@ def test_grant_allows_patching_nodes_and_brings_both_policies(render):
 @pytest.mark.parametrize(
     ("others", "withheld"),
     [
-        ([], {"--no-pod-actions", "--no-node-actions"}),
-        (["--set=podActions.enabled=true"], {"--no-node-actions"}),
-        (["--set=nodeActions.enabled=true"], {"--no-pod-actions"}),
+        ([], {"--no-pod-actions"}),
+        (["--set=podActions.enabled=true"], set()),
+        (["--set=nodeActions.enabled=true,nodeActions.namespaces={*}"], {"--no-pod-actions"}),
     ],
 )
 def test_grant_keeps_from_other_groups_exactly_the_rights_that_they_lacked(render, others, withheld):
     changed = set(render(*others, GRANT).operator["args"]) ^ set(render(*others).operator["args"])
     assert changed == {"--unattended-namespaces=ml", *withheld}
+
+
+def test_grant_has_no_wildcard_because_it_covers_live_nodes(refusal):
+    assert "at '/unattended/namespaces/0'" in refusal("--set=unattended.namespaces={*}")
 
 
 def test_grant_changes_no_pod_at_admission(render):

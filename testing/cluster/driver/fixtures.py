@@ -66,7 +66,8 @@ def installed(cluster: Cluster, pytestconfig: pytest.Config) -> Cluster:
     if not pytestconfig.stash.get(_IS_INSTALLED, False):
         cluster.uninstall(with_manifest=True)
         cluster.install(
-            f"--set=podActions.enabled=true,nodeActions.enabled=true,imagePullSecrets[0].name={PULL_SECRET}",
+            f"--set=podActions.enabled=true,imagePullSecrets[0].name={PULL_SECRET}",
+            "--set=nodeActions.enabled=true,nodeActions.namespaces={*}",
             ONE_OPERATOR,
             cluster.reserve_unattended(jobs=5),
         )

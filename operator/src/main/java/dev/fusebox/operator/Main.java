@@ -108,7 +108,8 @@ public final class Main implements Callable<Integer> {
     @Option(
             names = "--node-action-namespaces",
             split = ",",
-            description = "Namespaces whose groups may act on nodes, separated by commas (default: all).")
+            description =
+                    "Namespaces whose groups may act on nodes, separated by commas. * lets all act on dead nodes.")
     private List<String> nodeActionNamespaces = List.of();
 
     @Option(
@@ -119,9 +120,6 @@ public final class Main implements Callable<Integer> {
 
     @Option(names = "--no-pod-actions", description = "Remove no pods, except for --unattended-namespaces.")
     private boolean noPodActions;
-
-    @Option(names = "--no-node-actions", description = "Act on no nodes, except for --unattended-namespaces.")
-    private boolean noNodeActions;
 
     @Option(
             names = "--no-avoid-bad-nodes",
@@ -224,7 +222,7 @@ public final class Main implements Callable<Integer> {
                                         Set.copyOf(nodeActionNamespaces),
                                         Set.copyOf(unattendedNamespaces),
                                         !noPodActions,
-                                        !noNodeActions,
+                                        !nodeActionNamespaces.isEmpty(),
                                         !noAvoidBadNodes),
                                 moments,
                                 orders -> liveness.timed(new RepairWorker(

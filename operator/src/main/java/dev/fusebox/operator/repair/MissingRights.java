@@ -199,7 +199,8 @@ final class MissingRights {
     private static Stream<Task.Ask> onNodes(GroupSpec spec) {
         Stream.Builder<Task.Ask> needs = Stream.builder();
         if (spec.remediation().nodeAction() != NodeAction.NONE) {
-            needs.add(new Task.Ask("patch", "nodes", "", "nodeActions.enabled=true"));
+            String values = "nodeActions.enabled=true,nodeActions.namespaces={" + spec.namespace() + "}";
+            needs.add(new Task.Ask("patch", "nodes", "", values));
         }
         String[] template = spec.remediation().template().split("/");
         // The spec names a RemediationTemplate as group/version/kind/name.

@@ -174,8 +174,7 @@ public final class RepairPlanner {
                         records.add(relapse);
                     }
                 });
-        List<Task.WriteRecord> writes =
-                grants.allowsWritesOnNodes() ? records.review(view, grants, withdrawals()) : List.of();
+        List<Task.WriteRecord> writes = records.review(view, grants, withdrawals());
         if (running.isPresent() || !now.leading() || awaitsOwnTaint(now)) {
             return Optional.empty();
         }

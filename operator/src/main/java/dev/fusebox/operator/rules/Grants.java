@@ -10,7 +10,7 @@ import java.util.Set;
  * What the administrator lets groups do. RBAC cannot tell groups apart, so the rights that the operator has only for
  * the chart's unattended.namespaces are kept from other groups here.
  *
- * @param nodeActionNamespaces whose groups may act on nodes; empty for all
+ * @param nodeActionNamespaces whose groups may act on nodes; with {@link #ALL}, every group may act on silent nodes
  * @param unattendedNamespaces whose groups with remediation.replace may remove pods and taint nodes
  * @param podActions whether other groups may remove pods, as far as RBAC allows it
  * @param nodeActions whether other groups may act on nodes, as far as RBAC allows it
@@ -22,8 +22,11 @@ public record Grants(
         boolean podActions,
         boolean nodeActions,
         boolean avoidsBadNodes) {
-    /** Leaves every decision to RBAC. */
-    public static final Grants DEFAULT = new Grants(Set.of(), Set.of(), true, true);
+    /** Stands for all namespaces, and covers no live node. */
+    public static final String ALL = "*";
+
+    /** Leaves every decision about pods and silent nodes to RBAC. */
+    public static final Grants DEFAULT = new Grants(Set.of(ALL), Set.of(), true, true);
 
     /** Creates grants under which bad nodes are avoided. */
     public Grants(
@@ -68,9 +71,12 @@ public record Grants(
                 };
     }
 
-    /** Returns whether the group's namespace may use that action on a silent node. */
+    /**
+     * Returns whether the group's namespace may use that action on a silent node. Without node actions there is no list
+     * to be on: {@link #withholds} then blocks the action, and a dry run still shows it.
+     */
     public boolean allowsOnSilentNodes(GroupSpec spec, Action.Kind kind) {
-        return nodeActionNamespaces.isEmpty() || allowsOnLiveNodes(spec, kind);
+        return !nodeActions || nodeActionNamespaces.contains(ALL) || allowsOnLiveNodes(spec, kind);
     }
 
     /** Returns whether only unattended.namespaces lets, or has let, the namespace keep a taint on a live node. */
@@ -86,11 +92,6 @@ public record Grants(
     /** Returns whether groups of the namespace may write into the records of nodes. */
     public boolean keepsRecordsOf(String namespace) {
         return unattendedNamespaces.contains(namespace) || (nodeActions && nodeActionNamespaces.contains(namespace));
-    }
-
-    /** Returns whether the chart has given the operator the right to write on nodes. */
-    public boolean allowsWritesOnNodes() {
-        return nodeActions || !unattendedNamespaces.isEmpty();
     }
 
     /** A tenant can make any live node look bad, so the administrator must have named the namespace. */

@@ -245,6 +245,23 @@ class NodeRecordsTest {
     }
 
     @Test
+    void taintsAndRecordsStillEndAfterTheLastGrantIsRevoked() {
+        happens("n1", What.LEFT, GROUP);
+        afterClosing();
+        grants = new Grants(Set.of(), Set.of(), true, false);
+        RepairPlanner planner = planner();
+        nodes.settle(planner);
+
+        nodes.pass(Duration.ofHours(1));
+        nodes.settle(planner);
+        assertThat(nodes.stored("n0").at("/spec/taints")).isEmpty();
+
+        nodes.pass(Duration.ofDays(14));
+        nodes.settle(planner);
+        List.of("n0", "n1").forEach(this::assertHasNoTrace);
+    }
+
+    @Test
     void closedNodeIsReopenedAndNotAvoidedAfterABoot() {
         RepairPlanner planner = afterClosing();
         nodes.setStatus("n0", "True", "second");

@@ -42,6 +42,8 @@ class RulesTest {
         blocked("NoActionConfigured", s -> s.pod.labels(Map.of()));
         allowed(s -> s.namespaces = Set.of("other"));
         allowed(s -> s.node().namespaces = Set.of("shop"));
+        allowed(s -> s.node().namespaces = Set.of(Grants.ALL));
+        blocked("NodeActionsNotAllowed", s -> s.node().namespaces = Set.of());
         blocked("NodeActionsNotAllowed", s -> s.node().namespaces = Set.of("other"));
     }
 
@@ -149,8 +151,8 @@ class RulesTest {
 
     @Test
     void repairsForConfiguredNodeConditionsHoldAtMostATenthOfTheNodes() {
-        blocked("NodeActionsNotAllowed", s -> s.failed().faulty().node().namespaces = Set.of());
-        allowed(s -> s.faulty().node().namespaces = Set.of());
+        blocked("NodeActionsNotAllowed", s -> s.failed().faulty().node().namespaces = Set.of(Grants.ALL));
+        allowed(s -> s.faulty().node().namespaces = Set.of(Grants.ALL));
         allowed(s -> s.failed().faulty().node().heldAlive = 1);
         blocked("NodePacing", s -> s.failed().faulty().node().heldAlive = 2);
         allowed(s -> s.failed().faulty().fence().held().heldAlive = 2);

@@ -51,7 +51,7 @@ final class Scene {
     int heldAlive;
     boolean fitsQuota = true;
     boolean hasWorkers = true;
-    Set<String> namespaces = Set.of();
+    Set<String> namespaces = Set.of(Grants.ALL);
     Set<String> unattended = Set.of();
     boolean ordinaryRights = true;
     long leadingSeconds = 60;

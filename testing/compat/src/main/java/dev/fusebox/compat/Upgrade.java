@@ -51,7 +51,8 @@ public final class Upgrade implements Callable<Integer> {
             actions.next().forEach(action -> progress.step("the earlier release " + action.text()));
             UpgradeChecks checks = new UpgradeChecks(access, cluster, earlier, actions, System.out);
             progress.step("upgrading");
-            access.chart().install(EarlierRelease.RIGHTS);
+            // The changelog's step for an empty list.
+            access.chart().install(EarlierRelease.RIGHTS, "nodeActions.namespaces={*}");
             return checks.check(node) ? 0 : 1;
         }
     }

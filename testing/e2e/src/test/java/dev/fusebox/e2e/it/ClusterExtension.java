@@ -50,7 +50,7 @@ final class ClusterExtension implements ParameterResolver {
         ClusterAccess access = ClusterAccess.embedded(root, cluster);
         // Operators left by an earlier run have an old image under the same tag.
         access.stopOperators();
-        access.chart().install("podActions.enabled=true", "nodeActions.enabled=true");
+        access.chart().install("podActions.enabled=true", "nodeActions.enabled=true", "nodeActions.namespaces={*}");
         return new ClusterFixture(root, cluster, access, CpuWaits.ofThisMachine());
     }
 }

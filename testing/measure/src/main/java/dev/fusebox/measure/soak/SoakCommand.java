@@ -50,7 +50,8 @@ public final class SoakCommand implements Callable<Integer> {
         if (neighbours > 0 && !planned) {
             throw new CommandFailure("--neighbours needs --planned, because a lost node would end the neighbours");
         }
-        try (ReservedCluster fixture = options.startCluster("podActions.enabled=true", "nodeActions.enabled=true")) {
+        try (ReservedCluster fixture = options.startCluster(
+                "podActions.enabled=true", "nodeActions.enabled=true,nodeActions.namespaces={*}")) {
             Diagnostics diagnostics = new Diagnostics(fixture.access(), options.logs());
             if (planned) {
                 try (PlannedRun changes =
