@@ -3054,6 +3054,196 @@ spec:
       namespaces: [fusebox-system]
       verbs: [get, create, update]
 ---
+# Refuses a new workload or pod that expects its ranks from Fusebox and would get none: each pod would run as rank 0.
+# What has an owner or exists already is never refused, because that would stop a running job.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: fusebox-operator-fusebox-system-ranks
+  labels:
+    app.kubernetes.io/name: fusebox-operator
+    app.kubernetes.io/instance: fusebox
+    app.kubernetes.io/part-of: fusebox
+    app.kubernetes.io/version: "0.7.0"
+spec:
+  failurePolicy: Ignore
+  matchConstraints:
+    resourceRules:
+    - apiGroups: [apps]
+      apiVersions: ["*"]
+      operations: [CREATE]
+      resources: [statefulsets, deployments, daemonsets, replicasets]
+    - apiGroups: [batch]
+      apiVersions: ["*"]
+      operations: [CREATE]
+      resources: [jobs, cronjobs]
+    - apiGroups: [batch.volcano.sh]
+      apiVersions: ["*"]
+      operations: [CREATE]
+      resources: [jobs]
+    - apiGroups: [jobset.x-k8s.io]
+      apiVersions: ["*"]
+      operations: [CREATE]
+      resources: [jobsets]
+    - apiGroups: [leaderworkerset.x-k8s.io]
+      apiVersions: ["*"]
+      operations: [CREATE]
+      resources: [leaderworkersets]
+    - apiGroups: [""]
+      apiVersions: [v1]
+      operations: [CREATE]
+      resources: [pods]
+  matchConditions:
+  - name: has-no-owner
+    expression: "!has(object.metadata.ownerReferences)"
+  - name: gets-no-ranks-from-volcano
+    expression: >-
+      request.kind.group != 'batch.volcano.sh' ||
+      !['pytorch', 'tensorflow'].exists(plugin, plugin in dyn(object).spec.?plugins.orValue({}))
+  variables:
+  - name: spec
+    expression: dyn(object).spec
+  - name: templates
+    expression: >-
+      request.kind.kind == 'Pod' ? [dyn(object)] :
+      request.kind.kind == 'JobSet' ? variables.spec.replicatedJobs.filter(job,
+        !(job.name in ['dataset-initializer', 'model-initializer'])).map(job, job.template.spec.template) :
+      request.kind.kind == 'CronJob' ? [variables.spec.jobTemplate.spec.template] :
+      request.kind.kind == 'JobSet' ? variables.spec.replicatedJobs.map(job, job.template.spec.template) :
+      request.kind.kind.endsWith('Runtime') ? variables.spec.template.spec.replicatedJobs.map(job, job.template.spec.template) :
+      request.kind.kind == 'LeaderWorkerSet' ? ['leaderTemplate', 'workerTemplate'].filter(key,
+        key in variables.spec.leaderWorkerTemplate).map(key, variables.spec.leaderWorkerTemplate[key]) :
+      request.kind.kind == 'PyTorchJob' ? variables.spec.pytorchReplicaSpecs.map(role, variables.spec.pytorchReplicaSpecs[role].template) :
+      request.kind.group == 'batch.volcano.sh' ? variables.spec.tasks.map(task, task.template) :
+      [variables.spec.template]
+  # The templates that expect their ranks from Fusebox.
+  - name: pods
+    expression: >-
+      variables.templates.filter(t, t.?metadata.?labels[?'fusebox.dev/run'].orValue('') == 'torchrun' &&
+        !t.spec.containers.exists(c, c.?env.orValue([]).exists(e,
+          e.name in ['RANK', 'NODE_RANK', 'GROUP_RANK', 'PET_NODE_RANK', 'PET_RDZV_ENDPOINT', 'TF_CONFIG'])))
+  - name: indexes
+    expression: "[0,1,2,3,4,5,6,7,8,9,10,11,12,13,14,15,16,17,18,19,20,21,22,23,24,25,26,27,28,29,30,31,32,33,34,35,36,37,38,39,40,41,42,43,44,45,46,47,48,49,50,51,52,53,54,55,56,57,58,59,60,61,62,63].filter(n, n < size(variables.pods))"
+  # Each variable from here on is a list, with the value that it has for each of those templates.
+  - name: ownerKinds
+    expression: >-
+      variables.indexes.map(n, [{'CronJob': 'Job', 'JobSet': 'Job', 'LeaderWorkerSet': 'StatefulSet', 'Deployment': 'ReplicaSet'}[?request.kind.kind].orValue(request.kind.kind)])
+  - name: inJobSet
+    expression: >-
+      variables.indexes.map(n, request.kind.kind == 'JobSet' || 'jobset.sigs.k8s.io/jobset-name' in variables.pods[n].metadata.labels)
+  - name: annotations
+    expression: >-
+      variables.indexes.map(n, has(variables.pods[n].metadata.annotations) ? variables.pods[n].metadata.annotations : {})
+  - name: labels
+    expression: >-
+      variables.indexes.map(n, has(variables.pods[n].metadata.labels) ? variables.pods[n].metadata.labels : {})
+  - name: namespaceLabels
+    expression: >-
+      variables.indexes.map(n, has(namespaceObject.metadata.labels) ? namespaceObject.metadata.labels : {})
+  - name: injectLabel
+    expression: >-
+      variables.indexes.map(n, variables.labels[n][?'fusebox.dev/inject'].orValue('') == 'true' || variables.namespaceLabels[n][?'fusebox.dev/inject'].orValue('') == 'true')
+  - name: namespaceProfile
+    expression: >-
+      variables.indexes.map(n, variables.namespaceLabels[n][?'fusebox.dev/group'].orValue(''))
+  - name: profile
+    expression: >-
+      variables.indexes.map(n, 'fusebox.dev/group' in variables.labels[n] ? variables.labels[n]['fusebox.dev/group'] : (variables.namespaceProfile[n] in ['training', 'serving']
+        ? variables.ownerKinds[n].exists(kind, kind in ['Job', 'StatefulSet', 'PyTorchJob'])
+        : !variables.ownerKinds[n].exists(kind, kind in ['ReplicaSet', 'DaemonSet'])) ? variables.namespaceProfile[n] : '')
+  - name: containers
+    expression: >-
+      variables.indexes.map(n, variables.pods[n].spec.containers + variables.pods[n].spec.?initContainers.orValue([]))
+  - name: nodeTerms
+    expression: >-
+      variables.indexes.map(n, variables.pods[n].spec.?affinity.?nodeAffinity.?requiredDuringSchedulingIgnoredDuringExecution.?nodeSelectorTerms.orValue([]))
+  - name: podLimits
+    expression: >-
+      variables.indexes.map(n, variables.pods[n].spec.?resources.?limits.orValue({}))
+  - name: skipReason
+    expression: >-
+      variables.indexes.map(n, variables.namespaceLabels[n][?'fusebox.dev/inject'].orValue('') == 'false'
+        ? 'the namespace has the label fusebox.dev/inject=false; remove that label, or use another namespace' :
+      variables.pods[n].spec.?os.?name.orValue('') == 'windows' || (!(variables.pods[n].spec.?nodeSelector[?'kubernetes.io/os'].orValue('linux') in ["linux"]) ||
+        size(variables.nodeTerms[n]) > 0 && variables.nodeTerms[n].all(term, term.?matchExpressions.orValue([]).exists(e,
+          e.key == 'kubernetes.io/os' && e.operator == 'In' && !e.values.exists(v, v in ["linux"]))))
+        ? 'the agent runs only on Linux' :
+      (!(variables.pods[n].spec.?nodeSelector[?'kubernetes.io/arch'].orValue('amd64') in ["amd64","arm64"]) ||
+        size(variables.nodeTerms[n]) > 0 && variables.nodeTerms[n].all(term, term.?matchExpressions.orValue([]).exists(e,
+          e.key == 'kubernetes.io/arch' && e.operator == 'In' && !e.values.exists(v, v in ["amd64","arm64"]))))
+        ? 'the agent runs only on amd64 and arm64' :
+      'kubernetes.io/config.mirror' in variables.annotations[n]
+        ? 'a static pod cannot be changed by the API server' :
+      variables.pods[n].spec.?hostNetwork.orValue(false) && variables.labels[n][?'fusebox.dev/inject'].orValue('') != 'true' &&
+        !(variables.profile[n] != '' && 'fusebox.dev/group' in variables.labels[n])
+        ? 'with hostNetwork the agent takes ports of the node; to allow that, label the pod itself fusebox.dev/inject=true' :
+      variables.containers[n].exists(c, c.?ports.orValue([]).exists(p, p.?protocol.orValue('TCP') == 'TCP' && p.containerPort in [7946, 7117, 7118]))
+        ? 'a container uses one of the ports 7946, 7117 and 7118; add the agent with the snippet and give it other ports' :
+      variables.pods[n].spec.?volumes.orValue([]).exists(v, v.name in ['fusebox-state', 'fusebox-files'] && !has(v.emptyDir))
+        ? 'the volume fusebox-state or fusebox-files is not an emptyDir; rename it' :
+      'memory' in variables.podLimits[n] && !quantity(string(variables.podLimits[n]['memory'])).isGreaterThan(quantity('128Mi'))
+        ? 'spec.resources.limits.memory leaves no room for the agent; raise it by 128Mi' :
+      '')
+  - name: agentIndex
+    expression: >-
+      variables.indexes.map(n, (variables.pods[n].spec.?initContainers.orValue([]).map(c, string(c.name)) + ['fusebox-agent']).indexOf('fusebox-agent'))
+  - name: hasAgent
+    expression: >-
+      variables.indexes.map(n, variables.agentIndex[n] < size(variables.pods[n].spec.?initContainers.orValue([])))
+  - name: mounting
+    expression: >-
+      variables.indexes.map(n, [0,1,2,3,4,5,6,7,8,9,10,11,12,13,14,15].filter(i, i < size(variables.pods[n].spec.containers) &&
+        !variables.pods[n].spec.containers[i].?volumeMounts.orValue([]).exists(m,
+          m.mountPath.matches('^/var/run/fusebox/?$') || m.?readOnly.orValue(false) && m.mountPath.matches('^(/var|/run|/var/run)/?$'))))
+  - name: supervised
+    expression: >-
+      variables.indexes.map(n, variables.pods[n].spec.containers.exists(c,
+        (c.?command.orValue([]) + c.?args.orValue([])).exists(word, word.matches(r'(^|[\s/\x22\x27])fusebox-run($|[\s\x22\x27])'))))
+  - name: applicationIndex
+    expression: >-
+      variables.indexes.map(n, [0, variables.pods[n].spec.containers.map(c, string(c.name)).indexOf(
+        string(variables.annotations[n][?'kubectl.kubernetes.io/default-container'].orValue('')))].max())
+  - name: application
+    expression: >-
+      variables.indexes.map(n, variables.pods[n].spec.containers[variables.applicationIndex[n]])
+  - name: notWrappedReason
+    expression: >-
+      variables.indexes.map(n, !(variables.labels[n]['fusebox.dev/run'] in ['torchrun', 'plain'])
+        ? 'the label fusebox.dev/run must be torchrun or plain' :
+      variables.labels[n][?'training.kubeflow.org/operator-name'].orValue('').startsWith('mpi') || variables.application[n].?command[?0].orValue('').matches('(^|/)sshd$')
+        ? 'the launcher of an MPI job starts the ranks; remove the label fusebox.dev/run' :
+      'ray.io/cluster' in variables.labels[n]
+        ? 'Ray restarts its own workers; remove the label fusebox.dev/run' :
+      variables.labels[n][?'jobset.sigs.k8s.io/replicatedjob-name'].orValue('') in ['dataset-initializer', 'model-initializer']
+        ? 'an initializer runs before the other pods, so it cannot wait for them; remove the label fusebox.dev/run' :
+      variables.inJobSet[n] && variables.containers[n].exists(c,
+        c.name != 'fusebox-agent' && c.?restartPolicyRules.orValue([]).exists(rule, rule.action == 'RestartAllContainers' &&
+          (1 in rule.?exitCodes.?values.orValue([])) == (rule.?exitCodes.?operator.orValue('') == 'In')) ||
+        c.?env.orValue([]).exists(e, e.name == 'IN_PLACE_RESTART_EXIT_CODE'))
+        ? 'the in-place restart of JobSet has its own barrier; remove the label fusebox.dev/run' :
+      variables.pods[n].spec.?dnsPolicy.orValue('ClusterFirst') in (variables.pods[n].spec.?hostNetwork.orValue(false) ? ['Default', 'ClusterFirst'] : ['Default']) &&
+        !has(variables.pods[n].spec.dnsConfig) && !has(variables.pods[n].spec.hostAliases) && variables.labels[n][?'fusebox.dev/inject'].orValue('') != 'true'
+        ? 'without the DNS of the cluster the agent cannot find the operator; set dnsPolicy to ClusterFirstWithHostNet' :
+      size(variables.application[n].?command.orValue([])) == 0
+        ? 'container ' + variables.application[n].name + ' has no command; copy the entry point of its image there' :
+      !(variables.applicationIndex[n] in variables.mounting[n]) && !variables.application[n].?volumeMounts.orValue([]).exists(m,
+        m.name == 'fusebox-files' && m.mountPath.matches('^/var/run/fusebox/?$') && !has(m.subPath))
+        ? 'container ' + variables.application[n].name + ' cannot get the mount /var/run/fusebox; move the mount that is in the way' :
+      '')
+  - name: ownAgent
+    expression: >-
+      variables.indexes.map(n, variables.containers[n].exists(c, c.name == 'fusebox-agent'))
+  - name: obstacle
+    expression: >-
+      variables.indexes.map(n, variables.supervised[n] ? '' : variables.labels[n][?'fusebox.dev/inject'].orValue('') == 'false' ? 'the label fusebox.dev/inject=false keeps the agent out; remove that label' : !variables.ownAgent[n] && variables.skipReason[n] != '' ? variables.skipReason[n] : variables.notWrappedReason[n] != '' ? variables.notWrappedReason[n] : 'this installation adds no agent here; pass the manifest through kubectl fusebox inject -f FILE')
+  validations:
+  # The plugin's inject prints the same text.
+  - expression: variables.obstacle.all(text, text == '')
+    reason: Forbidden
+    messageExpression: >-
+      'each pod would run as rank 0, because its command is not wrapped: ' + variables.obstacle.filter(text, text != '')[0] +
+      '. Otherwise state the ranks in the manifest, as with the variable RANK, or remove the label fusebox.dev/run'
+---
 # Warns when a workload is applied whose labels will not do what its author expects. It refuses nothing.
 # It reads workloads, because a warning about a pod would reach only the pod's controller.
 apiVersion: admissionregistration.k8s.io/v1
@@ -3075,7 +3265,7 @@ spec:
     - apiGroups: [apps]
       apiVersions: ["*"]
       operations: [CREATE, UPDATE]
-      resources: [statefulsets, deployments, daemonsets]
+      resources: [statefulsets, deployments, daemonsets, replicasets]
     - apiGroups: [batch]
       apiVersions: ["*"]
       operations: [CREATE, UPDATE]
@@ -3088,18 +3278,14 @@ spec:
       apiVersions: ["*"]
       operations: [CREATE, UPDATE]
       resources: [jobsets]
-    - apiGroups: [kubeflow.org]
-      apiVersions: ["*"]
-      operations: [CREATE, UPDATE]
-      resources: [pytorchjobs]
     - apiGroups: [leaderworkerset.x-k8s.io]
       apiVersions: ["*"]
       operations: [CREATE, UPDATE]
       resources: [leaderworkersets]
-    - apiGroups: [trainer.kubeflow.org]
+    - apiGroups: [kubeflow.org, trainer.kubeflow.org]
       apiVersions: ["*"]
       operations: [CREATE, UPDATE]
-      resources: [trainingruntimes, clustertrainingruntimes]
+      resources: [pytorchjobs, trainingruntimes, clustertrainingruntimes]
   matchConditions:
   - name: has-no-owner
     expression: "!has(object.metadata.ownerReferences)"
@@ -3159,8 +3345,21 @@ spec:
         t.metadata.labels[?'fusebox.dev/inject'].orValue('') == 'false' || t.metadata.?annotations[?'fusebox.dev/not-injected'].hasValue() ||
         t.spec.containers.exists(c, c.name == 'fusebox-agent') || t.spec.?initContainers.orValue([]).exists(c, c.name == 'fusebox-agent'))
     message: >-
-      a pod template has a label of Fusebox but no agent, and this installation adds none, so its pods get neither
-      protection nor ranks; pass the manifest through kubectl fusebox inject -f FILE, and create the workload again
+      a pod template has a label of Fusebox but no agent, and this installation adds none, so its pods get no
+      protection; pass the manifest through kubectl fusebox inject -f FILE, and create the workload again
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: fusebox-operator-fusebox-system-ranks
+  labels:
+    app.kubernetes.io/name: fusebox-operator
+    app.kubernetes.io/instance: fusebox
+    app.kubernetes.io/part-of: fusebox
+    app.kubernetes.io/version: "0.7.0"
+spec:
+  policyName: fusebox-operator-fusebox-system-ranks
+  validationActions: [Deny]
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -155,7 +155,9 @@ JOBS = {
     "world size that counts devices": Shape(
         job(pod(container("echo size $WORLD_SIZE", env=variables(WORLD_SIZE="16")))), "Completes", {"size 16": 2}
     ),
-    "host network without cluster DNS": Shape(job(pod(ALONE, hostNetwork=True), 1), "Completes", {UNTOUCHED: 1}),
+    "host network without cluster DNS": Shape(
+        job(pod(container(ALONE, env=variables(RANK="0")), hostNetwork=True), 1), "Completes", {UNTOUCHED: 1}
+    ),
     "unknown profile": Shape(
         job(pod("echo runs", {GROUP: "typo", RUN: "plain"}), 1),
         "Completes",

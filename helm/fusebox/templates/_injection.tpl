@@ -24,6 +24,8 @@ A CEL expression that is true if the pod cannot run on any node whose label has 
 {{- define "fusebox.skipReason" -}}
 {{- $peerPort := int .Values.agent.peerPort }}
 {{- $memory := ((.Values.agent.resources).limits).memory | default "128Mi" -}}
+variables.namespaceLabels[?'fusebox.dev/inject'].orValue('') == 'false'
+  ? 'the namespace has the label fusebox.dev/inject=false; remove that label, or use another namespace' :
 object.spec.?os.?name.orValue('') == 'windows' || {{ include "fusebox.excludesNodes" (dict "label" "kubernetes.io/os" "values" (list "linux")) }}
   ? 'the agent runs only on Linux' :
 {{ include "fusebox.excludesNodes" (dict "label" "kubernetes.io/arch" "values" (list "amd64" "arm64")) }}
@@ -33,7 +35,7 @@ object.spec.?os.?name.orValue('') == 'windows' || {{ include "fusebox.excludesNo
 object.spec.?hostNetwork.orValue(false) && variables.labels[?'fusebox.dev/inject'].orValue('') != 'true' &&
   !(variables.profile != '' && 'fusebox.dev/group' in variables.labels)
   ? 'with hostNetwork the agent takes ports of the node; to allow that, label the pod itself fusebox.dev/inject=true' :
-variables.containers.exists(c, c.?ports.orValue([]).exists(p, p.protocol == 'TCP' && p.containerPort in [{{ $peerPort }}, 7117, 7118]))
+variables.containers.exists(c, c.?ports.orValue([]).exists(p, p.?protocol.orValue('TCP') == 'TCP' && p.containerPort in [{{ $peerPort }}, 7117, 7118]))
   ? 'a container uses one of the ports {{ $peerPort }}, 7117 and 7118; add the agent with the snippet and give it other ports' :
 object.spec.?volumes.orValue([]).exists(v, v.name in ['fusebox-state', 'fusebox-files'] && !has(v.emptyDir))
   ? 'the volume fusebox-state or fusebox-files is not an emptyDir; rename it' :

@@ -34,45 +34,8 @@ valueFrom: {fieldRef: {fieldPath: "metadata.labels['fusebox.dev/group']"}}
 
 {{/* The variables of the injection policy that decide whether and how a command is wrapped. */}}
 {{- define "fusebox.wrapVariables" -}}
-- name: supervised
-  expression: >-
-    object.spec.containers.exists(c,
-      {{ include "fusebox.runsSupervisor" . }})
 - name: asksForWrap
   expression: "'fusebox.dev/run' in variables.labels && !variables.supervised"
-# Only the application's container is wrapped: the end of a log shipper must not end the job.
-- name: applicationIndex
-  expression: >-
-    [0, object.spec.containers.map(c, string(c.name)).indexOf(
-      string(variables.annotations[?'kubectl.kubernetes.io/default-container'].orValue('')))].max()
-- name: application
-  expression: "object.spec.containers[variables.applicationIndex]"
-# Why the command is not wrapped, or ''. The condition MembersInjected shows the text.
-- name: notWrappedReason
-  expression: >-
-    !(variables.labels['fusebox.dev/run'] in ['torchrun', 'plain'])
-      ? 'the label fusebox.dev/run must be torchrun or plain' :
-    variables.labels[?'training.kubeflow.org/operator-name'].orValue('').startsWith('mpi') ||
-    variables.application.?command[?0].orValue('').matches('(^|/)sshd$')
-      ? 'the launcher of an MPI job starts the ranks; remove the label fusebox.dev/run' :
-    'ray.io/cluster' in variables.labels
-      ? 'Ray restarts its own workers; remove the label fusebox.dev/run' :
-    variables.labels[?'jobset.sigs.k8s.io/replicatedjob-name'].orValue('') in ['dataset-initializer', 'model-initializer']
-      ? 'an initializer runs before the other pods, so it cannot wait for them; remove the label fusebox.dev/run' :
-    'jobset.sigs.k8s.io/jobset-name' in variables.labels && variables.containers.exists(c,
-      c.name != 'fusebox-agent' && c.?restartPolicyRules.orValue([]).exists(rule, rule.action == 'RestartAllContainers' &&
-        (1 in rule.?exitCodes.?values.orValue([])) == (rule.?exitCodes.?operator.orValue('') == 'In')) ||
-      c.?env.orValue([]).exists(e, e.name == 'IN_PLACE_RESTART_EXIT_CODE'))
-      ? 'the in-place restart of JobSet has its own barrier; remove the label fusebox.dev/run' :
-    object.spec.?dnsPolicy.orValue('') in (object.spec.?hostNetwork.orValue(false) ? ['Default', 'ClusterFirst'] : ['Default']) &&
-      !has(object.spec.dnsConfig) && !has(object.spec.hostAliases) && variables.labels[?'fusebox.dev/inject'].orValue('') != 'true'
-      ? 'without the DNS of the cluster the agent cannot find the operator; set dnsPolicy to ClusterFirstWithHostNet' :
-    size(variables.application.?command.orValue([])) == 0
-      ? 'container ' + variables.application.name + ' has no command; copy the entry point of its image there' :
-    !(variables.applicationIndex in variables.mounting) && !variables.application.?volumeMounts.orValue([]).exists(m,
-      m.name == 'fusebox-files' && m.mountPath.matches('^/var/run/fusebox/?$') && !has(m.subPath))
-      ? 'container ' + variables.application.name + ' cannot get the mount /var/run/fusebox; move the mount that is in the way' :
-    ''
 - name: wraps
   expression: "variables.asksForWrap && variables.notWrappedReason == ''"
 # The probe of an agent from inject changes only with the command. Without a probe, that agent may not answer one.

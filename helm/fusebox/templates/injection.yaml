@@ -41,31 +41,11 @@ spec:
   - name: does-not-refuse
     expression: "!has(object.metadata.labels) || !('fusebox.dev/inject' in object.metadata.labels) || object.metadata.labels['fusebox.dev/inject'] != 'false'"
   variables:
-  - name: annotations
-    expression: "has(object.metadata.annotations) ? object.metadata.annotations : {}"
-  - name: labels
-    expression: "has(object.metadata.labels) ? object.metadata.labels : {}"
-  - name: namespaceLabels
-    expression: "has(namespaceObject.metadata.labels) ? namespaceObject.metadata.labels : {}"
-  - name: injectLabel
-    expression: "variables.labels[?'fusebox.dev/inject'].orValue('') == 'true' || variables.namespaceLabels[?'fusebox.dev/inject'].orValue('') == 'true'"
-  {{- if $byGroup }}
   - name: ownerKinds
     expression: "object.metadata.?ownerReferences.orValue([]).map(owner, owner.kind)"
-  - name: namespaceProfile
-    expression: "variables.namespaceLabels[?'fusebox.dev/group'].orValue('')"
-  # The pod's profile, or ''. That of a namespace applies only to pods that can get a group. Any other profile may have
-  # groupBy keys for other owners. That includes unattended, because a FailureGroupProfile can have that name.
-  - name: profile
-    expression: >-
-      'fusebox.dev/group' in variables.labels ? variables.labels['fusebox.dev/group'] :
-      (variables.namespaceProfile in ['training', 'serving']
-        ? variables.ownerKinds.exists(kind, kind in ['Job', 'StatefulSet', 'PyTorchJob'])
-        : !variables.ownerKinds.exists(kind, kind in ['ReplicaSet', 'DaemonSet'])) ? variables.namespaceProfile : ''
-  {{- else }}
-  - name: profile
-    expression: "''"
-  {{- end }}
+  - name: inJobSet
+    expression: "object.metadata.?labels[?'jobset.sigs.k8s.io/jobset-name'].hasValue()"
+  {{- include "fusebox.podVariables" . | nindent 2 }}
   - name: istio
     expression: >-
       ('istio-injection' in variables.namespaceLabels && variables.namespaceLabels['istio-injection'] == 'enabled') || 'istio.io/rev' in variables.namespaceLabels ||
@@ -74,15 +54,6 @@ spec:
     expression: >-
       'linkerd.io/inject' in variables.annotations ||
       (has(namespaceObject.metadata.annotations) && 'linkerd.io/inject' in namespaceObject.metadata.annotations)
-  - name: containers
-    expression: "object.spec.containers + object.spec.?initContainers.orValue([])"
-  - name: nodeTerms
-    expression: "object.spec.?affinity.?nodeAffinity.?requiredDuringSchedulingIgnoredDuringExecution.?nodeSelectorTerms.orValue([])"
-  - name: podLimits
-    expression: "object.spec.?resources.?limits.orValue({})"
-  - name: skipReason
-    expression: >-
-      {{- include "fusebox.skipReason" . | nindent 6 }}
   # Items to append to annotations that hold lists. The agent bypasses a mesh, whose proxy would answer for dead peers.
   - name: appended
     expression: >-
@@ -115,19 +86,8 @@ spec:
     expression: >-
       object.spec.containers.all(c, c.?command[?0].orValue('') == '/var/run/fusebox/bin/fusebox-run' &&
         '--warm' in c.command + c.?args.orValue([]) && !c.?lifecycle.?postStart.hasValue())
-  # The index that the agent has or gets.
-  - name: agentIndex
-    expression: "(object.spec.?initContainers.orValue([]).map(c, string(c.name)) + ['fusebox-agent']).indexOf('fusebox-agent')"
-  - name: hasAgent
-    expression: "variables.agentIndex < size(object.spec.?initContainers.orValue([]))"
   - name: agentPath
     expression: "'/spec/initContainers/' + string(variables.agentIndex)"
-  # The indexes of the containers that get the mount. Nothing can be mounted below a read-only /var/run.
-  - name: mounting
-    expression: >-
-      {{ until 16 | toJson }}.filter(i, i < size(object.spec.containers) &&
-        !object.spec.containers[i].?volumeMounts.orValue([]).exists(m,
-          m.mountPath.matches('^/var/run/fusebox/?$') || m.?readOnly.orValue(false) && m.mountPath.matches('^(/var|/run|/var/run)/?$')))
   {{- if $byGroup }}
   {{- include "fusebox.wrapVariables" . | nindent 2 }}
   {{- end }}

@@ -23,19 +23,11 @@ spec:
   matchConstraints:
     namespaceSelector: {{- include "fusebox.injectedNamespaces" . | nindent 6 }}
     resourceRules:
-    {{- range $group, $resources := dict
-      "apps" "statefulsets, deployments, daemonsets"
-      "batch" "jobs, cronjobs"
-      "batch.volcano.sh" "jobs"
-      "jobset.x-k8s.io" "jobsets"
-      "kubeflow.org" "pytorchjobs"
-      "leaderworkerset.x-k8s.io" "leaderworkersets"
-      "trainer.kubeflow.org" "trainingruntimes, clustertrainingruntimes" }}
-    - apiGroups: [{{ $group }}]
+    {{- include "fusebox.workloadRules" "CREATE, UPDATE" | trim | nindent 4 }}
+    - apiGroups: [kubeflow.org, trainer.kubeflow.org]
       apiVersions: ["*"]
       operations: [CREATE, UPDATE]
-      resources: [{{ $resources }}]
-    {{- end }}
+      resources: [pytorchjobs, trainingruntimes, clustertrainingruntimes]
   matchConditions:
   - name: has-no-owner
     expression: "!has(object.metadata.ownerReferences)"
@@ -48,14 +40,7 @@ spec:
     expression: dyn(object).spec
   - name: templates
     expression: >-
-      request.kind.kind == 'CronJob' ? [variables.spec.jobTemplate.spec.template] :
-      request.kind.kind == 'JobSet' ? variables.spec.replicatedJobs.map(job, job.template.spec.template) :
-      request.kind.kind.endsWith('Runtime') ? variables.spec.template.spec.replicatedJobs.map(job, job.template.spec.template) :
-      request.kind.kind == 'LeaderWorkerSet' ? ['leaderTemplate', 'workerTemplate'].filter(key,
-        key in variables.spec.leaderWorkerTemplate).map(key, variables.spec.leaderWorkerTemplate[key]) :
-      request.kind.kind == 'PyTorchJob' ? variables.spec.pytorchReplicaSpecs.map(role, variables.spec.pytorchReplicaSpecs[role].template) :
-      request.kind.group == 'batch.volcano.sh' ? variables.spec.tasks.map(task, task.template) :
-      [variables.spec.template]
+      {{- include "fusebox.podTemplates" . | nindent 6 }}
   - name: ours
     expression: "['fusebox.dev/group', 'fusebox.dev/run', 'fusebox.dev/inject', 'fusebox.dev/restart-in-place']"
   - name: podLabels
@@ -89,8 +74,8 @@ spec:
         t.metadata.labels[?'fusebox.dev/inject'].orValue('') == 'false' || t.metadata.?annotations[?'fusebox.dev/not-injected'].hasValue() ||
         t.spec.containers.exists(c, c.name == 'fusebox-agent') || t.spec.?initContainers.orValue([]).exists(c, c.name == 'fusebox-agent'))
     message: >-
-      a pod template has a label of Fusebox but no agent, and this installation adds none, so its pods get neither
-      protection nor ranks; pass the manifest through kubectl fusebox inject -f FILE, and create the workload again
+      a pod template has a label of Fusebox but no agent, and this installation adds none, so its pods get no
+      protection; pass the manifest through kubectl fusebox inject -f FILE, and create the workload again
   {{- else }}
   # The containers of each template in which the first is only a guess.
   - name: guesses

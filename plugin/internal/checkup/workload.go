@@ -11,8 +11,8 @@ import (
 
 // InjectionRemedy says what to do if labelled pods get no agent in a namespace.
 const InjectionRemedy = "Pass the manifest through kubectl fusebox inject, or use another namespace. Injection by label " +
-	"needs the Helm chart and Kubernetes 1.36, and leaves out kube-system, the operator's namespace, and all outside " +
-	"watchNamespaces."
+	"needs the Helm chart and Kubernetes 1.36, and leaves out kube-system, the operator's namespace, all outside " +
+	"watchNamespaces, and those with the label fusebox.dev/inject=false, which inject obeys too."
 
 func one(severity, reason, message, remedy string) []summary.Problem {
 	return []summary.Problem{{Reason: reason, Severity: severity, Message: message, Remedy: remedy}}

@@ -8,7 +8,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -38,6 +37,7 @@ type Injector struct {
 }
 
 // Inject changes the pod templates of one object. It returns a line about each, or else one about the object.
+// A result that admission would refuse is an error.
 func (in *Injector) Inject(workload manifest.Object) ([]string, error) {
 	name, templates := Name(workload), findTemplates(workload)
 	switch {
@@ -56,6 +56,9 @@ func (in *Injector) Inject(workload manifest.Object) ([]string, error) {
 		}
 		p := &pod{template: found, settings: in.Settings}
 		outcome, err := in.injectTemplate(workload, p)
+		if refused := previewOf(workload, found, in.Settings, p.namespace).Refused; err == nil && refused.Exists() && in.watches(workload) {
+			err = refusalError(refused)
+		}
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", subject, err)
 		}
@@ -76,18 +79,26 @@ func aboutTrainJob(job object) string {
 	return "unchanged: its pod template is in its runtime"
 }
 
+func (in *Injector) namespaceOf(workload object) string {
+	return cmp.Or(field[string](workload, "metadata", "namespace"), in.Namespace)
+}
+
+// watches is also true if the workload's namespace is not known.
+func (in *Injector) watches(workload object) bool {
+	return in.namespaceOf(workload) == "" || in.Settings.Watches(in.namespaceOf(workload))
+}
+
 func (in *Injector) injectTemplate(workload object, p *pod) (string, error) {
 	labels := field[object](p.value, "metadata", "labels")
 	asks := labels[injectLabel] == "true" || has(labels, groupLabel)
 	kind, known := kindOf(workload)
-	namespace := cmp.Or(field[string](workload, "metadata", "namespace"), in.Namespace)
-	watched := field[[]any](in.Settings.chart, "watchNamespaces")
+	namespace := in.namespaceOf(workload)
 	switch {
 	case labels[injectLabel] == "false":
 		return "unchanged: it has the label fusebox.dev/inject=false", nil
 	case !known && !asks:
 		return "unchanged: this kind is not known; to add the agent, label its pod template fusebox.dev/inject=true", nil
-	case namespace != "" && len(watched) > 0 && !slices.Contains(watched, any(namespace)):
+	case !in.watches(workload):
 		return "unchanged: the operator does not watch namespace " + namespace + "; add it to watchNamespaces", nil
 	}
 	p.kind = kind

@@ -26,6 +26,8 @@ type Preview struct {
 	// Supervised is the container that runs under fusebox-run, or nil. NotWrapped says why not, if the label asks for it.
 	Supervised *corev1.Container
 	NotWrapped Obstacle
+	// Refused says why the command is not wrapped, if admission refuses the workload because its pods would get no ranks.
+	Refused Obstacle
 	// ByLabel is true if the label has chosen that container, and Injected if its command already has the wrapper.
 	ByLabel, Injected bool
 	// Guessed is true if the label has taken the first of several containers, and that is not the only one with devices.
@@ -38,20 +40,24 @@ type Preview struct {
 
 // Previews returns one Preview for each pod template, and changes nothing. The Namespace object is nil if it is not known.
 func Previews(workload manifest.Object, settings *Settings, namespace manifest.Object) []Preview {
-	kind, _ := kindOf(workload)
 	var previews []Preview
 	for _, found := range findTemplates(workload) {
-		p := &pod{template: found, kind: kind, settings: settings, namespace: namespace}
-		preview := Preview{Role: found.role, Path: found.path, Unreadable: p.read()}
-		if !preview.Unreadable.Exists() {
-			preview.PodTemplateSpec, preview.Profile = p.PodTemplateSpec, p.profile()
-			p.previewAgent(&preview)
-			p.previewCommand(&preview)
-			preview.Wrapper = p.wrapper()
-		}
-		previews = append(previews, preview)
+		previews = append(previews, previewOf(workload, found, settings, namespace))
 	}
 	return previews
+}
+
+func previewOf(workload object, found template, settings *Settings, namespace object) Preview {
+	kind, _ := kindOf(workload)
+	p := &pod{template: found, kind: kind, settings: settings, namespace: namespace}
+	preview := Preview{Role: found.role, Path: found.path, Unreadable: p.read()}
+	if !preview.Unreadable.Exists() {
+		preview.PodTemplateSpec, preview.Profile = p.PodTemplateSpec, p.profile()
+		p.previewAgent(&preview)
+		p.previewCommand(&preview)
+		preview.Wrapper, preview.Refused = p.wrapper(), p.refusal(workload, &preview)
+	}
+	return preview
 }
 
 func (p *pod) hasAgent() bool { return agentOf(field[object](p.value, "spec")) != nil }

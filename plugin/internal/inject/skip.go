@@ -15,6 +15,8 @@ func (p *pod) skipReason() Obstacle {
 		memory = resource.MustParse("128Mi")
 	}
 	switch shared := p.Spec.Resources; {
+	case p.namespaceLabel(injectLabel) == "false":
+		return Obstacle{"the namespace has the label fusebox.dev/inject=false", "remove that label, or use another namespace"}
 	case p.Spec.OS != nil && p.Spec.OS.Name == corev1.Windows || p.excludesNodes(corev1.LabelOSStable, "linux"):
 		return Obstacle{Why: "the agent runs only on Linux"}
 	case p.excludesNodes(corev1.LabelArchStable, "amd64", "arm64"):

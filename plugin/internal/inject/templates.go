@@ -24,36 +24,38 @@ type kind struct {
 	forTrainJobs bool
 	// byOwnLabel is true if the built-in profiles give a group to pods with a label of their own.
 	byOwnLabel bool
+	// givesNoRanks is true if admission checks that the pods get their ranks, because the controller sets none.
+	givesNoRanks bool
 }
 
 var (
-	jobSet          = kind{owner: "Job", ends: true, jobSet: true}
+	jobSet          = kind{owner: "Job", ends: true, jobSet: true, givesNoRanks: true}
 	trainingRuntime = kind{owner: "Job", ends: true, jobSet: true, forTrainJobs: true}
 )
 
 // Templates in other kinds need a label of Fusebox, because a policy or a patch can look like a template.
 var kinds = map[string]kind{
-	"Pod":                   {},
+	"Pod":                   {givesNoRanks: true},
 	"PodTemplate":           {},
 	"ReplicationController": {},
-	"Deployment.apps":       {owner: "ReplicaSet"},
-	"ReplicaSet.apps":       {owner: "ReplicaSet"},
-	"DaemonSet.apps":        {owner: "DaemonSet"},
-	"StatefulSet.apps":      {owner: "StatefulSet"},
-	"Job.batch":             {owner: "Job", ends: true},
-	"CronJob.batch":         {owner: "Job", ends: true},
+	"Deployment.apps":       {owner: "ReplicaSet", givesNoRanks: true},
+	"ReplicaSet.apps":       {owner: "ReplicaSet", givesNoRanks: true},
+	"DaemonSet.apps":        {owner: "DaemonSet", givesNoRanks: true},
+	"StatefulSet.apps":      {owner: "StatefulSet", givesNoRanks: true},
+	"Job.batch":             {owner: "Job", ends: true, givesNoRanks: true},
+	"CronJob.batch":         {owner: "Job", ends: true, givesNoRanks: true},
 
 	"JobSet.jobset.x-k8s.io":                      jobSet,
 	"TrainingRuntime.trainer.kubeflow.org":        trainingRuntime,
 	"ClusterTrainingRuntime.trainer.kubeflow.org": trainingRuntime,
-	"LeaderWorkerSet.leaderworkerset.x-k8s.io":    {owner: "StatefulSet", replicated: true},
+	"LeaderWorkerSet.leaderworkerset.x-k8s.io":    {owner: "StatefulSet", replicated: true, givesNoRanks: true},
 	"PyTorchJob.kubeflow.org":                     {owner: "PyTorchJob", ends: true},
 	"MPIJob.kubeflow.org":                         {mpi: true, byOwnLabel: true},
 	"TFJob.kubeflow.org":                          {ends: true, byOwnLabel: true},
 	"JAXJob.kubeflow.org":                         {ends: true, byOwnLabel: true},
 	"XGBoostJob.kubeflow.org":                     {ends: true, byOwnLabel: true},
 	"PaddleJob.kubeflow.org":                      {ends: true, byOwnLabel: true},
-	"Job.batch.volcano.sh":                        {byOwnLabel: true},
+	"Job.batch.volcano.sh":                        {byOwnLabel: true, givesNoRanks: true},
 	"RayCluster.ray.io":                           {ray: true},
 	"RayJob.ray.io":                               {ray: true},
 	"RayService.ray.io":                           {ray: true},

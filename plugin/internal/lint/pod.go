@@ -27,14 +27,17 @@ func (l *linter) checkPod(pod *inject.Preview) {
 	case pod.Unreadable.Exists():
 		l.add(pod, Error, Unreadable, "The pod template is not checked: "+pod.Unreadable.Why+".", remedyOf(pod.Unreadable))
 	case pod.NoAgent.Exists():
-		l.add(pod, Error, AgentMissing, "The pods get no agent: "+pod.NoAgent.Why+".", remedyOf(pod.NoAgent))
+		l.add(pod, Error, AgentMissing, "The pods get no agent: "+pod.NoAgent.Why+"."+refusalNote(pod), remedyOf(pod.NoAgent))
+	case pod.Refused.Exists() && pod.Labels[injectLabel] == "false":
+		l.add(pod, Error, CommandNotWrapped, "The command is not wrapped: "+pod.Refused.Why+"."+refusalNote(pod), remedyOf(pod.Refused))
 	case !pod.HasAgent:
 		l.checkWithoutAgent(pod)
 	case pod.NotWrapped.Exists():
 		// An unknown value of the label has its own finding.
 		if mode := pod.Labels[runLabel]; mode == "torchrun" || mode == "plain" {
 			l.add(pod, Error, CommandNotWrapped,
-				"The command is not wrapped, so Fusebox does not restart it: "+pod.NotWrapped.Why+".", remedyOf(pod.NotWrapped))
+				"The command is not wrapped, so Fusebox does not restart it: "+pod.NotWrapped.Why+"."+refusalNote(pod),
+				remedyOf(pod.NotWrapped))
 		}
 	case pod.Supervised != nil:
 		l.checkOptions(pod)
@@ -43,6 +46,13 @@ func (l *linter) checkPod(pod *inject.Preview) {
 		l.checkScript(pod)
 		l.checkInitContainers(pod)
 	}
+}
+
+func refusalNote(pod *inject.Preview) string {
+	if !pod.Refused.Exists() {
+		return ""
+	}
+	return " Each pod would run as rank 0, so kubectl apply refuses to create such a workload."
 }
 
 func (l *linter) checkWithoutAgent(pod *inject.Preview) {
@@ -59,7 +69,7 @@ func (l *linter) checkWithoutAgent(pod *inject.Preview) {
 		severity, condition = Warning, ", unless their namespace has that label"
 	}
 	l.add(pod, severity, GroupLabelMissing,
-		"Without "+groupLabel+" the pods get no agent, and "+runLabel+" does nothing"+condition+".",
+		"Without "+groupLabel+" the pods get no agent, and "+runLabel+" does nothing"+condition+"."+refusalNote(pod),
 		"Label the pod template "+groupLabel+": training.")
 }
 

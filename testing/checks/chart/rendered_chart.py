@@ -72,4 +72,5 @@ class RenderedChart:
         bound = [binding["policyName"] for binding in bindings if "Deny" in binding["validationActions"]]
         specs = [self.one("ValidatingAdmissionPolicy", name)["spec"] for name in bound]
         rules = [rule for spec in specs for rule in spec["matchConstraints"]["resourceRules"]]
+        rules = [rule for rule in rules if "UPDATE" in rule["operations"]]
         return {resource for rule in rules for resource in rule["resources"]}

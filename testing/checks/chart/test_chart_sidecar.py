@@ -130,13 +130,20 @@ def test_injection_uses_a_served_beta_api_only_on_request_and_before_1_36(render
 @pytest.mark.parametrize("kubernetes", ["1.35.0", "1.36.0"])
 def test_policy_for_warnings_can_refuse_nothing(render, kubernetes):
     chart = render(f"--kube-version={kubernetes}")
-    (policy,), (binding,) = chart.all("ValidatingAdmissionPolicy"), chart.all("ValidatingAdmissionPolicyBinding")
+    name = "fusebox-operator-fusebox-system-warnings"
+    policy, binding = chart.one("ValidatingAdmissionPolicy", name), chart.one("ValidatingAdmissionPolicyBinding", name)
     assert (policy["spec"]["failurePolicy"], binding["spec"]["validationActions"]) == ("Ignore", ["Warn"])
 
 
 @pytest.mark.parametrize("values", ["watchNamespaces={a},nodeFacts.enabled=false", "groupsByLabel.enabled=false"])
-def test_policy_for_warnings_is_left_out_without_cluster_wide_rights_or_groups_by_label(render, values):
-    assert render("--kube-version=1.36.0", f"--set={values}").all("ValidatingAdmissionPolicy") == []
+def test_only_the_policy_for_ranks_is_left_without_cluster_wide_rights_or_groups_by_label(render, values):
+    assert render(f"--set={values}").one("ValidatingAdmissionPolicy")["metadata"]["name"].endswith("-ranks")
+
+
+def test_policy_for_ranks_leaves_the_namespaces_of_other_releases_alone(render):
+    policy = render("--set=watchNamespaces={a},nodeFacts.enabled=false").one("ValidatingAdmissionPolicy")
+    (rule,) = policy["spec"]["matchConstraints"]["namespaceSelector"]["matchExpressions"]
+    assert (rule["operator"], rule["values"]) == ("In", ["a"])
 
 
 @pytest.mark.parametrize(

@@ -12,8 +12,11 @@ APP = "containers: [{name: app, command: [work]}]"
 # By the end of their names, the labels of the namespaces.
 NAMESPACES = {"plain": {}, "training": {GROUP: "training"}, "custom": {GROUP: "custom"}, "strict": INJECT}
 NAMESPACES["serving"] = {GROUP: "serving"}
+NAMESPACES["opted-out"] = {"fusebox.dev/inject": "false"}
 NAMESPACES["meshed"] = INJECT | {"istio-injection": "enabled"}
 PREFIX = "admission-"
+# Admission refuses a pod without an owner if it expects ranks and is not wrapped.
+OWNED = "ownerReferences: [{apiVersion: batch/v1, kind: Job, name: o, uid: u}]"
 AGENT_FROM = "fusebox.dev/agent-from"
 
 
@@ -43,7 +46,7 @@ class Admission:
         if admitted["metadata"].get("annotations") != pod["metadata"].get("annotations"):
             injected = self.inject(pod, namespace)
             mark = {AGENT_FROM: "inject"} if agent(admitted) else {}
-            # No policy applies to kube-system, so there the API server only fills in the defaults.
+            # No injection applies to kube-system, so there the API server only fills in the defaults.
             for place in ("kube-system", PREFIX + namespace):
                 stored = self.cluster.admit(place, injected)
                 assert stored["spec"] == admitted["spec"]

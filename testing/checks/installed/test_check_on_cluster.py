@@ -74,7 +74,9 @@ class TestFaultySetUps:
 
         request.addfinalizer(delete)
         workload = setup("namespace-without-injection")
-        installed.apply("kube-system", workload)
+        refused = installed.run("kubectl", "apply", "-n", "kube-system", "-f-", stdin=json.dumps(workload))
+        assert "kubectl fusebox inject" in refused.stderr
+        installed.apply("kube-system", setup("namespace-without-injection", run="plain"))
         until_found(installed, "kube-system", "job/train", "kubectl fusebox inject")
         assert "gets no agent" in installed.kubectl("fusebox", "check", "-n", "kube-system")
         delete()

@@ -2,7 +2,7 @@
 
 import pytest
 import yaml
-from admission import AGENT_FROM, Admission, agent
+from admission import AGENT_FROM, OWNED, Admission, agent
 from driver import Json
 from driver.manifests import FUSEBOX_RUN, GROUP, RUN, pod_templates
 from last_release import PROGRAMS, RELEASE
@@ -12,7 +12,8 @@ def pod_of(command: list[str]) -> Json:
     """Its profile gives the agent a restart rule, which must not be taken for that of JobSet."""
     labels = {GROUP: "custom", RUN: "torchrun", "jobset.sigs.k8s.io/jobset-name": "train"}
     containers = {"containers": [{"name": "node", "command": command}], "initContainers": [{"name": "fetch"}]}
-    return {"metadata": {"name": "p", "labels": labels}, "spec": containers | {"automountServiceAccountToken": False}}
+    metadata = {"name": "p", "labels": labels} | yaml.safe_load(OWNED)
+    return {"metadata": metadata, "spec": containers | {"automountServiceAccountToken": False}}
 
 
 @pytest.mark.parametrize("of_runtime", [[], ["default"]])

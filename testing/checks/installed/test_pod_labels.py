@@ -5,7 +5,7 @@ Each pod that admission changes also goes through kubectl fusebox inject, which 
 
 import pytest
 import yaml
-from admission import APP, Admission, agent
+from admission import APP, OWNED, Admission, agent
 
 RUN = "/var/run/fusebox/bin/fusebox-run"
 WRAP = "fusebox.dev/group: training, fusebox.dev/run: torchrun"
@@ -46,9 +46,16 @@ def test_namespace_label_changes_only_pods_that_can_get_a_group(
     ],
 )
 def test_command_is_not_wrapped_when_no_agent_is_added(admit: Admission, labels: str, spec: str) -> None:
-    pod = admit(labels, spec, namespace="custom")
+    pod = admit(labels, spec, OWNED, namespace="custom")
     assert commands(pod) == ["work"]
     assert "args" not in agent(pod)
+
+
+@pytest.mark.parametrize("labels", [WRAP, "fusebox.dev/inject: 'true'"])
+def test_namespace_that_opts_out_wins_over_the_pods_labels(admit: Admission, labels: str) -> None:
+    pod = admit(labels, metadata=OWNED, namespace="opted-out")
+    assert (agent(pod), commands(pod)) == ({}, ["work"])
+    assert "the namespace has the label" in pod["metadata"]["annotations"]["fusebox.dev/not-injected"]
 
 
 def test_own_group_label_adds_the_agent_on_the_host_network_and_wraps_nothing(admit: Admission) -> None:
@@ -82,7 +89,7 @@ def test_job_is_wrapped_once_with_its_pods_grace_and_keeps_its_arguments(admit: 
 def test_only_a_wrapped_container_without_probes_or_neighbours_starts_with_its_agent(
     admit: Admission, containers: str, early: bool
 ) -> None:
-    added = agent(admit(WRAP, f"containers: [{{name: app, {containers}}}]"))
+    added = agent(admit(WRAP, f"containers: [{{name: app, {containers}}}]", OWNED))
     assert ("startupProbe" not in added) == ("postStart" in added["lifecycle"]) == early
 
 
@@ -139,7 +146,7 @@ def test_pod_that_runs_fusebox_run_itself_is_not_wrapped_again(admit: Admission,
 def test_pod_that_cannot_be_wrapped_is_watched_and_says_why(
     admit: Admission, labels: str, container: str, reason: str
 ) -> None:
-    pod = admit(f"{WRAP}, {labels}", f"containers: [{{name: app, {container}}}], volumes: [{{name: v}}]")
+    pod = admit(f"{WRAP}, {labels}", f"containers: [{{name: app, {container}}}], volumes: [{{name: v}}]", OWNED)
     assert agent(pod)
     assert RUN not in commands(pod)[0]
     assert reason in pod["metadata"]["annotations"]["fusebox.dev/not-wrapped"]
@@ -151,7 +158,7 @@ def test_restart_rule_prevents_wrapping_only_if_jobsets_agent_could_use_it(
 ) -> None:
     rule = f"{{action: RestartAllContainers, exitCodes: {{operator: {operator}, values: [{code}]}}}}"
     container = f"{{name: app, command: [work], restartPolicy: Never, restartPolicyRules: [{rule}]}}"
-    pod = admit(f"{WRAP}, jobset.sigs.k8s.io/jobset-name: j", f"restartPolicy: Never, containers: [{container}]")
+    pod = admit(f"{WRAP}, jobset.sigs.k8s.io/jobset-name: j", f"restartPolicy: Never, containers: [{container}]", OWNED)
     assert (RUN in commands(pod)[0]) == wrapped
 
 
@@ -221,7 +228,7 @@ def test_wrapped_container_gets_the_annotations_options_beside_its_own_variables
 def test_command_is_wrapped_only_where_its_agent_can_find_the_operator(
     admit: Admission, spec: str, wrapped: bool
 ) -> None:
-    assert commands(admit(WRAP, f"{APP}, {spec}"))[0].startswith(RUN) == wrapped
+    assert commands(admit(WRAP, f"{APP}, {spec}", OWNED))[0].startswith(RUN) == wrapped
 
 
 @pytest.mark.parametrize(
