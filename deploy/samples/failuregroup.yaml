@@ -9,7 +9,8 @@ metadata:
 spec:
   selector:                                  # cannot be changed later
     matchLabels: {app: trainer}
-  minMembers: 2
+  minMembers: 2                              # with fusebox-run, 2 stands for all pods
+  elastic: false                             # with true, it stands for two
   detection:
     detector: PhiAccrual                     # Ping | HeartbeatDeadline | PhiAccrual | ChenEstimate | HeartbeatPath | GossipCounter
     heartbeatIntervalMilliseconds: 200
@@ -17,9 +18,9 @@ spec:
     phiThresholdMilli: 8000                  # thousandths
     observersPerMember: 5
     indirectProbes: 3
-    suspicionTimeoutMilliseconds: 250
+    suspicionTimeoutMilliseconds: 250        # with fusebox-run, this default stands for 10000
     refusedTimeoutMilliseconds: 0            # a process that was killed
-    unresponsiveTimeoutMilliseconds: 2000    # a process that waits for a processor, or is frozen
+    unresponsiveTimeoutMilliseconds: 2000    # a frozen process; with fusebox-run, this default stands for 60000
     startupGraceSeconds: 30
     onLinkFailure: Tolerate                  # Tolerate | Burn
     application:                             # no default; one of httpGet, tcpSocket, grpc, progress

@@ -22,12 +22,7 @@ spec:
     matchLabels:
       app: train
   # train.py works with any number of ranks, so the remaining ones continue while others are replaced.
-  minMembers: 2
-  # Patient settings: a hiccup costs the job nothing, and a killed pod is known at once. See docs/guides/tuning.md.
-  detection:
-    suspicionTimeoutMilliseconds: 10000      # a pod without network
-    unresponsiveTimeoutMilliseconds: 60000   # a frozen pod, or an agent that stalls or restarts
-    refusedTimeoutMilliseconds: 0            # a killed pod
+  elastic: true
   remediation:
     mode: Enforce
     replace: true   # a frozen pod, or one on a lost node, gets a successor

@@ -22,11 +22,6 @@ spec:
       app: ranks
   # An epoch begins with all four.
   minMembers: 4
-  # Patient settings: a hiccup costs the job nothing, and a killed pod is known at once. See docs/guides/tuning.md.
-  detection:
-    suspicionTimeoutMilliseconds: 10000      # a pod without network
-    unresponsiveTimeoutMilliseconds: 60000   # a frozen pod, or an agent that stalls or restarts
-    refusedTimeoutMilliseconds: 0            # a killed pod
 ---
 apiVersion: batch/v1
 kind: Job

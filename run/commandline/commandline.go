@@ -24,8 +24,6 @@ type Reading struct {
 	FailsWithRank bool
 	// ProfileDecides says whether the profile may still turn FailsWithRank on.
 	ProfileDecides bool
-	// Server says whether a command that the label wraps is meant never to finish.
-	Server bool
 	// StatesRanks says whether a command that the label wraps finds its rank without Fusebox, given these variables.
 	StatesRanks func(environment func(string) string) bool
 	// Ignored has the lines that fusebox-run would log about the annotation's invalid options.
@@ -61,7 +59,6 @@ func Read(words []string, byLabel bool, annotation string) (Reading, error) {
 		HasOwnLimit:    o.FailureLimit > 0,
 		FailsWithRank:  o.FailWithRank == options.AnyRank,
 		ProfileDecides: o.FailWithRank == options.DirectRank,
-		Server:         o.Server,
 		StatesRanks:    conventions.AreStated,
 		Ignored:        ignored,
 	}, nil

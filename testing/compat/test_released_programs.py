@@ -88,5 +88,13 @@ def test_fusebox_run_line_gives_its_command_a_rank_and_leaves(supervisor_program
     supervisor = own.start(["sh", PROGRAMS / "run.sh"], FUSEBOX_RUN=supervisor_program)
     assert supervisor.line() == "rank 0 of 2 in epoch 1, leader 127.0.0.1:29400"
     assert supervisor.line() == "member 0 of 2 in trainer, leader 127.0.0.1"
+    assert other.outcome() == "Left"
+    # Today's supervisor stays until the other member has finished too.
+    other.post("/v1/leave")
     assert supervisor.wait() == 0
+
+
+def test_fusebox_run_exits_beside_a_member_that_never_finishes_after_the_changelogs_step(fusebox_run, pair):
+    own, other = pair
+    assert own.start([fusebox_run, "--wait-for-all=false", "--", "true"]).wait() == 0
     assert other.outcome() == "Left"

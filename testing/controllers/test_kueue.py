@@ -51,7 +51,7 @@ def sidecar_in_template(spec, root):
     spec.update(initContainers=sidecar["initContainers"], volumes=spec["volumes"] + sidecar["volumes"])
     spec["containers"][0]["volumeMounts"].append({"name": "fusebox-files", "mountPath": "/var/run/fusebox"})
     # The label wraps a command only where it adds the agent.
-    spec["containers"][0]["command"][:0] = ["/var/run/fusebox/bin/fusebox-run", "--torchrun", "--wait-for-all", "--"]
+    spec["containers"][0]["command"][:0] = ["/var/run/fusebox/bin/fusebox-run", "--torchrun", "--"]
 
 
 def submit(job, queue, labels, count_agent=pod_requests):

@@ -8,7 +8,7 @@ import itertools
 from datetime import datetime
 
 from driver.host_pods import host_spec, member
-from driver.manifests import FUSEBOX_RUN, failure_group
+from driver.manifests import FUSEBOX_RUN, QUICK, failure_group
 from fault_plan import PODS
 from running_job import GRACE, SOURCES, RunningJob
 
@@ -34,7 +34,7 @@ class ClusterJob(RunningJob):
     def start(self, command, ranks_per_pod, options, detection=None):
         self.ranks_per_pod = ranks_per_pod
         self._command = [FUSEBOX_RUN, "--torchrun", f"--grace={GRACE}", "--restarts=1000", *options, "--", *command]
-        self.driver.apply([failure_group("train", minMembers=PODS, detection=detection or {})])
+        self.driver.apply([failure_group("train", minMembers=PODS, detection=detection or QUICK)])
         self.pods = [self.create_pod(index) for index in range(PODS)]
 
     def create_pod(self, index):

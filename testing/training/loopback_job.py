@@ -19,7 +19,7 @@ class LoopbackJob(RunningJob):
     def start(self, command, ranks_per_pod, hosts, options=()):
         addresses = {f"host-{number}": f"127.0.0.{number + 1}" for number in range(hosts)}
         self.ranks_per_pod, self.pods = ranks_per_pod, list(addresses)
-        options = [*options, "--torchrun", "--wait-for-all", f"--grace={GRACE}", "--restarts=1000"]
+        options = [*options, "--torchrun", f"--grace={GRACE}", "--restarts=1000"]
         options += [f"--members={','.join(addresses.values())}", f"--members-port={free_port()}"]
         options += [f"--master-port={free_port()}"]
         for pod, address in addresses.items():

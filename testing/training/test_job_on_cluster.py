@@ -14,7 +14,7 @@ from running_job import under_torchrun
 
 
 def start_job(job, warm, detection=None):
-    job.start(under_torchrun(MOUNTED_SOURCES), 2, ["--wait-for-all", *(["--warm"] if warm else [])], detection)
+    job.start(under_torchrun(MOUNTED_SOURCES), 2, ["--warm"] if warm else [], detection)
 
 
 def run(job, faults, warm, report):

@@ -22,7 +22,7 @@ def job(empty_cluster, job, torch_environment):
     """One hiccup kills the operator's leader, so this installation has the default of two replicas."""
     job.cluster.install()
     training = ClusterJob(job, torch_environment)
-    training.start(under_torchrun(MOUNTED_SOURCES), 2, ["--wait-for-all"], PATIENT)
+    training.start(under_torchrun(MOUNTED_SOURCES), 2, [], PATIENT)
     return training
 
 

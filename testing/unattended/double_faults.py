@@ -50,7 +50,7 @@ def no_rank_twice_with_a_stalled_agent(bed: Testbed, _: Path) -> Iterator[None]:
     """The next epoch starts after the program of the cut-off pod has ended."""
     with bed.job("stalled-agent", unattended=False) as job:
         pod = _start(job, Workload("Job", nodes(2, 3, 4)), grace_seconds=10)
-        job.patch_group(minMembers=2)
+        job.patch_group(minMembers=2, elastic=True)
         agent = job.pids(pod, "java")
         yield
         with faults.injected(bed, "cut", [f"pod/{job.namespace}/{pod}"]) as cut:

@@ -72,6 +72,33 @@ class TrainingJob:
         return self.job.cluster.output(sys.executable, PROGRAMS / "night_report.py", self.job.namespace, self.name)
 
 
+class HandWrittenJob:
+    """Three ranks in a group that has only the release's stored defaults."""
+
+    size = 3
+
+    def __init__(self, job: Job) -> None:
+        self.job = job
+        job.apply(job.cluster.read(PROGRAMS / "elastic-job.yaml"))
+
+    def programs(self) -> object:
+        return self.job.logs.lines("starts in epoch")
+
+    def until_running(self) -> None:
+        def all_run() -> bool:
+            started = self.job.logs.lines(f"of 3 starts in epoch {self.job.status().get('epoch')}")
+            return len(started) == self.size and bool(self.job.group_is("Ready", self.size))
+
+        self.job.until("three ranks in one epoch", all_run)
+
+    def frozen_pod_is_noticed(self) -> str:
+        forecasts = self.job.status()["protection"]["faults"]
+        return str(next(each["noticed"] for each in forecasts if each["fault"] == "FrozenPod"))
+
+    def group(self) -> Json:
+        return self.job.group()
+
+
 class Service:
     """A StatefulSet of three members with an application check."""
 

@@ -1,4 +1,4 @@
-"""One upgrade from the last release and one rollback, under an unattended job and a clustered service.
+"""One upgrade from the last release and one rollback, under two jobs and a clustered service.
 
 A new leader repairs nothing for a minute. So each workload gets its new agent and its fault during that minute, and
 both wait for their repairs together.
@@ -8,7 +8,7 @@ import pytest
 from driver import Job
 from last_release import PROGRAMS, RELEASE
 from release_changes import assert_serves_the_definitions_of, change_release, roll_back
-from released_workloads import Service, TrainingJob
+from released_workloads import HandWrittenJob, Service, TrainingJob
 
 # The first run on a machine builds the release.
 pytestmark = [pytest.mark.usefixtures("injection"), pytest.mark.timeout(3600)]
@@ -20,22 +20,31 @@ def service_namespace(empty_cluster, cluster, job_folder):
         yield made
 
 
+@pytest.fixture
+def plain_namespace(empty_cluster, cluster, job_folder):
+    with Job(cluster, "plain", job_folder) as made:
+        yield made
+
+
 def test_upgrade_and_rollback_restart_no_program_and_later_faults_are_repaired_among_agents_of_both_versions(
-    empty_cluster, cluster, job, service_namespace, root, version
+    empty_cluster, cluster, job, service_namespace, plain_namespace, root, version
 ):
     rights = f"--set=podActions.enabled=true,unattended.namespaces={{{job.namespace}}}"
     released = cluster.install(rights, release=RELEASE)
     job.apply(cluster.read(PROGRAMS / "profile.yaml"))
     train, store = TrainingJob(job, "train", "slow-saves"), Service(service_namespace)
+    plain = HandWrittenJob(plain_namespace)
     train.until_next_epoch()
     store.until_whole_after_starts(1, 1, 1)
+    plain.until_running()
     # The release stores an incident and an attempt, which the upgrade takes over.
     train.crash(0)
     forecast = train.forecast()
 
-    change_release(lambda: cluster.install(rights), train, store)
+    change_release(lambda: cluster.install(rights), train, store, plain)
     assert_serves_the_definitions_of(root, cluster)
     job.until("the same forecast", lambda: train.forecast() == forecast)
+    plain.job.until("a job's timeouts", lambda: plain.frozen_pod_is_noticed() == "after 60 s")
 
     job.evict(train.ranks[1].pod)
     store.job.evict("store-0")
@@ -51,7 +60,7 @@ def test_upgrade_and_rollback_restart_no_program_and_later_faults_are_repaired_a
     assert (train.agent_versions(), store.agent_versions()) == mixed
     assert (train.status()["type"], store.job.status()["type"]) == ("DistributedJob", "ClusteredService")
 
-    change_release(lambda: roll_back(cluster), train, store)
+    change_release(lambda: roll_back(cluster), train, store, plain)
     assert_serves_the_definitions_of(released, cluster)
 
     # The released operator does both with agents of today.

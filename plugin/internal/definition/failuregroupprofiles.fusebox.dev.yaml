@@ -123,7 +123,8 @@ spec:
                   startupGraceSeconds: 30
                   onLinkFailure: "Tolerate"
                 description: "How members are watched. The defaults detect a failure\
-                  \ within seconds, which suits a server."
+                  \ within seconds, which suits a server. A group with fusebox-run\
+                  \ gets longer timeouts in their place."
                 properties:
                   application:
                     description: "How each agent checks its application. Without it,\
@@ -303,8 +304,8 @@ spec:
                   refusedTimeoutMilliseconds:
                     description: "Takes the place of suspicionTimeoutMilliseconds\
                       \ if a member's host refuses connections, as after a kill. Without\
-                      \ it, the wait is 0, or suspicionTimeoutMilliseconds if that\
-                      \ is above 250. 0 to 60000 ms."
+                      \ it, the wait is 0, or suspicionTimeoutMilliseconds if you\
+                      \ set that above 250. 0 to 60000 ms."
                     maximum: 60000.0
                     minimum: 0.0
                     type: "integer"
@@ -319,7 +320,9 @@ spec:
                     description: "How long a quorum of observers must miss a member\
                       \ before it is declared failed; at least 1500 ms on a bad link.\
                       \ It grows, up to 16 s, for a member that answered right after\
-                      \ such a verdict. 50 to 60000 ms."
+                      \ such a verdict. With fusebox-run, 250 counts as unset, and\
+                      \ becomes 10000, or unresponsiveTimeoutMilliseconds if that\
+                      \ is shorter. 50 to 60000 ms."
                     maximum: 60000.0
                     minimum: 50.0
                     type: "integer"
@@ -334,8 +337,9 @@ spec:
                     description: "How long a process may be silent while its host\
                       \ still accepts connections; it may be short of CPU. Recent\
                       \ stalls or a late join raise it, up to 10 s. It counts towards\
-                      \ the part of suspicionTimeoutMilliseconds above 250. 0 to 60000\
-                      \ ms."
+                      \ the part of suspicionTimeoutMilliseconds above 250. With fusebox-run,\
+                      \ 2000 counts as unset, and becomes 60000, or 20000 in a group\
+                      \ with readiness. 0 to 60000 ms."
                     maximum: 60000.0
                     minimum: 0.0
                     type: "integer"

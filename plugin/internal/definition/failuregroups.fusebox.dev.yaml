@@ -93,7 +93,8 @@ spec:
                   startupGraceSeconds: 30
                   onLinkFailure: "Tolerate"
                 description: "How members are watched. The defaults detect a failure\
-                  \ within seconds, which suits a server."
+                  \ within seconds, which suits a server. A group with fusebox-run\
+                  \ gets longer timeouts in their place."
                 properties:
                   application:
                     description: "How each agent checks its application. Without it,\
@@ -273,8 +274,8 @@ spec:
                   refusedTimeoutMilliseconds:
                     description: "Takes the place of suspicionTimeoutMilliseconds\
                       \ if a member's host refuses connections, as after a kill. Without\
-                      \ it, the wait is 0, or suspicionTimeoutMilliseconds if that\
-                      \ is above 250. 0 to 60000 ms."
+                      \ it, the wait is 0, or suspicionTimeoutMilliseconds if you\
+                      \ set that above 250. 0 to 60000 ms."
                     maximum: 60000.0
                     minimum: 0.0
                     type: "integer"
@@ -290,7 +291,9 @@ spec:
                     description: "How long a quorum of observers must miss a member\
                       \ before it is declared failed; at least 1500 ms on a bad link.\
                       \ It grows, up to 16 s, for a member that answered right after\
-                      \ such a verdict. 50 to 60000 ms."
+                      \ such a verdict. With fusebox-run, 250 counts as unset, and\
+                      \ becomes 10000, or unresponsiveTimeoutMilliseconds if that\
+                      \ is shorter. 50 to 60000 ms."
                     maximum: 60000.0
                     minimum: 50.0
                     type: "integer"
@@ -306,8 +309,9 @@ spec:
                     description: "How long a process may be silent while its host\
                       \ still accepts connections; it may be short of CPU. Recent\
                       \ stalls or a late join raise it, up to 10 s. It counts towards\
-                      \ the part of suspicionTimeoutMilliseconds above 250. 0 to 60000\
-                      \ ms."
+                      \ the part of suspicionTimeoutMilliseconds above 250. With fusebox-run,\
+                      \ 2000 counts as unset, and becomes 60000, or 20000 in a group\
+                      \ with readiness. 0 to 60000 ms."
                     maximum: 60000.0
                     minimum: 0.0
                     type: "integer"
@@ -322,6 +326,11 @@ spec:
                     \ member is silent: raise it, or shorten the interval"
                   rule: "self.detector != 'HeartbeatDeadline' || self.timeoutMilliseconds\
                     \ >= self.heartbeatIntervalMilliseconds"
+              elastic:
+                description: "Whether a group with fusebox-run may run with as few\
+                  \ as two pods when minMembers is 2. A larger minMembers is always\
+                  \ enough."
+                type: "boolean"
               fate:
                 default: "Notify"
                 description: "What happens to the other members when one fails. None\
@@ -344,11 +353,12 @@ spec:
               minMembers:
                 default: 2
                 description: "Number of ready members that an epoch needs to begin.\
-                  \ Above 2, that many are also enough for the condition Ready; at\
-                  \ 2, it needs every selected pod, and a StatefulSet or Deployment\
-                  \ that wants one replica forms an epoch alone, unless it uses fusebox-run.\
-                  \ A created group without fusebox-run subtracts its succeeded pods.\
-                  \ 2 to 1000."
+                  \ At 2, a group with fusebox-run needs all pods of its workload,\
+                  \ unless it is elastic. Above 2, that many are also enough for the\
+                  \ condition Ready; at 2, Ready needs every selected pod, and a StatefulSet\
+                  \ or Deployment that wants one replica forms an epoch alone, unless\
+                  \ it uses fusebox-run. A created group without fusebox-run subtracts\
+                  \ its succeeded pods. 2 to 1000."
                 maximum: 1000.0
                 minimum: 2.0
                 type: "integer"

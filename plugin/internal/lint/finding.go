@@ -44,7 +44,6 @@ const (
 	PartlyWrapped             Reason = "PartlyWrapped"
 	PodsLeftOut               Reason = "PodsLeftOut"
 	PodsNotReplaceable        Reason = "PodsNotReplaceable"
-	QuickTimeouts             Reason = "QuickTimeouts"
 	ReadinessNotApplied       Reason = "ReadinessNotApplied"
 	RepairNotApplied          Reason = "RepairNotApplied"
 	SteppedAside              Reason = "SteppedAside"

@@ -30,22 +30,15 @@ func (l *linter) checkDefinition() {
 	}
 }
 
-// checkProfile finds a job that has the timeouts of a server. The operator judges timeouts that a profile sets itself.
 func (l *linter) checkProfile(pod *inject.Preview) {
-	own, base := l.ownProfile(pod.Profile), l.builtIn(pod)
+	own := l.ownProfile(pod.Profile)
 	detection := field[manifest.Object](own, "spec", "detection")
 	switch {
-	case own == nil && base == "":
+	case own == nil && l.builtIn(pod) == "":
 		l.skip("what the profile " + pod.Profile + " asks for, because it is not among the files")
 	case !pod.ByLabel || field[string](own, "spec", "fate") == "None":
 	case has(detection, "suspicionTimeoutMilliseconds") || has(detection, "unresponsiveTimeoutMilliseconds") || has(detection, "detector"):
 		l.skip("whether the timeouts of the profile " + pod.Profile + " suit the workload")
-	case base == "" || base == "serving":
-		if options, _ := optionsOf(pod); !options.Server {
-			l.add(nil, Warning, QuickTimeouts,
-				"The profile has the quick timeouts of a server, so a pod that stalls for a few seconds restarts the whole job.",
-				"Use the profile training or unattended, or add extends: training to your own.")
-		}
 	}
 }
 

@@ -117,7 +117,7 @@ func TestProfileInTheFilesCountsAndIsValidated(t *testing.T) {
 	wrapped := job(with(both, "training", "training2"), app)
 	expect(t, "Warning PodsNotReplaceable", "", job("fusebox.dev/group: training2", app), profile("extends: unattended"))
 	expect(t, "Error InvalidObject", "", wrapped, profile("extends: Unattended"))
-	expect(t, "Warning QuickTimeouts", "extends: training", wrapped, profile("detection: {hang: {burnAfterSeconds: 900}}"))
+	expect(t, "", "", wrapped, profile("detection: {hang: {burnAfterSeconds: 900}}"))
 	expect(t, "", "", wrapped, profile("detection: {suspicionTimeoutMilliseconds: 500}"))
 }
 

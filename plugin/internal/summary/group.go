@@ -81,10 +81,11 @@ func Read(objects []unstructured.Unstructured) ([]Group, error) {
 // FullName is NAMESPACE/NAME.
 func (g *Group) FullName() string { return g.Namespace + "/" + g.Name }
 
-// LacksPods says whether fewer pods exist than the group needs.
+// LacksPods says whether fewer pods may exist than the group needs. A job can need more than its minMembers.
 func (g *Group) LacksPods() bool {
 	selected, _ := g.Status.Members.Selected.Int64()
-	return selected < g.Spec.MinMembers && !g.HasEnded()
+	jobWaits := g.Status.Type == "DistributedJob" && g.Status.Fuse != "Intact"
+	return (selected < g.Spec.MinMembers || jobWaits) && !g.HasEnded()
 }
 
 // Condition returns the condition of this type, or an empty one.

@@ -132,10 +132,10 @@ func (g *realGroup) client(i int) agent.Client {
 func (g *realGroup) endpoint(i int) string { return fmt.Sprintf("http://127.0.0.1:%d", g.localPort(i)) }
 
 // startCommand runs a command that writes a line at each start, and exits with 0 after finish.
-func (g *realGroup) startCommand(i int) *invocation {
-	r := prepare(g.t, g.endpoint(i), "sh", "-c",
+func (g *realGroup) startCommand(i int, options ...string) *invocation {
+	r := prepare(g.t, g.endpoint(i), append(options, "sh", "-c",
 		`echo "$FUSEBOX_EPOCH $FUSEBOX_RANK $FUSEBOX_WORLD_SIZE $FUSEBOX_LEADER_ADDRESS $$" >>`+g.startsFile(i)+
-			`; while [ ! -e `+g.folder+`/done ]; do sleep 0.02; done`)
+			`; while [ ! -e `+g.folder+`/done ]; do sleep 0.02; done`)...)
 	return r.start(g.t)
 }
 
@@ -197,7 +197,7 @@ func TestKilledCommandEndsAllRanksAndAllRestartInTheNextEpoch(t *testing.T) {
 
 func TestCommandKeepsRunningWhenItsAgentRestartsUnderFateNone(t *testing.T) {
 	g := startRealGroup(t, "None")
-	rank := g.startCommand(1)
+	rank := g.startCommand(1, "--wait-for-all=false")
 	awaitLines(t, g.startsFile(1), 1)
 
 	g.agents[1].Process.Kill()

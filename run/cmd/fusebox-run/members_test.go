@@ -5,9 +5,11 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"syscall"
 	"testing"
+	"time"
 
 	"fusebox.dev/run/internal/testenv"
 )
@@ -108,6 +110,20 @@ func (j *hostsJob) exit(host, epoch, code int) {
 	}
 }
 
+// stallAgent stops that host's agent for so long.
+func (j *hostsJob) stallAgent(host int, stall time.Duration) {
+	for _, process := range processesIn(j.folder) {
+		if words, _ := os.ReadFile(process + "/cmdline"); strings.Contains(string(words), fmt.Sprint("member-", host)) {
+			pid, _ := strconv.Atoi(filepath.Base(process))
+			syscall.Kill(pid, syscall.SIGSTOP)
+			<-time.After(stall)
+			syscall.Kill(pid, syscall.SIGCONT)
+			return
+		}
+	}
+	j.t.Fatalf("host %d has no agent", host)
+}
+
 func (j *hostsJob) expectExit(host, expected int, text string) {
 	j.t.Helper()
 	if code := j.hosts[host].exitCode(j.t); code != expected || !strings.Contains(j.log(host), text) {
@@ -140,25 +156,22 @@ func TestMembersRestartsAllHostsAfterAFailureAndAfterAKilledHostReturns(t *testi
 	}
 }
 
-func TestFinishedFirstHostStaysToBeginTheNextEpochForTheOtherHosts(t *testing.T) {
-	j := startHosts(t, 3)
+func TestJobEndsInsteadOfRestartingWithoutAHostThatHasFinishedAndExited(t *testing.T) {
+	j := startHosts(t, 3, "--wait-for-all=false")
 
 	j.exit(0, 1, 0)
 	j.awaitLog(0, "stays until the others have ended")
 	j.exit(2, 1, 1)
 
-	j.awaitStart(1, 2, "2 0/2")
-	j.awaitStart(2, 2, "2 1/2")
-	j.exit(1, 2, 0)
-	j.exit(2, 2, 0)
-	for host := range 3 {
-		j.expectExit(host, 0, "")
-	}
+	j.expectExit(0, 0, "")
+	j.expectExit(1, 125, "fusebox-run on "+j.names[0]+" has finished and exited, so the job ends")
+	j.expectExit(2, 1, "fusebox-run on "+j.names[0]+" has finished and exited, so the job ends")
 }
 
-func TestWaitForAllRestartsAFinishedHostWhenAnotherHostFails(t *testing.T) {
-	j := startHosts(t, 3, "--wait-for-all")
+func TestHostsOutliveAStalledAgentAndRestartAFinishedHostWhenAnotherFails(t *testing.T) {
+	j := startHosts(t, 3)
 
+	j.stallAgent(1, 4 * time.Second)
 	j.exit(1, 1, 0)
 	j.awaitLog(1, "the command is done: waiting")
 	j.exit(2, 1, 1)

@@ -166,6 +166,18 @@ func (a *Agent) change(line string, change func()) {
 	a.changed = make(chan struct{})
 }
 
+// leaveTogether lets the other members finish at the same moment as this one.
+func (a *Agent) leaveTogether() {
+	a.groups.Leaving = true
+	for i := range a.groups.Groups {
+		members := slices.Clone(a.groups.Groups[i].Members)
+		for j := range members {
+			members[j].State = "Left"
+		}
+		a.groups.Groups[i].Members = members
+	}
+}
+
 func (a *Agent) handler() http.Handler {
 	routes := http.NewServeMux()
 	routes.HandleFunc("GET /v1/groups", func(w http.ResponseWriter, _ *http.Request) {
@@ -185,7 +197,7 @@ func (a *Agent) handler() http.Handler {
 		a.change("lifeline closed", func() {})
 	})
 	routes.HandleFunc("POST /v1/leave", func(w http.ResponseWriter, _ *http.Request) {
-		a.change("left", func() { a.groups.Leaving = true })
+		a.change("left", a.leaveTogether)
 		w.WriteHeader(204)
 	})
 	for _, step := range []string{"restarting", "restarted"} {

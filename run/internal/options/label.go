@@ -39,6 +39,11 @@ func ByLabel(label Options, words []string, environment func(string) string, log
 	given := slices.Clone(words[:len(words)-len(label.Command)])
 	// A server also waits for a peer that downloads its model.
 	given = slices.Insert(slices.DeleteFunc(given, func(one string) bool { return one == "--" }), 0, "--wait=24h")
+	// The label writes this option for a job, and leaves it out for a server.
+	server := !slices.Contains(given, "--wait-for-all")
+	if server {
+		given = append(given, "--wait-for-all=false")
+	}
 	parse := func(more ...[]string) (Options, error) {
 		o, err := Parse(slices.Concat(given, slices.Concat(more...), []string{"--"}, label.Command), environment, io.Discard)
 		if err == nil && (o.Version || o.Members.Hosts != nil || !slices.Equal(o.Command, label.Command)) {
@@ -61,7 +66,7 @@ func ByLabel(label Options, words []string, environment func(string) string, log
 		}
 	}
 	o, _ := parse(valid...)
-	o.ByLabel, o.Server, o.Ignored = true, !label.WaitForAll, ignored
+	o.ByLabel, o.Server, o.Ignored = true, server, ignored
 	o.FailWithRank = cmp.Or(o.FailWithRank, DirectRank)
 	o.Conventions.WrappedLine = strings.Join(o.Command, " ")
 	o.OwnWait = hasOption(valid, "wait") || o.SaveWithin > 0

@@ -102,10 +102,11 @@ in the next epoch.
   --give-up-after N  end the job with exit code 123 after N failures in a row with one exit code at one step (never)
   --grace TIME       time from a burn until SIGKILL; SIGTERM may wait for a save (5s)
   --save-within TIME on a drain, eviction or scale change, all members get SIGTERM and this time to save, and start
-                     again whatever their exit code; includes --wait-for-all (off)
+                     again whatever their exit code (off)
   --sigterm-all      send that SIGTERM to every process of the command, also to the workers of a program
   --wait TIME        how long to wait for the group to be intact, in each epoch (10m)
-  --wait-for-all     when the command is done, wait up to --wait for all others, and start again with them if one fails
+  --wait-for-all=false
+                     when the command is done, exit without waiting up to --wait for the others, and for their restarts
   --warm             keep a second Python process with the same libraries imported, which takes over after a burn
   --warm-import LIST further packages for --warm to import ahead, besides well-known libraries such as torch
   --on-join WHAT     when a member joins late: burn starts all again with it (default), continue leaves them running
@@ -148,7 +149,7 @@ func Parse(words []string, environment func(string) string, out io.Writer) (Opti
 	flags.BoolVar(&o.SigtermAll, "sigterm-all", false, "")
 	durationVar(flags, &o.Wait, "wait", 10*time.Minute)
 	durationVar(flags, &o.AgentWait, "agent-wait", 5*time.Second)
-	flags.BoolVar(&o.WaitForAll, "wait-for-all", false, "")
+	flags.BoolVar(&o.WaitForAll, "wait-for-all", true, "")
 	var members *string
 	flags.Func("members", "", func(value string) error {
 		members = &value

@@ -35,11 +35,19 @@ func TestLightningIsAcceptedAloneAndRefusedWithTorchrun(t *testing.T) {
 	}
 }
 
+func TestFinishedMemberWaitsForTheOthersUnlessThatIsTurnedOff(t *testing.T) {
+	for option, waits := range map[string]bool{"--": true, "--wait-for-all": true, "--wait-for-all=false": false} {
+		if o, err := parse(option, "true"); err != nil || o.WaitForAll != waits {
+			t.Errorf("%s: %+v, %v", option, o, err)
+		}
+	}
+}
+
 func TestSaveWithinIncludesWaitForAllAndLengthensTheGraceThatTheFenceTimeCovers(t *testing.T) {
-	if o, err := parse("--save-within=90s", "true"); err != nil || !o.WaitForAll || o.LongestGrace() != 90*time.Second {
+	if o, err := parse("--wait-for-all=false", "--save-within=90s", "true"); err != nil || !o.WaitForAll || o.LongestGrace() != 90*time.Second {
 		t.Errorf("%+v, %v", o, err)
 	}
-	if o, _ := parse("true"); o.WaitForAll || o.LongestGrace() != o.Grace {
+	if o, _ := parse("true"); o.LongestGrace() != o.Grace {
 		t.Errorf("%+v", o)
 	}
 }

@@ -18,7 +18,7 @@ const awaitTimeout = time.Second
 
 // ErrTooManyFinished means that the group can have no further epoch.
 var ErrTooManyFinished = errors.New("so many members have finished that no epoch can have minMembers: ending, " +
-	"so that the job's controller can act; --wait-for-all would restart the finished members too")
+	"so that the job's controller can act; with a longer --wait, finished members stay for a restart")
 
 // Start is the beginning of an epoch for this member. The agent knows that its command runs from now on.
 type Start struct {

@@ -8,7 +8,6 @@ import (
 	"net/netip"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -22,6 +21,13 @@ const (
 	// ignoreSignals starts a program that outlives the signals which a scheduler sends to every process of a job.
 	ignoreSignals = `trap '' HUP INT QUIT TERM USR1 USR2 ALRM XCPU; exec "$0" "$@"`
 )
+
+// patientTimeouts are those that the operator gives a job under fusebox-run. Its BuiltInProfileTest checks them.
+var patientTimeouts = map[string]int{
+	"suspicionTimeoutMilliseconds":    10000,
+	"unresponsiveTimeoutMilliseconds": 60000,
+	"refusedTimeoutMilliseconds":      0,
+}
 
 // localAgent is the agent of this host, and the roster file that it reads.
 type localAgent struct {
@@ -55,16 +61,16 @@ func (a *localAgent) rosterPath() string { return filepath.Join(a.folder, "roste
 func (a *localAgent) writeRoster(state jobState) error {
 	var members []map[string]string
 	for host, name := range a.hosts.names {
-		if slices.Contains(state.Members, host) {
-			members = append(members, map[string]string{
-				"id":      memberID(host),
-				"name":    fmt.Sprintf("member %d (%s)", host, name),
-				"node":    a.hosts.addresses[host].String(),
-				"address": netip.AddrPortFrom(a.hosts.addresses[host], a.hosts.port).String(),
-			})
-		}
+		members = append(members, map[string]string{
+			"id":      memberID(host),
+			"name":    fmt.Sprintf("member %d (%s)", host, name),
+			"node":    a.hosts.addresses[host].String(),
+			"address": netip.AddrPortFrom(a.hosts.addresses[host], a.hosts.port).String(),
+		})
 	}
-	text, err := json.Marshal(map[string]any{"group": a.group, "epoch": state.Epoch, "members": members})
+	text, err := json.Marshal(map[string]any{
+		"group": a.group, "epoch": state.Epoch, "detection": patientTimeouts, "members": members,
+	})
 	if err != nil {
 		return err
 	}

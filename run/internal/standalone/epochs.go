@@ -2,15 +2,14 @@ package standalone
 
 import "fmt"
 
-// epochs decides when an epoch begins, and with which hosts. It does no I/O, and is not thread-safe.
+// epochs decides when an epoch begins. It does no I/O, and is not thread-safe.
 //
-// An epoch begins when every host that has not finished waits for one. So a lost host is waited for, and a host that
-// finishes while the fuse burns is never counted.
+// An epoch begins when every host waits for one, so a lost host is waited for. When a host has finished and exited, the
+// next restart ends the job instead, because fewer ranks would divide the work in another way.
 type epochs struct {
 	hosts   hosts
 	records []hostRecord
 	epoch   int64
-	members []int
 	// ended says why the job is over.
 	ended string
 }
@@ -45,23 +44,28 @@ func (e *epochs) disconnected(host int) {
 }
 
 func (e *epochs) beginIfDue() bool {
-	var members []int
-	due := false
+	var exited []int
+	due, allWait := false, true
 	for host, s := range e.records {
 		if s.Exited {
+			exited = append(exited, host)
 			continue
 		}
-		if !s.connected || !s.Waiting {
-			return false
-		}
-		members = append(members, host)
-		due = due || e.asksForNext(s)
+		allWait = allWait && s.connected && s.Waiting
+		due = due || s.connected && e.asksForNext(s)
 	}
-	if !due || e.ended != "" {
+	switch {
+	case !due || e.ended != "":
+		return false
+	case exited != nil:
+		e.ended = fmt.Sprintf("the job must restart, but fusebox-run on %s has finished and exited, so the job ends: "+
+			"start it again on all hosts; with a longer --wait, finished hosts stay for a restart", e.hosts.list(exited))
+		return true
+	case !allWait:
 		return false
 	}
-	e.epoch, e.members = e.epoch+1, members
-	for _, host := range members {
+	e.epoch++
+	for host := range e.records {
 		e.records[host].inEpoch = true
 	}
 	return true
@@ -85,7 +89,7 @@ func (e *epochs) stateFor(host int) jobState {
 	}
 	state := jobState{Absent: e.hosts.list(absent), Busy: e.hosts.list(busy), Ended: e.ended}
 	if e.records[host].inEpoch {
-		state.Epoch, state.Members = e.epoch, e.members
+		state.Epoch = e.epoch
 	}
 	return state
 }

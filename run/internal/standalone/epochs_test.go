@@ -2,10 +2,11 @@ package standalone
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 )
 
-func TestEpochBeginsOnlyWhenEveryUnfinishedHostWaitsForIt(t *testing.T) {
+func TestEpochBeginsOnlyWhenEveryHostWaitsForIt(t *testing.T) {
 	waits := func(after int64) hostState { return hostState{Waiting: true, After: after} }
 	e := newEpochs(hosts{names: []string{"a", "b", "c"}})
 	for _, step := range []struct {
@@ -16,16 +17,16 @@ func TestEpochBeginsOnlyWhenEveryUnfinishedHostWaitsForIt(t *testing.T) {
 		lost     bool
 		expected string
 	}{
-		{"two are missing", 0, waits(0), false, "0 [] b, c"},
-		{"one is missing", 1, waits(0), false, "0 [] c"},
-		{"all are there", 2, waits(0), false, "1 [0 1 2] "},
-		{"a repeated state begins nothing", 2, waits(0), false, "1 [0 1 2] "},
-		{"a host that is back needs a new epoch, even if the last one never formed", 2, waits(0), true, "2 [0 1 2] "},
-		{"b runs", 1, hostState{After: 2}, false, "2 [0 1 2] "},
-		{"a has failed, but b has not ended its command", 0, waits(2), false, "2 [0 1 2] "},
-		{"b has finished instead", 1, hostState{Exited: true}, false, "3 [0 2] "},
-		{"c gives up", 2, hostState{Exited: true, ExitCode: 1}, false, "3 [0 2] "},
-		{"no epoch begins after that", 0, waits(3), false, "3 [0 2] "},
+		{"two are missing", 0, waits(0), false, "0 b, c"},
+		{"one is missing", 1, waits(0), false, "0 c"},
+		{"all are there", 2, waits(0), false, "1 "},
+		{"a repeated state begins nothing", 2, waits(0), false, "1 "},
+		{"a host that is back needs a new epoch, even if the last one never formed", 2, waits(0), true, "2 "},
+		{"b runs", 1, hostState{After: 2}, false, "2 "},
+		{"a has failed, but b has not ended its command", 0, waits(2), false, "2 "},
+		{"b has ended it", 1, waits(2), false, "3 "},
+		{"c gives up", 2, hostState{Exited: true, ExitCode: 1}, false, "3 "},
+		{"no epoch begins after that", 0, waits(3), false, "3 "},
 	} {
 		if step.lost {
 			e.disconnected(step.host)
@@ -34,7 +35,7 @@ func TestEpochBeginsOnlyWhenEveryUnfinishedHostWaitsForIt(t *testing.T) {
 			}
 		}
 		e.report(step.host, step.state)
-		if state := e.stateFor(0); fmt.Sprint(state.Epoch, " ", state.Members, " ", state.Absent) != step.expected {
+		if state := e.stateFor(0); fmt.Sprint(state.Epoch, " ", state.Absent) != step.expected {
 			t.Fatalf("%s: %+v", step.why, state)
 		}
 	}
@@ -45,6 +46,19 @@ func twoHostsInEpoch1() *epochs {
 	e.report(0, hostState{Waiting: true})
 	e.report(1, hostState{Waiting: true})
 	return e
+}
+
+func TestJobEndsOnlyOnceAHostAsksForAnEpochThatAFinishedHostWouldMiss(t *testing.T) {
+	e := twoHostsInEpoch1()
+
+	e.report(1, hostState{After: 1, Exited: true})
+	if state := e.stateFor(0); state.Ended != "" {
+		t.Errorf("the job has ended without a failure: %+v", state)
+	}
+	e.report(0, hostState{Waiting: true, After: 1})
+	if state := e.stateFor(0); state.Epoch != 1 || !strings.Contains(state.Ended, "on b has finished") {
+		t.Errorf("%+v", state)
+	}
 }
 
 func TestEpochThatBurnsBeforeAnyStartIsFollowedByExactlyOneMore(t *testing.T) {

@@ -214,6 +214,8 @@ func (j *Job) Meet(ctx context.Context, _ int64) (rendezvous.Start, error) {
 		return start, j.withAbsent(err)
 	}
 	j.update(func(s *hostState) { s.Waiting, s.After = false, start.Epoch })
+	// No command outlives its agent here, and the first host has another use for the supervisor's port.
+	start.Renewal.SupervisorAddress = ""
 	return start, nil
 }
 

@@ -33,9 +33,8 @@ type hostState struct {
 
 // jobState is what the first host tells a host.
 type jobState struct {
-	// Epoch is 0 until one has begun with this host. Members are indexes into the list of hosts.
-	Epoch   int64 `json:"epoch"`
-	Members []int `json:"members"`
+	// Epoch is 0 until one has begun with this host.
+	Epoch int64 `json:"epoch"`
 	// Absent names the hosts that are not connected.
 	Absent string `json:"absent"`
 	// Busy names the connected hosts that do not wait yet for the epoch that this host asks for.

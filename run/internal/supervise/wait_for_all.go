@@ -14,7 +14,7 @@ func (s *Supervisor) awaitOthers() state {
 	end := s.awaitOthersOrEpochEnd()
 	if end.ByLeave {
 		s.Log("the command is done, but its leave has burnt the fuse: ending without the others; " +
-			"--wait-for-all needs onLeave: Continue")
+			"to wait for them, set onLeave: Continue")
 	} else if end != (agent.EpochEnd{}) && !end.Removed {
 		s.Log(fmt.Sprintf("epoch %d is over (%s) before all were done: the command starts again with the others",
 			s.world.Epoch, end.Reason))

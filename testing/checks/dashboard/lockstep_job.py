@@ -7,7 +7,7 @@ from pathlib import Path
 
 from driver import Cluster, Job, Json
 from driver.host_pods import group_of, host_spec
-from driver.manifests import FUSEBOX_RUN
+from driver.manifests import FUSEBOX_RUN, QUICK
 
 SIZE = 4
 
@@ -19,7 +19,8 @@ class LockstepJob(Job):
         # Successive faults hit different pods, so that a page cannot pass with the name from the fault before.
         self.victims = itertools.cycle(f"trainer-{rank}" for rank in reversed(range(SIZE)))
         command = [FUSEBOX_RUN, "--torchrun", "--", "python3", "/job/lockstep.py"]
-        self.apply(group_of("trainer", [host_spec(command, {"/job": Path(__file__).with_name("job")})] * SIZE))
+        spec = host_spec(command, {"/job": Path(__file__).with_name("job")})
+        self.apply(group_of("trainer", [spec] * SIZE, detection=QUICK))
 
     def until_true(self, name: str) -> Json:
         """Waits for a condition of the group, with all members healthy, and returns the status."""

@@ -97,7 +97,7 @@ def test_krew_manifest_names_an_archive_with_the_plugin_and_all_its_licences(rel
 
 def test_fusebox_run_with_members_gives_two_hosts_their_ranks_through_the_released_agent(release, agent_program, local):
     hosts = ["127.0.0.2", "127.0.0.3"]
-    job = [release / f"fusebox-run-linux-{ARCHITECTURE}", "--members", ",".join(hosts), "--wait-for-all"]
+    job = [release / f"fusebox-run-linux-{ARCHITECTURE}", "--members", ",".join(hosts)]
     job += ["--members-port", free_port()]
     command = ["--", "sh", "-c", 'echo "$FUSEBOX_RANK of $FUSEBOX_WORLD_SIZE"']
     members = [local.spawn([*job, "--self", host, *command], FUSEBOX_AGENT=agent_program) for host in hosts]

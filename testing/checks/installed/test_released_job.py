@@ -1,4 +1,4 @@
-"""A labelled job, its own profile and a reader of the plugin's JSON, which all follow the last release's manual."""
+"""Jobs, a profile and a reader of the plugin's JSON, which all follow the last release's manual."""
 
 import sys
 
@@ -43,3 +43,16 @@ def test_job_without_retries_gets_its_ranks_and_fails_at_its_first_error(job):
     assert sorted(line.text for line in job.logs.lines("of 2 starts")) == [
         f"rank {rank} of 2 starts in epoch 1" for rank in range(2)
     ]
+
+
+def test_job_of_three_waits_for_a_missing_pod_until_the_changelogs_step_makes_it_elastic(job):
+    group, workload = job.cluster.read(PROGRAMS / "elastic-job.yaml")
+    job.apply([group])
+    job.kubectl("create", "quota", "two", "--hard=pods=2")
+    job.apply([workload])
+    job.until("the two pods to wait for the third", lambda: job.logs.lines("waiting for 1 of 3 members"))
+    assert not job.logs.lines("starts in epoch")
+
+    job.patch_group(elastic=True)
+
+    job.until("two ranks", lambda: len(job.logs.lines("of 2 starts in epoch 1")) == 2)

@@ -19,6 +19,8 @@ PATIENT = {
 }
 # A pod's call of its agent. The route follows without a space, as in f"{CALL_AGENT}/progress --post-data=".
 CALL_AGENT = "wget -qO/dev/null --header=Fusebox-Client:test http://127.0.0.1:7117/v1"
+# A service's timeouts, for a job under fusebox-run. The defaults themselves would count as unset.
+QUICK = {"suspicionTimeoutMilliseconds": 249, "unresponsiveTimeoutMilliseconds": 1999}
 STAY = "trap exit TERM; sleep 3600 & wait"
 
 

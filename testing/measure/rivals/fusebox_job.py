@@ -51,7 +51,7 @@ class FuseboxJob(ExitStack):
                 return False
         # With a lower minMembers from the beginning, the job would start before its last pod.
         if not self._configured:
-            self._job.patch_group(minMembers=self._setup.min_members)
+            self._job.patch_group(minMembers=self._setup.min_members, elastic=True)
             self._configured = True
             return False
         return bool(self._job.group_is("Ready") and self._job.group_is("ApplicationProgressing"))

@@ -87,12 +87,12 @@ _TUNED_NVRX = _elastic(
 _TUNED_TORCHFT = _torchft(
     f"TORCHFT_TIMEOUT_SEC=1 {_PLAIN_LOG}", "--join_timeout_ms 300 --heartbeat_timeout_ms 1000 --quorum_tick_ms 20"
 )
-# The two timeouts are the defaults of a FailureGroup.
+# The two timeouts are just below the defaults of a FailureGroup, which would count as unset.
 _TUNED_PROFILE: dict[str, object] = {
     "extends": "training",
     "detection": {
-        "suspicionTimeoutMilliseconds": 250,
-        "unresponsiveTimeoutMilliseconds": 2000,
+        "suspicionTimeoutMilliseconds": 249,
+        "unresponsiveTimeoutMilliseconds": 1999,
         "hang": {"burnWhenLifelessAfterSeconds": 2},
     },
 }

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from driver import Cluster, Job, until
 from driver.host_pods import use_host_python
-from driver.manifests import headless_service, one, pod_specs
+from driver.manifests import QUICK, headless_service, one, pod_specs
 
 RANKS = 4
 # Statements that train.py gets, each after the line that is its key. The sample itself logs only every 100th step.
@@ -40,8 +40,8 @@ class MeasuredJob(Job):
             # Otherwise the first step may be that of an epoch without the killed pod.
             group["minMembers"] = RANKS
         else:
-            # With the sample's patient settings, a run with a frozen pod or a lost node would take minutes.
-            del group["detection"]
+            # With patient settings, a run with a frozen pod or a lost node would take minutes.
+            group["detection"] = QUICK
         load = f"from transformers import AutoModel; AutoModel.from_pretrained({options.transformers!r})"
         for line, added in (MARKS | ({"import torch": load} if options.transformers else {})).items():
             program["train.py"] = program["train.py"].replace(f"{line}\n", f"{line}; {added}\n")

@@ -13,7 +13,7 @@ def test_probe_takes_at_most_a_hundredth_of_a_job_that_pauses_every_minute(
     program = [torch_environment / "bin/python3", ROOT / "testing/training/job/large_recorder.py"]
     agent, _ = local.start([agent_home] * 2)
     run = agent.start(
-        [fusebox_run, "--watch-ranks", "--restarts=0", "--", *program],
+        [fusebox_run, "--watch-ranks", "--restarts=0", "--wait-for-all=false", "--", *program],
         "run",
         TORCH_FR_BUFFER_SIZE=20_000,
         GLOO_SOCKET_IFNAME="lo",

@@ -59,7 +59,8 @@ def start_pair(local, agent_home, python, command, **variables):
 def start_alone(local, agent_home, python, fusebox_run, script):
     """Runs the script in one of two pods."""
     agent, _ = local.start([agent_home] * 2)
-    command = [fusebox_run, "--fail-with-rank", "--watch-ranks", "--restarts=0", "--grace=1m", "--", "sh", "-c", script]
+    options = ["--fail-with-rank", "--watch-ranks", "--restarts=0", "--grace=1m", "--wait-for-all=false"]
+    command = [fusebox_run, *options, "--", "sh", "-c", script]
     variables = {"PROGRAM": PROGRAMS / "ending_ranks.py", "PORT": free_port(), "MASTER_PORT": free_port()}
     # Otherwise torchrun's own restart finds the keys of the last try in its store, and can fail.
     variables["TORCH_DISABLE_SHARE_RDZV_TCP_STORE"] = 1

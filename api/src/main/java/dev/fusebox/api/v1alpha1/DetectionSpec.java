@@ -59,14 +59,15 @@ public final class DetectionSpec {
     @Max(60000)
     @Default("250")
     @JsonPropertyDescription("How long a quorum of observers must miss a member before it is declared failed; at least"
-            + " 1500 ms on a bad link. It grows, up to 16 s, for a member that answered right after such a verdict. 50"
-            + " to 60000 ms.")
+            + " 1500 ms on a bad link. It grows, up to 16 s, for a member that answered right after such a verdict."
+            + " With fusebox-run, 250 counts as unset, and becomes 10000, or unresponsiveTimeoutMilliseconds if that is"
+            + " shorter. 50 to 60000 ms.")
     public Integer suspicionTimeoutMilliseconds = 250;
 
     @Min(0)
     @Max(60000)
     @JsonPropertyDescription(
-            "Takes the place of suspicionTimeoutMilliseconds if a member's host refuses connections, as after a kill. Without it, the wait is 0, or suspicionTimeoutMilliseconds if that is above 250. 0 to 60000 ms.")
+            "Takes the place of suspicionTimeoutMilliseconds if a member's host refuses connections, as after a kill. Without it, the wait is 0, or suspicionTimeoutMilliseconds if you set that above 250. 0 to 60000 ms.")
     public Integer refusedTimeoutMilliseconds;
 
     @Min(0)
@@ -74,7 +75,8 @@ public final class DetectionSpec {
     @Default("2000")
     @JsonPropertyDescription("How long a process may be silent while its host still accepts connections; it may be"
             + " short of CPU. Recent stalls or a late join raise it, up to 10 s. It counts towards the part of"
-            + " suspicionTimeoutMilliseconds above 250. 0 to 60000 ms.")
+            + " suspicionTimeoutMilliseconds above 250. With fusebox-run, 2000 counts as unset, and becomes 60000, or"
+            + " 20000 in a group with readiness. 0 to 60000 ms.")
     public Integer unresponsiveTimeoutMilliseconds = 2000;
 
     @Min(1)

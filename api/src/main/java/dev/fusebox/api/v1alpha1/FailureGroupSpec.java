@@ -35,15 +35,21 @@ public final class FailureGroupSpec {
     @Min(2)
     @Max(1000)
     @Default("2")
-    @JsonPropertyDescription("Number of ready members that an epoch needs to begin. Above 2, that many are also enough"
-            + " for the condition Ready; at 2, it needs every selected pod, and a StatefulSet or Deployment that wants"
-            + " one replica forms an epoch alone, unless it uses fusebox-run. A created group without fusebox-run"
-            + " subtracts its succeeded pods. 2 to 1000.")
+    @JsonPropertyDescription(
+            "Number of ready members that an epoch needs to begin. At 2, a group with fusebox-run needs"
+                    + " all pods of its workload, unless it is elastic. Above 2, that many are also enough for the condition"
+                    + " Ready; at 2, Ready needs every selected pod, and a StatefulSet or Deployment that wants one replica"
+                    + " forms an epoch alone, unless it uses fusebox-run. A created group without fusebox-run subtracts its"
+                    + " succeeded pods. 2 to 1000.")
     public Integer minMembers = 2;
 
+    @JsonPropertyDescription("Whether a group with fusebox-run may run with as few as two pods when minMembers is 2. A"
+            + " larger minMembers is always enough.")
+    public Boolean elastic;
+
     @Default("{}")
-    @JsonPropertyDescription(
-            "How members are watched. The defaults detect a failure within seconds, which suits a server.")
+    @JsonPropertyDescription("How members are watched. The defaults detect a failure within seconds, which suits a"
+            + " server. A group with fusebox-run gets longer timeouts in their place.")
     public DetectionSpec detection = new DetectionSpec();
 
     @Default("\"Continue\"")

@@ -25,6 +25,7 @@ class ProfileCrdTest {
         ObjectNode settings = group.withObjectProperty("properties");
         settings.remove("selector");
         settings.remove("minMembers");
+        settings.remove("elastic");
         // A pause belongs to one group, and to the person who made it.
         settings.withObject("/remediation/properties").remove("pauseRequests");
         settings.withObject("/remediation/default").remove("pauseRequests");

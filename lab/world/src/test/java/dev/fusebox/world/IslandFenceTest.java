@@ -33,7 +33,7 @@ class IslandFenceTest {
             UnattendedJob job = new UnattendedJob(world, shape, "training", FailurePolicy.unlimited(SimOwner.JOB));
             job.group.edit(
                     ("'detection':{'detector':'%s','heartbeatIntervalMilliseconds':%d,'timeoutMilliseconds':2000,"
-                                    + "'suspicionTimeoutMilliseconds':%d,'unresponsiveTimeoutMilliseconds':2000}")
+                                    + "'suspicionTimeoutMilliseconds':%d,'unresponsiveTimeoutMilliseconds':1999}")
                             .formatted(detector, interval, interval));
             world.warmUp();
             List<SimPod> island = job.group.pods().subList(0, 4);

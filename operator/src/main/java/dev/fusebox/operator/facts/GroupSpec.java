@@ -15,7 +15,8 @@ import java.util.Optional;
  * @param generation of the spec
  * @param selector the requirements that a pod must all meet
  * @param minMembers the fewest members with which an epoch forms
- * @param detection passed to the agents unchanged
+ * @param minMembersIsChosen false if minMembers is only the default, which does not let a job shrink
+ * @param detection passed to the agents
  * @param fate what a burn does to the members
  * @param burnOnLeave whether a planned leave burns
  * @param reformsAutomatically whether the next epoch begins without waiting for a person
@@ -35,6 +36,7 @@ public record GroupSpec(
         long generation,
         List<LabelRequirement> selector,
         int minMembers,
+        boolean minMembersIsChosen,
         Detection detection,
         Fate fate,
         boolean burnOnLeave,
@@ -96,7 +98,7 @@ public record GroupSpec(
 
     /** Returns a copy that allows no repairs, for use while the stored spec is invalid, or an agent is too old. */
     public GroupSpec withoutRemediation() {
-        return with(withoutHangLimits().detection, RemediationPolicy.DEFAULT, type);
+        return with(minMembers, withoutHangLimits().detection, RemediationPolicy.DEFAULT, type);
     }
 
     /** Returns a copy under which a hang is only reported. */
@@ -106,23 +108,34 @@ public record GroupSpec(
                 .clearHangBurnWhenAllWaitAfterSeconds()
                 .clearHangBurnWhenLifelessAfterSeconds()
                 .build();
-        return with(withoutBurns, remediation, type);
+        return with(minMembers, withoutBurns, remediation, type);
     }
 
     /** Returns the spec as it applies to a group of that type, which leaves each pod one source of repairs. */
     public GroupSpec forType(Optional<GroupType> found) {
         boolean leftToRecovery = found.filter(remediation::leavesPodsToRecovery).isPresent();
-        return with(detection, leftToRecovery ? remediation.withoutPodAction() : remediation, found);
+        return with(minMembers, detection, leftToRecovery ? remediation.withoutPodAction() : remediation, found);
     }
 
-    private GroupSpec with(Detection itsDetection, RemediationPolicy policy, Optional<GroupType> itsType) {
+    /**
+     * Returns the spec as it applies to commands under {@code fusebox-run}. Unless the user has chosen otherwise, an
+     * epoch needs all the job's pods, and has {@link PatientTimeouts}.
+     */
+    public GroupSpec forSupervisedJob(int pods) {
+        int needed = minMembersIsChosen ? minMembers : Math.clamp(pods, minMembers, MAX_MEMBERS);
+        return with(needed, PatientTimeouts.fillIn(detection, groupReadiness), remediation, type);
+    }
+
+    private GroupSpec with(
+            int itsMinMembers, Detection itsDetection, RemediationPolicy policy, Optional<GroupType> itsType) {
         return new GroupSpec(
                 namespace,
                 name,
                 uid,
                 generation,
                 selector,
-                minMembers,
+                itsMinMembers,
+                minMembersIsChosen,
                 itsDetection,
                 fate,
                 burnOnLeave,

@@ -14,7 +14,6 @@ import dev.fusebox.operator.health.model.Protection;
 import dev.fusebox.operator.health.model.Protection.Weakness;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.Rehearsal;
-import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.ProgressReport;
 import java.util.List;
 import java.util.Optional;
@@ -33,13 +32,6 @@ import java.util.stream.Stream;
 public final class ProtectionTracker {
     /** The most versions of agents that the status lists. */
     private static final int MAX_VERSIONS = 8;
-
-    /**
-     * A healthy pod of a job can fail to answer for this long, as when it writes a checkpoint. A job with shorter
-     * timeouts would be restarted needlessly, so they are reported as a weakness. That concerns only a job whose
-     * commands Fusebox restarts, and whose group was created from a label, which {@code controllerRanks} shows.
-     */
-    private static final long ORDINARY_STALL_MILLIS = 5_000;
 
     private static final List<Protection.Forecast> WITH_OLD_AGENTS = Stream.of(Protection.Fault.values())
             .map(fault -> Consequence.unknown(
@@ -152,12 +144,6 @@ public final class ProtectionTracker {
                         known.isSupervised()
                                 && spec.asksForRestartsInPlace()
                                 && !known.weakest().restartsInPlace();
-                    case QUICK_TIMEOUTS ->
-                        spec.controllerRanks()
-                                && known.isSupervised()
-                                && !spec.groupReadiness()
-                                && spec.fate() != Fate.NONE
-                                && JobForecaster.frozenMillis(spec.detection()) < ORDINARY_STALL_MILLIS;
                 })
                 .collect(Collectors.toUnmodifiableSet());
     }

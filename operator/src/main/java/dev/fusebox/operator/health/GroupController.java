@@ -115,7 +115,7 @@ public final class GroupController {
         this.oldAgents = new OldAgents(agentStates, stored.oldAgents());
         this.fence = new CommandDeadlines(spec.key(), stored.fence(), agentStates, nowNanos);
         this.barrier = new CommandBarrier(spec.key(), agentStates, fence);
-        this.type = new TypeTracker(spec, stored.type(), agentStates);
+        this.type = new TypeTracker(spec, stored, agentStates);
         this.epoch = new CurrentEpoch(type.spec(), stored.life(), agentStates, cases, nowNanos);
         // When the stored status shows a training step, the tracker is told that this epoch reports steps, by which it
         // measures the job's progress. The value 0 stands for no epoch.
@@ -147,7 +147,7 @@ public final class GroupController {
      * @return the messages to send, in order
      */
     public List<AgentPush> evaluate(Collection<PodFact> all, Set<String> nodesGone, long nowNanos, Instant wall) {
-        type.update(all, epoch.fuse());
+        type.update(all, epoch.fuse(), epoch.members().uids());
         oldAgents.update(all, spec());
         GroupPods pods = GroupPods.of(all, specInForce(), agentStates, wanted);
         restarts = Restarts.of(pods.selected(), pods.minMembers(), agentStates, spec().key());
@@ -319,6 +319,11 @@ public final class GroupController {
     /** Sets the replicas that the group's workloads want, if they are known. */
     public void wanted(OptionalInt replicas) {
         wanted = replicas;
+    }
+
+    /** Sets the number of pods that the group's workloads run together, if it is known. */
+    public void statedSize(OptionalInt pods) {
+        type.statedSize(pods);
     }
 
     /** Sets the source of the nodes' states, by name. */

@@ -9,48 +9,74 @@ import dev.fusebox.operator.health.model.Fuse;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
- * Keeps a group's {@link GroupType} while its pods come and go, and gives the spec as it applies to that type. A
- * group without pods keeps its last type. Not thread-safe.
+ * Keeps a group's {@link GroupType} while its pods come and go, and gives the spec as it applies to that type, and
+ * to commands under {@code fusebox-run}. A group without pods keeps its last type. Not thread-safe.
  */
 final class TypeTracker {
     private final AgentStates agents;
+    private final JobSize size = new JobSize();
 
     private GroupSpec stored;
     private GroupSpec typed;
+    private Optional<GroupType> type;
+    private boolean supervised;
+    private int jobPods;
     private boolean controllerRestarts;
 
-    /** Continues from the type in the group's status, if it has one. */
-    TypeTracker(GroupSpec spec, Optional<GroupType> type, AgentStates agents) {
+    /** Continues from the type in the group's status, if it has one. Only a group with supervisors stores a fence. */
+    TypeTracker(GroupSpec spec, RestoredStatus status, AgentStates agents) {
         this.agents = agents;
         this.stored = spec;
-        this.typed = spec.forType(type);
+        this.type = status.type();
+        this.supervised =
+                status.fence().isPresent() && type.filter(GroupType::isJob).isPresent();
+        this.typed = applied();
     }
 
     void spec(GroupSpec newer) {
         stored = newer;
-        typed = newer.forType(typed.type());
+        typed = applied();
     }
 
-    /** Finds the type from the group's pods. Those that have finished count only when no other is left. */
-    void update(Collection<PodFact> all, Fuse fuse) {
+    void statedSize(OptionalInt pods) {
+        size.stated(pods);
+    }
+
+    /**
+     * Finds the type from the group's pods. Those that have finished count only when no other is left.
+     *
+     * @param members the UIDs of the latest epoch's members
+     */
+    void update(Collection<PodFact> all, Fuse fuse, Set<String> members) {
         List<PodFact> selected = all.stream().filter(stored::selects).toList();
         List<PodFact> unfinished =
                 selected.stream().filter(pod -> !pod.finished()).toList();
         List<PodFact> pods = unfinished.isEmpty() ? selected : unfinished;
-        if (pods.isEmpty()) {
-            return;
+        if (!pods.isEmpty()) {
+            controllerRestarts = pods.stream().allMatch(pod -> pod.owner().restartsItsOwnGroup());
+            findType(pods, fuse);
         }
-        controllerRestarts = pods.stream().allMatch(pod -> pod.owner().restartsItsOwnGroup());
-        if (typed.isJob() && mayHideSupervisors(pods, fuse)) {
-            return;
+        jobPods = supervised && !stored.minMembersIsChosen() ? size.update(selected, members) : 0;
+        typed = applied();
+    }
+
+    private void findType(List<PodFact> pods, Fuse fuse) {
+        Predicate<PodFact> hasSupervisor = pod -> agents.supervisors(pod.uid()).supervise(pod, stored.key());
+        boolean staysAJob = typed.isJob() && mayHideSupervisors(pods, fuse);
+        supervised = (supervised && staysAJob) || pods.stream().anyMatch(hasSupervisor);
+        if (!staysAJob) {
+            type = Optional.of(GroupType.of(stored, pods, hasSupervisor));
         }
-        Optional<GroupType> type = Optional.of(
-                GroupType.of(stored, pods, pod -> agents.supervisors(pod.uid()).supervise(pod, stored.key())));
-        if (!type.equals(typed.type())) {
-            typed = stored.forType(type);
-        }
+    }
+
+    private GroupSpec applied() {
+        GroupSpec ofType = stored.forType(type);
+        return supervised ? ofType.forSupervisedJob(jobPods) : ofType;
     }
 
     /**
@@ -72,8 +98,7 @@ final class TypeTracker {
     }
 
     List<IgnoredSettings> ignored() {
-        return typed.type()
-                .map(type -> IgnoredSettings.of(stored, type, controllerRestarts))
+        return type.map(known -> IgnoredSettings.of(stored, known, controllerRestarts))
                 .orElse(List.of());
     }
 }

@@ -418,7 +418,7 @@ public final class Hub {
         List<PodFact> pods = group.pods(facts);
         evaluatedPods += group.size();
         controller.leading(now.leading());
-        controller.wanted(groups.wantedReplicas(group));
+        groups.passOnReplicas(group);
         controller.nodes(name -> facts.nodeState(name, now.nanos()));
         controller.excludedNodes(
                 name -> facts.node(name).filter(NodeFact::excluded).isPresent());

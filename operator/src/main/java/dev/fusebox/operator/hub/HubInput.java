@@ -48,8 +48,13 @@ public sealed interface HubInput {
     /** The disruption budgets in that group's namespace; empty if the read has failed. The hub may not know the group yet. */
     record BudgetsRead(String key, String uid, Optional<List<DisruptionBudget>> budgets) implements OfGroup {}
 
-    /** The replicas that the workloads of a hand-written group want, if known. The hub may not know the group yet. */
-    record ReplicasRead(String key, String uid, OptionalInt wanted) implements OfGroup {}
+    /**
+     * What the workloads of a hand-written group want, if known. The hub may not know the group yet.
+     *
+     * @param wanted the replicas of StatefulSets and Deployments
+     * @param size the pods that run together, also in other kinds of workload
+     */
+    record ReplicasRead(String key, String uid, OptionalInt wanted, OptionalInt size) implements OfGroup {}
 
     /** This epoch and fuse are stored on the API server. */
     record EpochStored(String key, String uid, EpochState life) implements OfGroup {}

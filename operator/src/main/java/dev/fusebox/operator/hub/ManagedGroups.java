@@ -22,7 +22,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -59,7 +58,7 @@ final class ManagedGroups {
     private final Map<String, String> deletedGroupByPod = new HashMap<>();
 
     /** By the UID of a group. They can arrive before the group does, and are read again only after a change. */
-    private final Map<String, OptionalInt> wantedReplicas = new BoundedMap<>(MAX_FLOORS);
+    private final Map<String, HubInput.ReplicasRead> wantedReplicas = new BoundedMap<>(MAX_FLOORS);
 
     private final AgentStates agentStates;
     private final ClusterFacts facts;
@@ -103,13 +102,17 @@ final class ManagedGroups {
 
     /** Stores the replicas that a group's workloads want. */
     void replicasRead(HubInput.ReplicasRead read) {
-        if (!read.wanted().equals(wantedReplicas.put(read.uid(), read.wanted()))) {
+        if (!read.equals(wantedReplicas.put(read.uid(), read))) {
             get(read.key(), read.uid()).ifPresent(dirty::add);
         }
     }
 
-    OptionalInt wantedReplicas(ManagedGroup group) {
-        return wantedReplicas.getOrDefault(group.spec().uid(), OptionalInt.empty());
+    /** Tells the group's controller what its workloads want, once that has been read. */
+    void passOnReplicas(ManagedGroup group) {
+        if (wantedReplicas.get(group.spec().uid()) instanceof HubInput.ReplicasRead read) {
+            group.controller().wanted(read.wanted());
+            group.controller().statedSize(read.size());
+        }
     }
 
     /** Removes the group and returns the dismissals to send. */

@@ -20,7 +20,6 @@ final class ProblemReason {
     static final String LOWER_QOS_CLASS = "LowerQosClass";
     static final String OPTION_IGNORED = "OptionIgnored";
     static final String SETTING_IGNORED = "SettingIgnored";
-    static final String QUICK_TIMEOUTS = "QuickTimeouts";
     static final String HANGS_NOT_RESTARTED = "HangsNotRestarted";
     static final String RESTART_HELD_BACK = "RestartHeldBack";
 

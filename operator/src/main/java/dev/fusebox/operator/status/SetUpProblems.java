@@ -222,11 +222,6 @@ final class SetUpProblems {
                         ProblemReason.NO_RESTART_RULE,
                         "The group asks for restarts in place, but a pod lacks the rule for them. Its wrapped command still restarts, and podAction Restart falls back to Evict.",
                         "Label the pod template fusebox.dev/restart-in-place=true, which needs Kubernetes 1.36, or choose another fate or podAction.");
-            case QUICK_TIMEOUTS ->
-                Problem.warning(
-                        ProblemReason.QUICK_TIMEOUTS,
-                        "The profile has the quick timeouts of a server, so a pod that stalls for a few seconds restarts the whole job.",
-                        "Use the profile training or unattended, or name one of them in your profile's field extends.");
         };
     }
 }

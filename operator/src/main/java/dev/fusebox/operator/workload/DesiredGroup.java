@@ -1,13 +1,12 @@
 package dev.fusebox.operator.workload;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.fusebox.operator.facts.GroupSpec;
 import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.facts.Unattended;
-import io.fabric8.kubernetes.client.utils.Serialization;
+import dev.fusebox.operator.kubernetes.readers.AppliedSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
@@ -63,11 +62,11 @@ record DesiredGroup(Workload workload, Owner owner, Membership membership, boole
 
     /** Returns the merge patch that brings the group up to date; empty if it is. */
     Optional<ObjectNode> patch(ExistingGroup group) {
-        ObjectNode applied = applied(group);
+        ObjectNode applied = AppliedSettings.in(group.annotations());
         ObjectNode spec = settings(applied);
         ObjectNode before = object();
         group.annotations().forEach(before::put);
-        before.retain(ExistingGroup.OWNER, ExistingGroup.APPLIED, GroupSpec.READINESS);
+        before.retain(ExistingGroup.OWNER, AppliedSettings.ANNOTATION, GroupSpec.READINESS);
         if (workload.profile().found().isPresent()) {
             Optional.ofNullable(group.annotations().get(Unattended.ANNOTATION))
                     .ifPresent(state -> before.put(Unattended.ANNOTATION, state));
@@ -94,7 +93,7 @@ record DesiredGroup(Workload workload, Owner owner, Membership membership, boole
     private ObjectNode settings(ObjectNode applied) {
         ObjectNode spec = workload.profile()
                 .found()
-                .map(profile -> profile.settings(workload.pods().stream().anyMatch(WorkloadPod::supervised)))
+                .map(Profile::settings)
                 .orElse(applied)
                 .deepCopy();
         // Both blocks are always present, because a patch that removed one would also remove a person's changes in it.
@@ -112,7 +111,7 @@ record DesiredGroup(Workload workload, Owner owner, Membership membership, boole
         ObjectNode annotations = object().put(
                         ExistingGroup.OWNER,
                         String.join(" ", owner.apiVersion(), owner.kind(), owner.name(), owner.uid()))
-                .put(ExistingGroup.APPLIED, spec.toString());
+                .put(AppliedSettings.ANNOTATION, spec.toString());
         workload.profile()
                 .found()
                 .map(Profile::unattended)
@@ -128,17 +127,6 @@ record DesiredGroup(Workload workload, Owner owner, Membership membership, boole
             annotations.put(GroupSpec.READINESS_BY, "connections");
         }
         return readiness ? annotations.put(GroupSpec.READINESS, "group") : annotations;
-    }
-
-    /** A damaged annotation counts as empty, so all settings are applied again. */
-    private static ObjectNode applied(ExistingGroup group) {
-        try {
-            JsonNode json =
-                    Serialization.jsonMapper().readTree(group.annotations().getOrDefault(ExistingGroup.APPLIED, ""));
-            return json instanceof ObjectNode fields ? fields : object();
-        } catch (JsonProcessingException damaged) {
-            return object();
-        }
     }
 
     /** Returns the JSON merge patch (RFC 7386) between two objects. */

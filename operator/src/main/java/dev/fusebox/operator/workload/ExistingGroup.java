@@ -30,7 +30,6 @@ public record ExistingGroup(
         boolean paused) {
     static final String PROFILE = "fusebox.dev/profile";
     static final String OWNER = "fusebox.dev/owner";
-    static final String APPLIED = "fusebox.dev/applied";
     static final String GROUPED_BY = "fusebox.dev/grouped-by";
 
     /** Reads a group, whose spec may lack any field. */

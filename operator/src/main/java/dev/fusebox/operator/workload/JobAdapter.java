@@ -37,6 +37,15 @@ record JobAdapter(JsonNode object) implements WorkloadAdapter {
                         "Its pods do not all run together, because it has more completions than parallelism. Make both equal, or remove Fusebox's labels from it.");
     }
 
+    /** A Job with more completions than parallelism runs fewer pods at its end. */
+    @Override
+    public List<Role> roles() {
+        int left = spec().path("completions").asInt()
+                - object.at("/status/succeeded").asInt();
+        int running = pods().orElse(Math.min(spec().path("parallelism").asInt(1), left));
+        return List.of(new Role("", running, spec().at("/template/metadata/labels"), ""));
+    }
+
     /** Returns the number of its pods; empty if they do not all run at the same time. */
     OptionalInt pods() {
         int parallelism = spec().path("parallelism").asInt(1);

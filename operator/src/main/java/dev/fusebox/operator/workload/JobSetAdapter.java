@@ -23,9 +23,12 @@ record JobSetAdapter(JsonNode object) implements WorkloadAdapter {
     }
 
     private List<Role> members() {
-        return Role.together(
-                jobs().valueStream().map(this::role).toList(),
-                role -> job(role.name()).pods().isPresent() && !isInitializer(role.name()));
+        return Role.together(roles(), role -> job(role.name()).pods().isPresent() && !isInitializer(role.name()));
+    }
+
+    @Override
+    public List<Role> roles() {
+        return jobs().valueStream().map(this::role).toList();
     }
 
     private Role role(JsonNode replicated) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.fusebox.operator.facts.LabelRequirement.Operator;
 import dev.fusebox.operator.facts.WorkloadState;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
@@ -23,12 +24,18 @@ record KubeflowAdapter(WorkloadKind kind, JsonNode object) implements WorkloadAd
                 ? Membership.sized(
                         all.and(kind.roleLabel(), Operator.IN, List.of("worker")),
                         Membership.replicas(replicaSpec("worker")))
-                : Membership.sized(
-                        all,
-                        replicaSpecs()
-                                .map(Map.Entry::getValue)
-                                .mapToLong(Membership::replicas)
-                                .sum());
+                : Membership.sized(all, Role.size(roles()));
+    }
+
+    @Override
+    public List<Role> roles() {
+        return replicaSpecs()
+                .map(each -> new Role(
+                        each.getKey().toLowerCase(Locale.ROOT),
+                        Membership.replicas(each.getValue()),
+                        each.getValue().at("/template/metadata/labels"),
+                        ""))
+                .toList();
     }
 
     @Override

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.fusebox.operator.facts.BuiltInProfile;
+import dev.fusebox.operator.facts.PatientTimeouts;
 import dev.fusebox.operator.facts.Unattended;
 import java.util.List;
 
@@ -23,12 +24,6 @@ public record Profile(JsonNode spec, Unattended unattended) {
 
     /** A job that fails on Friday evening can still be looked into on Monday. */
     private static final int UNATTENDED_KEEP_SECONDS = 3 * 24 * 60 * 60;
-
-    /**
-     * Under fusebox-run, a burn makes a server load its model again. With this timeout, the command outlives an agent's
-     * stall of 15 s. The lease and the fence time follow from it.
-     */
-    private static final int SUPERVISED_SERVER_MILLISECONDS = 20_000;
 
     /** Reads the spec of a FailureGroupProfile. */
     public static Profile of(JsonNode spec) {
@@ -77,17 +72,9 @@ public record Profile(JsonNode spec, Unattended unattended) {
         return spec.at("/remediation/replace").asBoolean(isBasedOn(UNATTENDED));
     }
 
-    /**
-     * Returns new fields for a FailureGroup's spec.
-     *
-     * @param supervised whether fusebox-run starts the workload's commands
-     */
-    ObjectNode settings(boolean supervised) {
+    /** Returns new fields for a FailureGroup's spec. */
+    ObjectNode settings() {
         ObjectNode settings = inherited();
-        if (supervised && isForServers()) {
-            // With a short suspicion timeout, an agent that restarts before its peers would find itself isolated.
-            putPatientTimeouts(settings, SUPERVISED_SERVER_MILLISECONDS);
-        }
         merge(spec.deepCopy(), settings);
         if (unattended == Unattended.NOT_GRANTED) {
             // Without the inherited fields, its own would select other repairs than its author meant. The limit selects
@@ -113,7 +100,11 @@ public record Profile(JsonNode spec, Unattended unattended) {
     private ObjectNode inherited() {
         ObjectNode settings = JsonNodeFactory.instance.objectNode();
         if (isBasedOn(TRAINING) || isBasedOn(UNATTENDED)) {
-            putPatientTimeouts(settings, unattended == Unattended.ACTIVE ? 30_000 : 60_000);
+            int frozenMilliseconds = unattended == Unattended.ACTIVE ? 30_000 : PatientTimeouts.JOB_MILLISECONDS;
+            settings.putObject("detection")
+                    .put("suspicionTimeoutMilliseconds", PatientTimeouts.SUSPICION_MILLISECONDS)
+                    .put("unresponsiveTimeoutMilliseconds", frozenMilliseconds)
+                    .put("refusedTimeoutMilliseconds", 0);
         }
         if (unattended == Unattended.ACTIVE) {
             settings.withObject("/detection/hang").put(LIFELESS, 120);
@@ -126,13 +117,6 @@ public record Profile(JsonNode spec, Unattended unattended) {
                     .put("minIntervalSeconds", 0);
         }
         return settings;
-    }
-
-    private static void putPatientTimeouts(ObjectNode settings, int unresponsiveMilliseconds) {
-        settings.putObject("detection")
-                .put("suspicionTimeoutMilliseconds", 10_000)
-                .put("unresponsiveTimeoutMilliseconds", unresponsiveMilliseconds)
-                .put("refusedTimeoutMilliseconds", 0);
     }
 
     private boolean isBasedOn(BuiltInProfile builtIn) {

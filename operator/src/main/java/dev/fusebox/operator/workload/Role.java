@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * A pod template of a workload that has several.
+ * A pod template of a workload.
  *
  * @param labels those of its pods
  * @param stage equal for the roles that start together

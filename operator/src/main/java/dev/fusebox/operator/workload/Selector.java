@@ -44,6 +44,10 @@ public record Selector(Map<String, String> labels, List<LabelRequirement> expres
                 labels, Stream.concat(expressions.stream(), Stream.of(added)).toList());
     }
 
+    Stream<String> keys() {
+        return Stream.concat(labels.keySet().stream(), expressions.stream().map(LabelRequirement::key));
+    }
+
     boolean selects(WorkloadPod pod) {
         return selectsLabels(pod.labels());
     }

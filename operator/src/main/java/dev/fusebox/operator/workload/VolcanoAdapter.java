@@ -48,15 +48,18 @@ record VolcanoAdapter(JsonNode object) implements WorkloadAdapter {
     }
 
     private List<Role> members() {
-        return Role.together(
-                tasks().valueStream()
-                        .map(task -> new Role(
-                                task.path("name").asText(),
-                                task.path("replicas").asInt(),
-                                task.at("/template/metadata/labels"),
-                                task.at("/dependsOn/name").valueStream().collect(Collectors.toSet())))
-                        .toList(),
-                role -> true);
+        return Role.together(roles(), role -> true);
+    }
+
+    @Override
+    public List<Role> roles() {
+        return tasks().valueStream()
+                .map(task -> new Role(
+                        task.path("name").asText(),
+                        task.path("replicas").asInt(),
+                        task.at("/template/metadata/labels"),
+                        task.at("/dependsOn/name").valueStream().collect(Collectors.toSet())))
+                .toList();
     }
 
     @Override

@@ -16,6 +16,11 @@ interface WorkloadAdapter {
     /** Returns the pods that run together. */
     Membership membership(Workload workload);
 
+    /** Returns the pod templates of a job; none for other kinds. */
+    default List<Role> roles() {
+        return List.of();
+    }
+
     default WorkloadState state() {
         return WorkloadState.UNKNOWN;
     }

@@ -11,6 +11,7 @@ public final class TestingSpec {
     private List<LabelRequirement> selector =
             List.of(new LabelRequirement("app", LabelRequirement.Operator.IN, List.of("cart")));
     private int minMembers = 2;
+    private boolean minMembersIsChosen;
     private Detection detection = Detection.getDefaultInstance();
     private String name = "cart";
     private String uid = "uid-of-cart";
@@ -40,7 +41,9 @@ public final class TestingSpec {
         return this;
     }
 
+    /** So many members are enough. With 2, the spec also has {@code elastic: true}. */
     public TestingSpec minMembers(int least) {
+        minMembersIsChosen = true;
         minMembers = least;
         return this;
     }
@@ -110,6 +113,7 @@ public final class TestingSpec {
                 1,
                 selector,
                 minMembers,
+                minMembersIsChosen,
                 detection,
                 fate,
                 burnOnLeave,

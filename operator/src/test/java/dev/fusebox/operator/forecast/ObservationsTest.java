@@ -7,7 +7,6 @@ import dev.fusebox.operator.facts.DisruptionBudget;
 import dev.fusebox.operator.facts.RunOptions;
 import dev.fusebox.operator.health.model.Protection.Fault;
 import dev.fusebox.operator.health.model.Protection.Outcome;
-import dev.fusebox.operator.health.model.Protection.Weakness;
 import dev.fusebox.operator.kubernetes.readers.BudgetReader;
 import dev.fusebox.proto.v1.ProgressReport;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -95,13 +94,5 @@ class ObservationsTest {
     void replacementIsUnknownIfTheBudgetsCannotBeRead() {
         job.running().budgets = Optional.empty();
         assertThat(job.outcome(Fault.LOST_NODE)).isEqualTo(Outcome.UNKNOWN);
-    }
-
-    @Test
-    void quickTimeoutsAreAWeaknessOfAJobButNotOfAServer() {
-        job.detection.setSuspicionTimeoutMilliseconds(250).setUnresponsiveTimeoutMilliseconds(2_000);
-        assertThat(job.protection().weaknesses()).containsOnly(Weakness.QUICK_TIMEOUTS);
-        job.spec.groupReadiness();
-        assertThat(job.protection().weaknesses()).isEmpty();
     }
 }

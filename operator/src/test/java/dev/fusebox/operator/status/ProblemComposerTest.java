@@ -204,8 +204,7 @@ class ProblemComposerTest {
                         "Warning EndsAtReplacement",
                         "Warning PodsNotReplaceable",
                         "Warning PartlyWrapped",
-                        "Warning NoRestartRule",
-                        "Warning QuickTimeouts");
+                        "Warning NoRestartRule");
     }
 
     private static GroupState blocking(GroupState state, BlockedRepair... repairs) {

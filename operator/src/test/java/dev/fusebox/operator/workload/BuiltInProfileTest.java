@@ -4,16 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.fusebox.api.v1alpha1.DetectionSpec;
+import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.api.v1alpha1.FailureGroupSpec;
+import dev.fusebox.api.v1alpha1.PodSelector;
 import dev.fusebox.core.cut.LongestTimeout;
 import dev.fusebox.operator.facts.BuiltInProfile;
+import dev.fusebox.operator.facts.PatientTimeouts;
+import dev.fusebox.operator.kubernetes.readers.SpecReader;
+import dev.fusebox.proto.v1.Detection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -77,19 +81,39 @@ class BuiltInProfileTest {
         Profile granted = Profile.builtIn(builtIn);
 
         for (Profile profile : List.of(granted, granted.withoutGrant())) {
-            assertThat(longestTimeout(profile.settings(true))).isLessThanOrEqualTo(assumed);
-            assertThat(longestTimeout(profile.settings(false))).isLessThanOrEqualTo(assumed);
+            assertThat(longestTimeout(supervised(profile.settings(), true))).isLessThanOrEqualTo(assumed);
+            assertThat(longestTimeout(supervised(profile.settings(), false))).isLessThanOrEqualTo(assumed);
         }
     }
 
-    private static Duration longestTimeout(JsonNode settings) {
-        DetectionSpec detection = new ObjectMapper().convertValue(settings, FailureGroupSpec.class).detection;
+    @Test
+    void hostsOfMembersAndAGroupWithoutSettingsGetTheTimeoutsOfTraining() throws IOException {
+        Detection training = supervised(Profile.builtIn(BuiltInProfile.TRAINING).settings(), false);
+
+        assertThat(supervised(new ObjectMapper().createObjectNode(), false)).isEqualTo(training);
+        assertThat(find("run/internal/standalone/agent.go", "TimeoutMilliseconds\": +(\\d+)"))
+                .map(Integer::valueOf)
+                .containsExactly(
+                        training.getSuspicionTimeoutMilliseconds(),
+                        training.getUnresponsiveTimeoutMilliseconds(),
+                        training.getRefusedTimeoutMilliseconds());
+    }
+
+    private static Detection supervised(JsonNode settings, boolean serves) {
+        FailureGroup group = new FailureGroup();
+        group.setSpec(new ObjectMapper().convertValue(settings, FailureGroupSpec.class));
+        group.getSpec().selector = new PodSelector();
+        group.getSpec().selector.matchLabels = Map.of("app", "train");
+        return PatientTimeouts.fillIn(SpecReader.spec(group).detection(), serves);
+    }
+
+    private static Duration longestTimeout(Detection detection) {
         return Duration.ofNanos(LongestTimeout.nanos(
-                detection.heartbeatIntervalMilliseconds,
-                detection.timeoutMilliseconds,
-                detection.suspicionTimeoutMilliseconds,
-                detection.unresponsiveTimeoutMilliseconds,
-                Objects.requireNonNullElse(detection.refusedTimeoutMilliseconds, 0)));
+                detection.getHeartbeatIntervalMilliseconds(),
+                detection.getTimeoutMilliseconds(),
+                detection.getSuspicionTimeoutMilliseconds(),
+                detection.getUnresponsiveTimeoutMilliseconds(),
+                detection.getRefusedTimeoutMilliseconds()));
     }
 
     /** Returns the first group of each match in a file of the repository, which must have one. */

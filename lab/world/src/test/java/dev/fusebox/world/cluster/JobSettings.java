@@ -7,7 +7,7 @@ package dev.fusebox.world.cluster;
  * @param terminationGraceSeconds the pods' grace period
  * @param burnsOnLeave whether the group has {@code onLeave: Burn}
  * @param failsWithPeers whether a command fails soon after another of its epoch has ended, as in a collective
- * @param defaultDetection whether the group has the product's detection settings, not the slower ones of other seeds
+ * @param quickDetection whether the group has a service's quick detection settings, not the slower ones of other seeds
  */
 public record JobSettings(
         int minMembers,
@@ -15,26 +15,18 @@ public record JobSettings(
         int terminationGraceSeconds,
         boolean burnsOnLeave,
         boolean failsWithPeers,
-        boolean defaultDetection,
+        boolean quickDetection,
         int saveWithinSeconds,
         boolean waitsForAll) {
-    /** Creates settings without {@code --save-within} and {@code --wait-for-all}. */
+    /** Creates settings without {@code --save-within}, and with {@code --wait-for-all=false}. */
     public JobSettings(
             int minMembers,
             int graceSeconds,
             int terminationGraceSeconds,
             boolean burnsOnLeave,
             boolean failsWithPeers,
-            boolean defaultDetection) {
-        this(
-                minMembers,
-                graceSeconds,
-                terminationGraceSeconds,
-                burnsOnLeave,
-                failsWithPeers,
-                defaultDetection,
-                0,
-                false);
+            boolean quickDetection) {
+        this(minMembers, graceSeconds, terminationGraceSeconds, burnsOnLeave, failsWithPeers, quickDetection, 0, false);
     }
 
     int longestGraceSeconds() {

@@ -85,10 +85,14 @@ public final class SimJob {
         this.random = world.random;
         this.referee = new JobReferee(world, this);
         group.job = Optional.of(this);
-        group.edit("'minMembers':%d,'onLeave':'%s'"
+        group.edit("'minMembers':%d,'elastic':true,'onLeave':'%s'"
                 .formatted(settings.minMembers(), settings.burnsOnLeave() ? "Burn" : "Continue"));
-        if (settings.defaultDetection()) {
-            group.edit("'detection':null");
+        if (settings.quickDetection()) {
+            // The defaults of the last two would count as unset.
+            group.edit("""
+                    'detection':{'heartbeatIntervalMilliseconds':null,'timeoutMilliseconds':null,
+                     'suspicionTimeoutMilliseconds':249,'unresponsiveTimeoutMilliseconds':1999}
+                    """);
         }
     }
 

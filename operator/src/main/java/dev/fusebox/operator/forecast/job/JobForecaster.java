@@ -425,7 +425,7 @@ public record JobForecaster(GroupSpec spec, GroupSetUp setUp, Rehearsal rules, O
     }
 
     /** Returns for how long a pod can be frozen before its peers declare it failed. */
-    public static long frozenMillis(Detection detection) {
+    private static long frozenMillis(Detection detection) {
         return Math.max(verdictMillis(detection), detection.getUnresponsiveTimeoutMilliseconds());
     }
 

@@ -100,12 +100,7 @@ public record Protection(
          * The spec asks the kubelet to rerun all containers of a pod, but a pod lacks the container restart rule for
          * that.
          */
-        NO_RESTART_RULE,
-        /**
-         * A job has the short timeouts meant for servers, so a pod that pauses for a few seconds restarts the whole
-         * job.
-         */
-        QUICK_TIMEOUTS
+        NO_RESTART_RULE
     }
 
     /** A setting of the spec, such as "nodeAction Cordon", with the rule that keeps it from any effect. */

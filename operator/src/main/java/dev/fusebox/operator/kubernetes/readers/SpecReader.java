@@ -56,6 +56,9 @@ public final class SpecReader {
                 Objects.requireNonNullElse(object.getMetadata().getGeneration(), 0L),
                 selector(spec.selector),
                 spec.minMembers,
+                spec.minMembers > GroupSpec.DEFAULT_MIN_MEMBERS
+                        || Boolean.TRUE.equals(spec.elastic)
+                        || spec.minMembers == appliedMinMembers(annotations),
                 detection(spec.detection),
                 PolicyReader.named(spec.fate, Fate.NOTIFY),
                 spec.onLeave == FailureGroupSpec.OnLeave.Burn,
@@ -68,6 +71,11 @@ public final class SpecReader {
                 "group".equals(annotations.get(GroupSpec.READINESS)),
                 "connections".equals(annotations.get(GroupSpec.READINESS_BY)),
                 Optional.empty());
+    }
+
+    /** Returns the workload's size that the operator has written into a created group; 0 for any other group. */
+    private static int appliedMinMembers(Map<String, String> annotations) {
+        return AppliedSettings.in(annotations).path("minMembers").asInt();
     }
 
     private static String resume(Map<String, String> annotations) {

@@ -73,7 +73,7 @@ final class NamespaceSync {
         this.environment = environment;
         this.feed = new HubFeed(api, environment.hub());
         this.budgets = new BudgetFeed(api, environment.hub());
-        this.replicas = new ReplicaFeed(api, environment.hub());
+        this.replicas = new ReplicaFeed(api, environment.hub(), environment.enabled());
         this.writer = new GroupWriter(api, this::report, feed);
         this.remover = new GroupRemover(api, environment.enabled());
         this.keeper = new GroupKeeper(api, remover, environment.wall());

@@ -1,10 +1,12 @@
 package dev.fusebox.operator.workload.sync;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.operator.facts.Owner;
 import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.kubernetes.requests.Read;
 import dev.fusebox.operator.workload.ExistingGroup;
 import dev.fusebox.operator.workload.NamespaceView;
+import dev.fusebox.operator.workload.SelectedRoles;
 import dev.fusebox.operator.workload.WantedReplicas;
 import dev.fusebox.operator.workload.WorkloadPod;
 import java.util.ArrayList;
@@ -18,7 +20,11 @@ final class ReplicaFeed {
     private final Consumer<HubInput> hub;
     private final CachedRead<List<WantedReplicas>> all;
 
-    ReplicaFeed(NamespaceApi api, Consumer<HubInput> hub) {
+    /** The chart grants the right to read jobs only together with groups by label. */
+    private final boolean mayReadJobs;
+
+    ReplicaFeed(NamespaceApi api, Consumer<HubInput> hub, boolean mayReadJobs) {
+        this.mayReadJobs = mayReadJobs;
         this.api = api;
         this.hub = hub;
         this.all = new CachedRead<>(api::allReplicas);
@@ -31,14 +37,17 @@ final class ReplicaFeed {
 
     /** Reads the workloads of the group's pods. A failed read leaves the hub with the last number. */
     Outcome read(ExistingGroup group, NamespaceView view) {
+        List<WorkloadPod> pods = view.selectedBy(group.selector());
         // During a rollout, a Deployment's pods name it with the UIDs of several ReplicaSets.
-        List<Owner> owners = view.selectedBy(group.selector()).stream()
+        List<Owner> owners = pods.stream()
                 .map(WorkloadPod::owner)
                 .map(owner -> new Owner(owner.apiVersion(), owner.kind(), owner.name(), ""))
                 .distinct()
                 .toList();
         if (!owners.stream().allMatch(WantedReplicas::isKnownFor)) {
-            return send(group, OptionalInt.empty());
+            return mayReadJobs && pods.stream().anyMatch(WorkloadPod::supervised)
+                    ? readJobs(group, SelectedRoles.of(group.selector(), pods))
+                    : send(group, OptionalInt.empty());
         }
         List<WantedReplicas> workloads = new ArrayList<>();
         for (Owner owner : owners) {
@@ -59,8 +68,31 @@ final class ReplicaFeed {
                 .orElse(Outcome.RETRY);
     }
 
+    private Outcome readJobs(ExistingGroup group, List<SelectedRoles> jobs) {
+        if (jobs.isEmpty() || !jobs.stream().allMatch(SelectedRoles::hasStatedSize)) {
+            return send(group, OptionalInt.empty());
+        }
+        int sum = 0;
+        for (SelectedRoles job : jobs) {
+            Read<JsonNode> read = api.workload(job.key().kind(), job.key().name());
+            if (read instanceof Read.Unknown<JsonNode>) {
+                return Outcome.RETRY;
+            }
+            OptionalInt size = read.found().map(job::size).orElse(OptionalInt.empty());
+            if (size.isEmpty()) {
+                return send(group, size);
+            }
+            sum += size.getAsInt();
+        }
+        return send(group, OptionalInt.empty(), OptionalInt.of(sum));
+    }
+
     private Outcome send(ExistingGroup group, OptionalInt wanted) {
-        hub.accept(new HubInput.ReplicasRead(api.namespace() + "/" + group.name(), group.uid(), wanted));
+        return send(group, wanted, wanted);
+    }
+
+    private Outcome send(ExistingGroup group, OptionalInt wanted, OptionalInt size) {
+        hub.accept(new HubInput.ReplicasRead(api.namespace() + "/" + group.name(), group.uid(), wanted, size));
         return Outcome.SETTLED;
     }
 }

@@ -42,6 +42,48 @@ class SpecReaderTest {
                 .isEqualTo(Detection.Detector.valueOf(onTheWire(detector)));
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, , 5", "2, false, 5", "2, true, 2", "3, , 3"})
+    void jobOfFiveNeedsAllItsPodsUnlessTheSpecAsksForFewer(int minMembers, Boolean elastic, int needed) {
+        GroupSpec stored = read(spec -> {
+            spec.minMembers = minMembers;
+            spec.elastic = elastic;
+        });
+
+        assertThat(stored.forSupervisedJob(5).minMembers()).isEqualTo(needed);
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        250,  2000,    , 10000, 60000, 0
+        250,  2000, 500, 10000, 60000, 500
+        250,  30000,   , 10000, 30000, 0
+        250,  5000,    , 5000,  5000,  0
+        250,  0,       , 250,   0,     0
+        3000, 2000,    , 3000,  60000,
+        249,  1999,    , 249,   1999,
+        """)
+    void jobGetsAPatientTimeoutInPlaceOfEachDefault(
+            int suspicion,
+            int unresponsive,
+            Integer refused,
+            int itsSuspicion,
+            int itsUnresponsive,
+            Integer itsRefused) {
+        Detection job = read(spec -> {
+                    spec.detection.suspicionTimeoutMilliseconds = suspicion;
+                    spec.detection.unresponsiveTimeoutMilliseconds = unresponsive;
+                    spec.detection.refusedTimeoutMilliseconds = refused;
+                })
+                .forSupervisedJob(2)
+                .detection();
+
+        assertThat(job.getSuspicionTimeoutMilliseconds()).isEqualTo(itsSuspicion);
+        assertThat(job.getUnresponsiveTimeoutMilliseconds()).isEqualTo(itsUnresponsive);
+        assertThat(job.hasRefusedTimeoutMilliseconds() ? job.getRefusedTimeoutMilliseconds() : null)
+                .isEqualTo(itsRefused);
+    }
+
     @Test
     void refusedTimeoutIsOnTheWireOnlyIfTheSpecSetsIt() {
         assertThat(read(spec -> {}).detection().hasRefusedTimeoutMilliseconds()).isFalse();

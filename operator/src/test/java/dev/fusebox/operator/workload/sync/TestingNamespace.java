@@ -51,6 +51,7 @@ final class TestingNamespace implements ApiRequests {
     List<WorkloadGap> gaps = List.of();
     Optional<List<DisruptionBudget>> budgets = Optional.empty();
     OptionalInt wanted = OptionalInt.empty();
+    OptionalInt size = OptionalInt.empty();
     private final Map<String, RunRules> rules = new HashMap<>();
     final PodIndex index = new PodIndex();
     boolean granted;
@@ -105,6 +106,7 @@ final class TestingNamespace implements ApiRequests {
             budgets = read.budgets();
         } else if (input instanceof HubInput.ReplicasRead read) {
             wanted = read.wanted();
+            size = read.size();
         }
     }
 

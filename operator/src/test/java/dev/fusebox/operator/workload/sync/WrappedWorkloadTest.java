@@ -8,6 +8,7 @@ import dev.fusebox.operator.facts.RunRules;
 import dev.fusebox.operator.facts.WorkloadState;
 import dev.fusebox.operator.kubernetes.readers.SpecReader;
 import dev.fusebox.operator.workload.ExistingGroup;
+import dev.fusebox.proto.v1.Detection;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -213,10 +214,34 @@ class WrappedWorkloadTest {
                 .isEqualTo(2_000);
         wrap();
         ml.run(10);
-        assertThat(SpecReader.spec(ml.group()).detection().getUnresponsiveTimeoutMilliseconds())
-                .isEqualTo(20_000);
-        assertThat(SpecReader.spec(ml.group()).detection().getSuspicionTimeoutMilliseconds())
-                .isEqualTo(10_000);
+        Detection wrapped = SpecReader.spec(ml.group()).forSupervisedJob(2).detection();
+        assertThat(wrapped.getUnresponsiveTimeoutMilliseconds()).isEqualTo(20_000);
+        assertThat(wrapped.getSuspicionTimeoutMilliseconds()).isEqualTo(10_000);
+    }
+
+    @Test
+    void createdGroupThatIsLoweredToTwoShrinksOnlyIfItIsElastic() {
+        workloads.job("train", "parallelism: 3", TRAINING).start(3);
+        wrap();
+        ml.run(10);
+
+        ml.editGroup("spec: {minMembers: 2}");
+        assertThat(SpecReader.spec(ml.group()).forSupervisedJob(3).minMembers()).isEqualTo(3);
+        ml.editGroup("spec: {elastic: true}");
+        assertThat(SpecReader.spec(ml.group()).forSupervisedJob(3).minMembers()).isEqualTo(2);
+    }
+
+    @Test
+    void createdGroupFollowsItsWorkloadDownToTwoPods() {
+        workloads.statefulSet("train", "replicas: 3", TRAINING).start(3);
+        wrap();
+        ml.run(10);
+
+        ml.edit("statefulsets", "train", "spec: {replicas: 2}");
+        ml.remove("pods", "train-2");
+        ml.run(10);
+
+        assertThat(SpecReader.spec(ml.group()).forSupervisedJob(3).minMembers()).isEqualTo(2);
     }
 
     @Test

@@ -343,6 +343,7 @@ public final class CommandDeadlines implements Fence {
             if (push.message().hasRoster()) {
                 Roster roster = push.message().getRoster();
                 contacts.onRosterSent(push.uid(), roster.getRevision(), roster.getHardLeaseMilliseconds() > 0);
+                fenceTime = input.epoch().inherited() ? fenceTime.with(roster) : fenceTime;
             }
         }
         if (witnesses.epoch() != input.epoch().number()) {

@@ -2,6 +2,8 @@ package dev.fusebox.operator.health.job.barrier;
 
 import dev.fusebox.core.cut.LongestTimeout;
 import dev.fusebox.proto.v1.Detection;
+import dev.fusebox.proto.v1.Fate;
+import dev.fusebox.proto.v1.Roster;
 import dev.fusebox.proto.v1.SupervisorReport;
 
 /**
@@ -33,6 +35,17 @@ record FenceTime(long nanos, long graceNanos) {
         long grace = Math.max(graceNanos, report.getGraceMilliseconds() * 1_000_000L);
         long reported = Math.max(nanos, report.getFenceMilliseconds() * 1_000_000L);
         return new FenceTime(Math.max(reported, grace), grace);
+    }
+
+    /**
+     * Returns a time that also covers the leases which this roster gives to the supervisors that have reported. When a
+     * new leader has not learnt an epoch's settings from its agents, it sends those of the spec, which a user or an
+     * upgrade can have lengthened. A pod can then be cut off before it has reported its longer lease.
+     */
+    FenceTime with(Roster sent) {
+        return nanos == 0 || sent.getFate() == Fate.NONE
+                ? this
+                : new FenceTime(Math.max(nanos, of(sent.getDetection(), graceNanos).nanos), graceNanos);
     }
 
     /** Returns the part of the time in which the pod has not yet noticed that it is cut off. */

@@ -101,6 +101,7 @@ final class TestingOperator implements AutoCloseable {
                         1,
                         List.of(new LabelRequirement("app", LabelRequirement.Operator.IN, List.of(GROUP))),
                         2,
+                        false,
                         Detection.newBuilder()
                                 .setDetector(Detection.Detector.PHI_ACCRUAL)
                                 .setHeartbeatIntervalMilliseconds(200)
