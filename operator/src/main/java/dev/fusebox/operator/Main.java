@@ -8,6 +8,7 @@ import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.identity.LabelledNamespaces;
 import dev.fusebox.operator.ingest.AgentAttachGate;
 import dev.fusebox.operator.ingest.AgentGateway;
+import dev.fusebox.operator.ingest.KeyedFingerprints;
 import dev.fusebox.operator.kubernetes.GroupReconciler;
 import dev.fusebox.operator.kubernetes.definition.DefinitionCheck;
 import dev.fusebox.operator.kubernetes.events.EventQueue;
@@ -237,7 +238,7 @@ public final class Main implements Callable<Integer> {
                 AgentGateway agents = new AgentGateway(
                         agentsPort,
                         security.credentials(),
-                        hub,
+                        new KeyedFingerprints(hub, security::sharedSecret),
                         admission(redirects, hub.hub()),
                         monitoring::dropped,
                         uid -> hub.submit(new HubInput.AgentQuarantined(uid)),
